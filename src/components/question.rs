@@ -37,7 +37,7 @@ fn verdict(answer: &AnswerView) -> Html {
 
 /// The meter of the room's question; its children while the question is about books.
 #[component]
-pub(crate) fn MeterOr(props: &Otherwise) -> Html {
+pub(crate) fn MeterOr(props: &FallbackProps) -> Html {
     let Some(view) = use_question() else {
         return props.children.clone();
     };
@@ -175,13 +175,13 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
 
 /// What a component shows if the question is none of its business.
 #[derive(PartialEq, Properties)]
-pub(crate) struct Otherwise {
+pub(crate) struct FallbackProps {
     pub children: Html,
 }
 
 /// The chart of the guesses if the room computes an average, otherwise its children: the picture.
 #[component]
-pub(crate) fn GuessesOr(props: &Otherwise) -> Html {
+pub(crate) fn GuessesOr(props: &FallbackProps) -> Html {
     match use_question().map(|view| view.question) {
         Some(Question::Average) => html! { <div class="picture-room"><AnswerChart /></div> },
         _ => props.children.clone(),
@@ -190,7 +190,7 @@ pub(crate) fn GuessesOr(props: &Otherwise) -> Html {
 
 /// The chart of the answers above its children, if the answers are numbers.
 #[component]
-pub(crate) fn WithAnswers(props: &Otherwise) -> Html {
+pub(crate) fn WithAnswers(props: &FallbackProps) -> Html {
     let latest = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
     match latest {
         Some(_) => {

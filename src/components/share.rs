@@ -98,7 +98,7 @@ fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Htm
             if shared.is_beside_another {
                 { small("note", "The link has only this run, not the one it is compared with.") }
             }
-            <p class="copied" role="status">{ copied(shared) }</p>
+            <p class="copied" role="status">{ copy_status(shared) }</p>
             <div class="share-more">
                 <div><h3>{ "For phones in the room" }</h3>{ qr_code(&shared.address) }</div>
                 <div>
@@ -132,7 +132,7 @@ pub fn code_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
             { qr_code(&shared.address) }
             if let Some(address) = typed_form(&shared.address) { <p class="code-address">{ address }</p> }
             { button(dispatch, "off-projector", "Copy link", Action::Copy(shared.address.clone())) }
-            <p class="copied" role="status">{ copied(shared) }</p>
+            <p class="copied" role="status">{ copy_status(shared) }</p>
         </Window>
     }
 }
@@ -142,7 +142,7 @@ fn typed_form(address: &str) -> Option<&str> {
     (!address.contains('#')).then(|| address.strip_prefix("https://").unwrap_or(address))
 }
 
-fn copied(shared: &ShareData) -> &'static str {
+fn copy_status(shared: &ShareData) -> &'static str {
     match shared.copied {
         None => "",
         Some(Ok(())) => "Copied.",

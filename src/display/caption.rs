@@ -270,7 +270,10 @@ impl Captioner<'_> {
             return None;
         }
         // Requests come all the time, and the story tells what became of them.
-        let command = done.line.command().filter(|command| !matches!(command, Command::Request { .. }))?;
+        let command = done
+            .line
+            .command()
+            .filter(|command| !matches!(command, Command::Request { .. }))?;
         let narrated = || Narrator::of(self.run).wording(entry).sentence;
         let none = Cuts::default();
         let layers = self.run.network().links.layers().iter();

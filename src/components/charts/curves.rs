@@ -333,7 +333,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
             </div>
             if let Some(band) = notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
             if !about.explained.is_empty() { { small("note", about.explained) } }
-            { more(dispatch, chart, about.title, curves) }
+            { table_and_files(dispatch, chart, about.title, curves) }
         </figure>
     }
 }
@@ -417,13 +417,18 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                 }
             </div>
             if !about.explained.is_empty() { { small("note", about.explained) } }
-            { more(dispatch, chart, about.title, curves) }
+            { table_and_files(dispatch, chart, about.title, curves) }
         </figure>
     }
 }
 
 /// A chart's data as a table and as files.
-fn more(dispatch: &Callback<Action>, chart: Chart, title: &str, curves: &Rc<Curves>) -> Html {
+fn table_and_files(
+    dispatch: &Callback<Action>,
+    chart: Chart,
+    title: &str,
+    curves: &Rc<Curves>,
+) -> Html {
     let csv = Action::Download(FileKind::Table(chart));
     let saves = html! {
         <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Chart(chart)) }</>

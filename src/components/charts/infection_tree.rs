@@ -74,7 +74,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         };
     }
     let layout = tree.layout(root);
-    let fertile = tree.most_children().into_iter().map(|place| {
+    let top_tellers = tree.most_children().into_iter().map(|place| {
         let node = &tree.nodes[place];
         let is_too_many = node.below as usize > DRAWN_MAX;
         let onclick = store_on_click(&below, tree.rumor.map(|rumor| (rumor, node.id)));
@@ -143,7 +143,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                             { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
                         </p>
                         <h2>{ "Nodes that reached the most others" }</h2>
-                        <ul class="fertile">{ for fertile }</ul>
+                        <ul class="fertile">{ for top_tellers }</ul>
                     </div>
                 }
                 <div class="tree-side">
@@ -156,7 +156,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                             0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
                             broadcast trees (Plumtree), 2007.") }
                     </details>
-                    { more(dispatch, tree) }
+                    { table_and_files(dispatch, tree) }
                 </div>
             </div>
         </div>
@@ -219,7 +219,7 @@ struct DrawingProps {
 }
 
 /// Returns the node that an arrow key moves the focus to.
-fn walk(tree: &Tree, layout: &TreeLayout, seat: usize, key: &str) -> Option<usize> {
+fn seat_after_key(tree: &Tree, layout: &TreeLayout, seat: usize, key: &str) -> Option<usize> {
     let place = layout.seats[seat].place;
     let of = |place: usize| layout.seats.iter().position(|seat| seat.place == place);
     match key {
@@ -280,7 +280,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 let key = event.key();
                 if matches!(key.as_str(), "Enter" | " ") {
                     dispatch.emit(Action::Select(Some(id)));
-                } else if let Some(to) = walk(&tree, &layout, seat, &key) {
+                } else if let Some(to) = seat_after_key(&tree, &layout, seat, &key) {
                     let id = tree.nodes[layout.seats[to].place].id;
                     at.set(Some(id));
                     focus(&room, id);
@@ -304,7 +304,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             lit.has_node(id).then_some("lit"),
             (of.place >= props.heard).then_some("future"),
         );
-        let said = AttrValue::from(said(tree, node));
+        let said = AttrValue::from(accessible_name(tree, node));
         html! {
             <g
                 key={id.0}
@@ -371,7 +371,7 @@ fn name(drawn: &Drawn, seat: usize, node: &Heard) -> Html {
 }
 
 /// Returns a node's accessible name, with how it heard the rumor.
-fn said(tree: &Tree, node: &Heard) -> String {
+fn accessible_name(tree: &Tree, node: &Heard) -> String {
     let repeats = match node.repeats {
         0 => String::new(),
         n => format!(", and {} after that", counted(u64::from(n), "repeat")),
@@ -392,7 +392,7 @@ fn said(tree: &Tree, node: &Heard) -> String {
     }
 }
 
-fn more(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
+fn table_and_files(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
     let csv = Action::Download(FileKind::TreeTable);
     let saves = html! { <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Tree) }</> };
     let tree = Rc::clone(tree);

@@ -48,7 +48,7 @@ pub struct MatrixViewProps {
 }
 
 /// The words for a topic, which the table and the drawing share.
-struct Words {
+struct TopicWords {
     /// The contents of the cells.
     about: &'static str,
     /// The name of a row's number, and its meaning.
@@ -59,7 +59,7 @@ struct Words {
     none: &'static str,
 }
 
-impl Words {
+impl TopicWords {
     fn of(topic: Topic) -> Self {
         match topic {
             Topic::Favourites => Self {
@@ -129,7 +129,7 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
 fn Grid(props: &MatrixViewProps) -> Html {
     let (dispatch, matrix) = (&props.dispatch, &props.matrix);
     let topic = matrix.topic;
-    let worst = format!("{} first", Words::of(topic).most);
+    let worst = format!("{} first", TopicWords::of(topic).most);
     let orders = [
         (RowOrder::Created, "By creation".to_owned()),
         (RowOrder::Lag, worst),
@@ -212,7 +212,7 @@ type Place = (usize, usize);
 const LEAP: usize = 10;
 
 /// Returns the cell that a key leads to in a matrix of `rows` by `columns`; `None` if the key does not move.
-fn walked(key: &str, (row, column): Place, (rows, columns): Place) -> Option<Place> {
+fn cell_after_key(key: &str, (row, column): Place, (rows, columns): Place) -> Option<Place> {
     let (last_row, last) = (rows.saturating_sub(1), columns.saturating_sub(1));
     Some(match key {
         "ArrowUp" => (row.saturating_sub(1), column),
@@ -245,7 +245,7 @@ fn keys(
             if let Some((node, origin)) = who(&matrix, cursor) {
                 dispatch.emit(Action::Ask(node, origin));
             }
-        } else if let Some(to) = walked(&key, cursor, size) {
+        } else if let Some(to) = cell_after_key(&key, cursor, size) {
             let pointed = who(&matrix, to).map(|(node, origin)| Pointed::Cell(node, origin));
             dispatch.emit(Action::Point(pointed));
             go.emit(to);
@@ -268,12 +268,12 @@ fn Table(props: &MatrixViewProps) -> Html {
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(|| (0_usize, 0_usize));
     let size = matrix.rows.len();
-    let Words {
+    let TopicWords {
         about,
         lag,
         lag_title,
         ..
-    } = Words::of(matrix.topic);
+    } = TopicWords::of(matrix.topic);
     let go = store(&cursor);
     let onkeydown = keys(dispatch, matrix, *cursor, go);
     let heads = matrix.columns.iter().map(|column| {

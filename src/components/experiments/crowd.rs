@@ -228,7 +228,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
                             { "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }
                         </p>
                     }
-                    if *is_told { <h3>{ "What if…" }</h3>{ circumstances(dispatch, given) } }
+                    if *is_told { <h3>{ "What if…" }</h3>{ condition_controls(dispatch, given) } }
                 </div>
             </div>
             if *is_told { { figures(&shown, &rooms) }{ commands(dispatch, given, *size) } }
@@ -328,7 +328,7 @@ fn figures(shown: &[Rc<CrowdSpread>], rooms: &[(usize, Vec<u32>)]) -> Html {
 }
 
 /// The controls that change the rooms.
-fn circumstances(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
+fn condition_controls(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
     let begin = |change: fn(&mut CrowdConditions, usize)| {
         dispatch.reform(move |at| {
             let mut given = given;

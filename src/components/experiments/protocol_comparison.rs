@@ -34,7 +34,7 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
         format!("{} of {} protocols have run.", marks.len(), entrants.len())
     };
     let words = marks.iter().map(|mark| {
-        let after = after(mark.all_after);
+        let after = time_until_all_heard(mark.all_after);
         format!("{}: {after}, {} messages", mark.name, mark.messages)
     });
     let words = words.collect::<Vec<_>>().join("; ");
@@ -126,7 +126,7 @@ fn row(dispatch: &Callback<Action>, at: usize, entrant: &Candidate) -> Html {
 }
 
 /// Formats the time until everyone had heard.
-fn after(all_after: Option<Span>) -> String {
+fn time_until_all_heard(all_after: Option<Span>) -> String {
     all_after.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
 }
 
@@ -134,7 +134,7 @@ fn after(all_after: Option<Span>) -> String {
 fn cells(figures: &RumorMetrics, was_stopped: bool) -> Vec<String> {
     let all_after = match (figures.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
-        (all_after, _) => after(all_after),
+        (all_after, _) => time_until_all_heard(all_after),
     };
     let [half, most, _] = figures
         .arrivals

@@ -60,7 +60,7 @@ const WAY_VERBS: [(&str, &str); 4] = [
 
 /// The links that a setting is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Where {
+enum LinkScope {
     Everywhere,
     OneWay,
     BothWays,
@@ -68,12 +68,12 @@ enum Where {
     To,
 }
 
-const WHERES: [(Where, &str); 5] = [
-    (Where::Everywhere, "everywhere"),
-    (Where::OneWay, "one way"),
-    (Where::BothWays, "both ways"),
-    (Where::From, "all from"),
-    (Where::To, "all to"),
+const WHERES: [(LinkScope, &str); 5] = [
+    (LinkScope::Everywhere, "everywhere"),
+    (LinkScope::OneWay, "one way"),
+    (LinkScope::BothWays, "both ways"),
+    (LinkScope::From, "all from"),
+    (LinkScope::To, "all to"),
 ];
 
 /// Properties of [`LinksPanel`].
@@ -90,20 +90,24 @@ pub struct LinksPanelProps {
 /// The choice of links, and their settings.
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
-    let reach = use_state_eq(|| Where::Everywhere);
+    let reach = use_state_eq(|| LinkScope::Everywhere);
     let ends = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
     let place = |place: usize| place.min(nodes.len().saturating_sub(1));
     let (from, to) = (place(*ends.0), place(*ends.1));
     let port = |place: usize| nodes.get(place).map_or(0, |node| node.port);
     let is_paired = nodes.len() >= 2;
-    let which = if is_paired { *reach } else { Where::Everywhere };
+    let which = if is_paired {
+        *reach
+    } else {
+        LinkScope::Everywhere
+    };
     let scope = match which {
-        Where::Everywhere => String::new(),
-        Where::OneWay => format!(" {} -> {}", port(from), port(to)),
-        Where::BothWays => format!(" {} <-> {}", port(from), port(to)),
-        Where::From => format!(" from {}", port(from)),
-        Where::To => format!(" to {}", port(to)),
+        LinkScope::Everywhere => String::new(),
+        LinkScope::OneWay => format!(" {} -> {}", port(from), port(to)),
+        LinkScope::BothWays => format!(" {} <-> {}", port(from), port(to)),
+        LinkScope::From => format!(" from {}", port(from)),
+        LinkScope::To => format!(" to {}", port(to)),
     };
     let choose_reach = store(&reach).reform(|event: Event| WHERES[picked(&event)].0);
     let end = |id: &'static str, label: &'static str, end: &UseStateHandle<usize>| {
@@ -114,17 +118,23 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         });
         html! { <label><span class="unseen">{ label }</span><select {id} {onchange}>{ for options }</select></label> }
     };
-    let has_from = matches!(which, Where::OneWay | Where::BothWays | Where::From);
-    let has_to = matches!(which, Where::OneWay | Where::BothWays | Where::To);
+    let has_from = matches!(
+        which,
+        LinkScope::OneWay | LinkScope::BothWays | LinkScope::From
+    );
+    let has_to = matches!(
+        which,
+        LinkScope::OneWay | LinkScope::BothWays | LinkScope::To
+    );
     let arrow = match which {
-        Where::OneWay => " → ",
-        Where::BothWays => " ↔ ",
-        Where::Everywhere | Where::From | Where::To => "",
+        LinkScope::OneWay => " → ",
+        LinkScope::BothWays => " ↔ ",
+        LinkScope::Everywhere | LinkScope::From | LinkScope::To => "",
     };
     let set = |name: &str| {
         let mut found = props.settings.iter().filter(|(other, _)| *other == name);
         let value = found.next().map(|(_, value)| value.clone());
-        value.filter(|_| which == Where::Everywhere)
+        value.filter(|_| which == LinkScope::Everywhere)
     };
     let verbs = WAY_VERBS.map(|(label, verb)| {
         let action = Action::Command(format!("{verb}{scope}"));
@@ -132,12 +142,12 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
             <button key={label} type="button" class="small" onclick={press(&props.dispatch, action)}>{ label }</button>
         }
     });
-    let is_way = matches!(which, Where::OneWay | Where::BothWays);
+    let is_way = matches!(which, LinkScope::OneWay | LinkScope::BothWays);
     let dispatch = &props.dispatch;
     // Other links get fresh fields.
     let key = scope.clone();
     let at_first = |name, value: &str| set(name).unwrap_or_else(|| value.to_owned());
-    let is_everywhere = which == Where::Everywhere;
+    let is_everywhere = which == LinkScope::Everywhere;
     let has_cities = props
         .settings
         .iter()
@@ -202,7 +212,7 @@ fn explanation(verb: &str) -> &'static str {
 }
 
 /// The same explanation for screen readers.
-fn explained(verb: &str) -> Html {
+fn spoken_explanation(verb: &str) -> Html {
     html! { <span id={format!("about-{verb}")} class="unseen">{ explanation(verb) }</span> }
 }
 
@@ -251,7 +261,7 @@ fn slider(
                 aria-describedby={format!("about-{verb}")}
             />
             <output>{ share.to_owned() }</output>
-            { explained(verb) }
+            { spoken_explanation(verb) }
         </>
     }
 }
@@ -353,7 +363,7 @@ fn CommandSelect(props: &CommandSelectProps) -> Html {
                 if !is_listed { <option value="" selected=true>{ other }</option> }
                 { for options }
             </select>
-            { explained(verb) }
+            { spoken_explanation(verb) }
         </div>
     }
 }

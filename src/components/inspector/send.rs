@@ -93,7 +93,9 @@ fn outcome(
     let name = &rehearsal.before.name;
     let Some((at, happened)) = delivered else {
         let caption = format!("{name} before and after; not delivered yet");
-        return html! { <>{ for notes }{ small("reason", rehearsal.reason.clone()) }{ compared(rehearsal, caption) }</> };
+        return html! {
+            <>{ for notes }{ small("reason", rehearsal.reason.clone()) }{ before_and_after(rehearsal, caption) }</>
+        };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*at));
     let again = rehearsal
@@ -103,14 +105,14 @@ fn outcome(
         <>
             { for notes }
             { small("reason", happened.reason.clone()) }
-            { compared(happened, caption) }
+            { before_and_after(happened, caption) }
             { small("note", again) }
         </>
     }
 }
 
 /// A node before and after, side by side.
-fn compared(rehearsal: &Preview, caption: String) -> Html {
+fn before_and_after(rehearsal: &Preview, caption: String) -> Html {
     let changes = rehearsal.changes();
     let same = changes.iter().filter(|change| !change.is_change()).count();
     let mut left = SAME_MAX;

@@ -13,19 +13,23 @@ use crate::page::action::Action;
 
 /// The sort orders of the table of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum By {
+enum Grouping {
     Name,
     Out,
     In,
     Gone,
 }
 
-const COLUMNS: [(By, &str, &str); 4] = [
-    (By::Name, "Node", "Sort by name"),
-    (By::Out, "Sent", "Sort by messages sent"),
-    (By::In, "Incoming", "Sort by messages sent to the node"),
+const COLUMNS: [(Grouping, &str, &str); 4] = [
+    (Grouping::Name, "Node", "Sort by name"),
+    (Grouping::Out, "Sent", "Sort by messages sent"),
     (
-        By::Gone,
+        Grouping::In,
+        "Incoming",
+        "Sort by messages sent to the node",
+    ),
+    (
+        Grouping::Gone,
         "Not delivered",
         "Sort by messages, to or from the node, that were not delivered",
     ),
@@ -43,7 +47,7 @@ pub struct BudgetViewProps {
 /// The traffic of a run.
 #[component]
 pub fn BudgetView(props: &BudgetViewProps) -> Html {
-    let by = use_state_eq(|| By::Out);
+    let by = use_state_eq(|| Grouping::Out);
     let budget = &*props.budget;
     let ends = budget.ends().into_iter().map(|(name, amount)| {
         let cells = [
@@ -55,10 +59,14 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
     let mut nodes: Vec<&NodeTraffic> = budget.nodes.iter().collect();
     let gone = |node: &NodeTraffic| node.out.gone().messages + node.into.gone().messages;
     match *by {
-        By::Name => sort::sort_by(&mut nodes, |a, b| a.name.cmp(&b.name)),
-        By::Out => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.out.sent.bytes)),
-        By::In => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes)),
-        By::Gone => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(gone(node))),
+        Grouping::Name => sort::sort_by(&mut nodes, |a, b| a.name.cmp(&b.name)),
+        Grouping::Out => {
+            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.out.sent.bytes))
+        }
+        Grouping::In => {
+            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes))
+        }
+        Grouping::Gone => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(gone(node))),
     }
     let columns = COLUMNS.map(|(column, label, title)| {
         let onclick = {
@@ -68,7 +76,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
         let is_by = *by == column;
         let sort = match (is_by, column) {
             (false, _) => "none",
-            (true, By::Name) => "ascending",
+            (true, Grouping::Name) => "ascending",
             (true, _) => "descending",
         };
         html! {
@@ -98,7 +106,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             <table class="tally budget-links">
                 <caption class="unseen">{ "The links that carried most bytes" }</caption>
                 { heads("", &["Link", "Sent", "Delivered", "Not delivered", "Waiting"]) }
-                <tbody>{ for budget.links.iter().map(of_link) }</tbody>
+                <tbody>{ for budget.links.iter().map(link_row) }</tbody>
             </table>
             if budget.other_links.messages > 0 {
                 { small("more", format!("and {} on other links: only the first {ACCOUNTS_MAX} links are counted \
@@ -110,7 +118,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
 }
 
 /// Returns messages and bytes as one cell.
-fn both(amount: Amount) -> (&'static str, AttrValue) {
+fn amount_cell(amount: Amount) -> (&'static str, AttrValue) {
     let text = format!("{} · {}", amount.messages, bytes(amount.bytes));
     ("", text.into())
 }
@@ -122,17 +130,17 @@ fn of_node(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     html! {
         <tr key={node.id.0}>
             <th scope="row"><button type="button" class="why" onclick={select}>{ &*node.name }</button></th>
-            { for [both(node.out.sent), both(node.into.sent), both(gone)].map(cell) }
+            { for [amount_cell(node.out.sent), amount_cell(node.into.sent), amount_cell(gone)].map(cell) }
         </tr>
     }
 }
 
-fn of_link(link: &LinkTraffic) -> Html {
+fn link_row(link: &LinkTraffic) -> Html {
     let account = &link.account;
     let cells = [
-        both(account.sent),
-        both(account.delivered),
-        both(account.gone()),
+        amount_cell(account.sent),
+        amount_cell(account.delivered),
+        amount_cell(account.gone()),
         ("", link.waiting.to_string().into()),
     ];
     row("", format!("{} → {}", link.from, link.to), cells)

@@ -105,7 +105,10 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
         let d = format!("M{} {}l{} {}h{}z", px(spot.x), px(tip), px(-0.5 * font), px(base - tip + way), px(font));
         let centre = Spot::at(spot.x, base + way * NOTE.0 * font / 2.0);
         html! {
-            <g class="figure-delivered"><path {d} />{ tag("", content, within(centre, content, font, size), font) }</g>
+            <g class="figure-delivered">
+                <path {d} />
+                { tag("", content, centre_inside(centre, content, font, size), font) }
+            </g>
         }
     });
     html! {
@@ -173,7 +176,7 @@ fn tag(class: &'static str, text: &str, centre: Spot, font: f64) -> Html {
 }
 
 /// Returns the nearest centre at which a tag is within the picture.
-fn within(centre: Spot, text: &str, font: f64, size: Size) -> Spot {
+fn centre_inside(centre: Spot, text: &str, font: f64, size: Size) -> Spot {
     let half = (tag_size(text, font).0 / 2.0).min(size.0 / 2.0);
     Spot::at(centre.x.clamp(half, size.0 - half), centre.y)
 }
@@ -249,7 +252,7 @@ fn fault(person: &Person, at: usize, placing: &Placing, size: Size) -> Option<Ht
     Some(tag(
         "figure-fault",
         text,
-        within(centre, text, font, size),
+        centre_inside(centre, text, font, size),
         font,
     ))
 }

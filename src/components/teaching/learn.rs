@@ -80,7 +80,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             <h3>{ "The basics" }{ done(LESSONS) }</h3>
             <ul class="gallery">{ for lessons }</ul>
             <h3>{ "Going further" }</h3>
-            <ul class="gallery">{ further(dispatch, finished) }</ul>
+            <ul class="gallery">{ further_tiles(dispatch, finished) }</ul>
             <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
             <ul class="gallery">{ challenges(dispatch, finished) }</ul>
             <h3>{ "Real failures" }{ done(FAILURES) }</h3>
@@ -90,7 +90,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
 }
 
 /// The tiles of the crowd and the exercise.
-fn further(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+fn further_tiles(dispatch: &Callback<Action>, finished: &[String]) -> Html {
     let crowd = Tile {
         is_done: is_done(CROWD, finished),
         ..Tile::plain("A rumor among 100,000", "How much longer than among 10?")
@@ -128,7 +128,7 @@ pub(super) fn ways_on(dispatch: &Callback<Action>) -> Html {
     );
     html! {
         <ul class="gallery">
-            { further(dispatch, &[]) }
+            { further_tiles(dispatch, &[]) }
             { failures.button(dispatch, Action::Lesson(LessonAction::Failure(0))) }
         </ul>
     }

@@ -31,7 +31,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         // Any rendering may have brought other buttons, and a new size may have hidden some. Asking about visibility after each rendering
         // would force the browser to compute the page's layout twice.
         use_effect(move || {
-            let now = (size, all(&bar));
+            let now = (size, buttons_of(&bar));
             let mut seen = seen.borrow_mut();
             if seen.as_ref() != Some(&now) {
                 make_one_stop(&bar, None);
@@ -84,7 +84,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 }
 
 /// Returns all buttons, and whether each is disabled.
-fn all(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
+fn buttons_of(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
     let bar = bar.cast::<Element>();
     let Some(Ok(all)) = bar.map(|bar| bar.query_selector_all("button, summary")) else {
         return Vec::new();
@@ -101,7 +101,7 @@ fn all(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
 
 /// Returns the enabled buttons, without those in an open menu.
 fn items(bar: &NodeRef) -> Vec<HtmlElement> {
-    let buttons = all(bar).into_iter();
+    let buttons = buttons_of(bar).into_iter();
     let Some(bar) = bar.cast::<Element>() else {
         return Vec::new();
     };

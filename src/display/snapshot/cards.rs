@@ -313,17 +313,20 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
 
 /// The full cards of a room, and its question.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct CardViews(Rc<Vec<Rc<CardView>>>, Option<Rc<QuestionView>>);
+pub(crate) struct CardViews {
+    cards: Rc<Vec<Rc<CardView>>>,
+    question: Option<Rc<QuestionView>>,
+}
 
 impl CardViews {
     /// Returns the room's question, unless it is about books.
     pub(crate) fn question(&self) -> Option<&Rc<QuestionView>> {
-        self.1.as_ref()
+        self.question.as_ref()
     }
 
     /// Returns the card of a node.
     pub(crate) fn get(&self, id: NodeId) -> Option<&Rc<CardView>> {
-        self.0.iter().find(|card| card.id == id)
+        self.cards.iter().find(|card| card.id == id)
     }
 }
 
@@ -334,9 +337,9 @@ impl Snapshotter {
             0..=FULL_CARDS_MAX => snapshot.nodes.clone(),
             _ => open.iter().filter_map(|id| self.detail(run, *id)).collect(),
         };
-        self.cards.1 = QuestionView::of(run).map(Rc::new);
+        self.cards.question = QuestionView::of(run).map(Rc::new);
         if nodes.is_empty() {
-            self.cards.0 = Rc::default();
+            self.cards.cards = Rc::default();
             return;
         }
         let room = Person::all(snapshot);
@@ -358,7 +361,7 @@ impl Snapshotter {
             let same = before.filter(|before| ***before == card);
             same.map_or_else(|| Rc::new(card), Rc::clone)
         };
-        self.cards.0 = Rc::new(
+        self.cards.cards = Rc::new(
             nodes
                 .iter()
                 .zip(sent::latest(run, &ids))

@@ -6,7 +6,7 @@ use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
-use super::{MatrixViewProps, Place, Words, keys, who};
+use super::{MatrixViewProps, Place, TopicWords, keys, who};
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, small};
 use crate::components::widgets::handlers::{send_some, store};
@@ -92,13 +92,13 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
     let rest = behind.len().saturating_sub(NAMED_MAX);
     let named = behind.iter().take(NAMED_MAX);
     let named = named.map(|of| number_row(of.name.to_string(), [of.lag.to_string()]));
-    let Words {
+    let TopicWords {
         about,
         lag,
         most,
         none,
         ..
-    } = Words::of(matrix.topic);
+    } = TopicWords::of(matrix.topic);
     let origins = matrix.columns.len();
     let label = format!("{about}, as squares: {nodes} nodes by {origins} origins.");
     let edge = side * nodes as f64;
@@ -168,7 +168,7 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
 }
 
 /// Returns the number of rows between two numbers on the edge of the drawing.
-fn apart(nodes: usize, side: f64) -> Option<usize> {
+fn label_interval(nodes: usize, side: f64) -> Option<usize> {
     let steps = [10, 20, 50, 100, 200, 500, 1_000];
     let mut fitting = steps
         .into_iter()
@@ -178,7 +178,7 @@ fn apart(nodes: usize, side: f64) -> Option<usize> {
 
 /// The row and column numbers on the left and upper edge.
 fn ticks(nodes: usize, side: f64) -> Html {
-    let step = apart(nodes, side).unwrap_or(nodes.max(1));
+    let step = label_interval(nodes, side).unwrap_or(nodes.max(1));
     let numbers = (step..=nodes).step_by(step).map(|number| {
         let at = format!("{:.1}px", (number as f64 - 0.5) * side);
         html! {

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::layers::Layers;
 use super::legend::{MessagesSeen, legend};
 use super::room::Room;
-use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, names, only_first};
+use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, name_first_nodes, names};
 use super::titles::have_room;
 use super::tools::{ToolCallbacks, tools};
 use super::{PictureProps, following};
@@ -148,10 +148,10 @@ impl Component for Board {
     fn update(&mut self, ctx: &Context<Self>, msg: BoardMsg) -> bool {
         let lens = self.lens;
         let is_new = match msg {
-            BoardMsg::Down(event) => self.down(ctx, &event),
-            BoardMsg::Move(event) => self.moved(ctx, &event),
-            BoardMsg::Up(event) => self.up(ctx, &event),
-            BoardMsg::Leave(event) => self.leave(ctx, &event),
+            BoardMsg::Down(event) => self.pointer_down(ctx, &event),
+            BoardMsg::Move(event) => self.pointer_moved(ctx, &event),
+            BoardMsg::Up(event) => self.pointer_up(ctx, &event),
+            BoardMsg::Leave(event) => self.pointer_left(ctx, &event),
             BoardMsg::Click(event) => self.click(ctx, &event),
             BoardMsg::Menu(event) => self.menu(ctx, &event),
             BoardMsg::Key(event) => self.key(ctx, &event),
@@ -169,7 +169,7 @@ impl Component for Board {
             BoardMsg::Settle => {
                 self.settling = None;
                 self.places.settle();
-                self.look(ctx, true);
+                self.apply_zoom(ctx, true);
                 self.advance_layout(ctx);
                 true
             }
@@ -191,7 +191,7 @@ impl Component for Board {
             }
         };
         if self.lens != lens {
-            self.look(ctx, true);
+            self.apply_zoom(ctx, true);
         }
         is_new
     }
@@ -260,7 +260,7 @@ impl Component for Board {
                             is_passive={props.side == Some(Side::Other)}
                         />
                     }
-                    { self.drawn(props, *size) }
+                    { self.stroke_in_progress(props, *size) }
                     <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true" />
                     if is_large || has_rings { { self.names(props, *size) } }
                     { self.node_actions(props, *size).unwrap_or_else(|| self.tip(props, *size)) }
@@ -339,7 +339,7 @@ impl Board {
                 });
             }
         }
-        self.look(ctx, has_changed);
+        self.apply_zoom(ctx, has_changed);
         self.advance_layout(ctx);
         let has_titles =
             wants_titles(picture) && have_room(&picture.moving.titles(), *size, picture.text);
@@ -358,7 +358,7 @@ impl Board {
                 _next: next_glide(ctx),
             })
         });
-        self.look(ctx, true);
+        self.apply_zoom(ctx, true);
     }
 
     fn advance_layout(&mut self, ctx: &Context<Self>) {
@@ -369,7 +369,7 @@ impl Board {
     }
 
     /// Applies the zoom to the positions.
-    fn look(&mut self, ctx: &Context<Self>, has_changed: bool) {
+    fn apply_zoom(&mut self, ctx: &Context<Self>, has_changed: bool) {
         let BoardProps { picture, size, .. } = ctx.props();
         if has_changed {
             let whole = &self.places.whole;
@@ -395,7 +395,7 @@ impl Board {
         });
         let mut named = names(picture, &self.seen, self.lens, *size, &first);
         if !self.places.radii.is_empty() {
-            only_first(&mut named, picture, &self.seen, self.lens, &first);
+            name_first_nodes(&mut named, picture, &self.seen, self.lens, &first);
         }
         if *self.named != named {
             self.named = Rc::new(named);

@@ -150,7 +150,7 @@ impl Inks {
         })
     }
 
-    fn look(&self, colour: usize, mark: PacketMark, is_copy: bool, size: f64) -> MarkStyle {
+    fn style_of(&self, colour: usize, mark: PacketMark, is_copy: bool, size: f64) -> MarkStyle {
         let (colour, ground) = (self.messages[colour], self.ground);
         let (inside, outline) = if is_copy {
             (ground, colour)
@@ -177,7 +177,7 @@ fn thickness(size: f64, is_copy: bool) -> f64 {
 }
 
 /// A message with its position, its direction and its size relative to the others.
-struct Seen<'a> {
+struct PlacedMessage<'a> {
     dot: &'a Dot,
     place: (f64, f64),
     along: (f64, f64),
@@ -262,8 +262,8 @@ impl Brush {
         };
         self.context
             .clear_rect(0.0, 0.0, scene.size.0, scene.size.1);
-        let seen: Vec<Seen<'_>> = (dots.iter())
-            .filter_map(|dot| Self::seen(dot, scene, highlight, size))
+        let seen: Vec<PlacedMessage<'_>> = (dots.iter())
+            .filter_map(|dot| Self::placed(dot, scene, highlight, size))
             .collect();
         let is_arrow = |dot: &Dot| scene.is_still && !dot.is_lost;
         let moving = (seen.iter()).filter(|seen| !seen.dot.is_lost && !is_arrow(seen.dot));
@@ -272,10 +272,10 @@ impl Brush {
                 ink.wipe();
                 for it in moving {
                     let (mark, is_copy) = (it.dot.mark, it.dot.is_copy);
-                    let look = inks.look(it.colour, mark, is_copy, size * it.larger);
+                    let look = inks.style_of(it.colour, mark, is_copy, size * it.larger);
                     ink.print(it.place, &look);
                 }
-                put(&self.context, ink);
+                put_image(&self.context, ink);
             }
             _ => {
                 self.make_stamps(size);
@@ -309,7 +309,7 @@ impl Brush {
     }
 
     /// Covers messages with their titles, unless those would cover a node. Of two that would overlap, the older one has its title.
-    fn draw_titles(&self, seen: &[Seen<'_>], titles: &Titles, scene: &PictureScene) {
+    fn draw_titles(&self, seen: &[PlacedMessage<'_>], titles: &Titles, scene: &PictureScene) {
         /// The shortest way with a label, in CSS pixels. On a shorter one it would cover a name.
         const WAY_MIN: f64 = 44.0;
         let (seats, disc) = (&scene.seating.seats, scene.seating.disc());
@@ -334,12 +334,12 @@ impl Brush {
     }
 
     /// Returns a message's position, unless it is outside the picture. The news of the node at `highlight` is larger.
-    fn seen<'a>(
+    fn placed<'a>(
         dot: &'a Dot,
         scene: &PictureScene,
         highlight: Option<usize>,
         size: f64,
-    ) -> Option<Seen<'a>> {
+    ) -> Option<PlacedMessage<'a>> {
         let is_arrow = scene.is_still && !dot.is_lost;
         let progress = if is_arrow { 0.5 } else { dot.progress };
         let (from, to, progress) = journey(&scene.seating, &Dot { progress, ..*dot })?;
@@ -361,7 +361,7 @@ impl Brush {
                 )
             }
         };
-        Some(Seen {
+        Some(PlacedMessage {
             dot,
             place: (x, y),
             along,
@@ -402,7 +402,7 @@ impl Brush {
 }
 
 /// Replaces the canvas's content with an image.
-fn put(context: &Context, ink: &Raster) {
+fn put_image(context: &Context, ink: &Raster) {
     let (pixels, width, rows) = ink.image();
     if rows.is_empty() {
         return;

@@ -38,8 +38,13 @@ pub(super) struct LinkLayer {
     drawn: Option<PictureScene>,
 }
 
-/// A style for marked links: colour, dashes, width, and a filter.
-type Special<'a> = (&'a str, &'static [f64], f64, fn(&LinkMark) -> bool);
+/// The style of the links that have a mark.
+struct LinkStyle<'a> {
+    colour: &'a str,
+    dash: &'static [f64],
+    width: f64,
+    applies_to: fn(&LinkMark) -> bool,
+}
 
 impl LinkLayer {
     pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
@@ -81,14 +86,22 @@ impl LinkLayer {
         self.lines(scene, plain, &self.colours.border, 1.0);
         self.ways(scene);
         self.context.set_global_alpha(1.0);
-        for (colour, dash, wide, is_meant) in self
-            .specials()
+        for style in self
+            .link_styles()
             .into_iter()
             .skip(usize::from(scene.has_rings))
         {
-            let marked = snapshot.marks.iter().filter(|mark| is_meant(mark));
-            self.dash(dash);
-            self.lines(scene, marked.map(|mark| mark.link), colour, wide);
+            let marked = snapshot
+                .marks
+                .iter()
+                .filter(|mark| (style.applies_to)(mark));
+            self.dash(style.dash);
+            self.lines(
+                scene,
+                marked.map(|mark| mark.link),
+                style.colour,
+                style.width,
+            );
         }
         self.dash(&[]);
         if let Some(selected) = selected {
@@ -127,16 +140,32 @@ impl LinkLayer {
     }
 
     /// Returns the styles for marked links: first for those with a role, which rings leave out, then for faults.
-    fn specials(&self) -> [Special<'_>; 4] {
+    fn link_styles(&self) -> [LinkStyle<'_>; 4] {
         [
-            (&self.colours.up, &[], 1.8, LinkMark::is_of_use),
-            (&self.colours.frozen, &[8.0, 3.0], 1.6, |mark| {
-                mark.is_slow() && !mark.is_cut() && !mark.is_held()
-            }),
-            (&self.colours.frozen, &[3.0, 3.0], 2.0, |mark| {
-                mark.is_held() && !mark.is_cut()
-            }),
-            (&self.colours.dead, &[2.0, 6.0], 1.6, LinkMark::is_cut),
+            LinkStyle {
+                colour: &self.colours.up,
+                dash: &[],
+                width: 1.8,
+                applies_to: LinkMark::is_of_use,
+            },
+            LinkStyle {
+                colour: &self.colours.frozen,
+                dash: &[8.0, 3.0],
+                width: 1.6,
+                applies_to: |mark| mark.is_slow() && !mark.is_cut() && !mark.is_held(),
+            },
+            LinkStyle {
+                colour: &self.colours.frozen,
+                dash: &[3.0, 3.0],
+                width: 2.0,
+                applies_to: |mark| mark.is_held() && !mark.is_cut(),
+            },
+            LinkStyle {
+                colour: &self.colours.dead,
+                dash: &[2.0, 6.0],
+                width: 1.6,
+                applies_to: LinkMark::is_cut,
+            },
         ]
     }
 

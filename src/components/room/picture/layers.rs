@@ -61,7 +61,7 @@ impl Layers {
         canvases: [Option<HtmlCanvasElement>; 3],
     ) {
         let mut inner = self.0.borrow_mut();
-        let is_new = inner.make(&scene, canvases);
+        let is_new = inner.renew_layers(&scene, canvases);
         let old = inner.scene.replace(scene);
         let scene = inner.scene.as_ref();
         let moved = !matches!((&old, scene), (Some(old), Some(new)) if Rc::ptr_eq(&old.seating, &new.seating));
@@ -87,7 +87,7 @@ impl Layers {
 
 impl LayerState {
     /// Creates new layers if something they depend on has changed; returns whether it did.
-    fn make(
+    fn renew_layers(
         &mut self,
         scene: &PictureScene,
         [links, nodes, messages]: [Option<HtmlCanvasElement>; 3],

@@ -323,7 +323,7 @@ fn Disc(props: &DiscProps) -> Html {
             })),
             Status::Up,
         ) => lettering(figure.to_string(), radius),
-        _ => inside(node, radius),
+        _ => status_sign(node, radius),
     };
     html! {
         <g
@@ -451,7 +451,7 @@ fn lettering(text: String, radius: f64) -> Html {
 }
 
 /// The initial of a node that is up, a snowflake if it is frozen, a cross if it is dead.
-fn inside(node: &NodeView, radius: f64) -> Html {
+fn status_sign(node: &NodeView, radius: f64) -> Html {
     let sign =
         |d: String, wide: f64| html! { <path class="sign" {d} stroke-width={px(wide.max(1.2))} /> };
     match node.status {

@@ -160,7 +160,7 @@ impl Places {
                 self.at_rest.clear();
                 self.force = None;
             }
-            self.set_forces_to_work(&key.nodes, snapshot);
+            self.start_force_layout(&key.nodes, snapshot);
         } else {
             self.force = None;
         }
@@ -168,7 +168,7 @@ impl Places {
         self.place();
     }
 
-    fn set_forces_to_work(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
+    fn start_force_layout(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
         let place = |id| self.at_rest.get(id).copied();
         let known: Vec<Option<Spot>> = nodes.iter().map(place).collect();
         let count = known.iter().flatten().count();
@@ -533,7 +533,7 @@ pub(super) fn names(
 /// Names the `first` nodes of a picture with rings even where that covers a disc. In a large room the others have no
 /// names until the picture is enlarged: a few at random would only hide the news.
 #[inline(never)]
-pub(super) fn only_first(
+pub(super) fn name_first_nodes(
     named: &mut [Naming],
     picture: &PictureProps,
     seen: &Seating,

@@ -89,7 +89,7 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
             written.push(title);
         }
         if let Some(kind) = MESSAGES.iter().position(|kind| kind.0 == class) {
-            put_mark(&mut marks[kind], dot, spot, radius);
+            append_mark(&mut marks[kind], dot, spot, radius);
         }
     }
     let marks = MESSAGES.iter().zip(marks);
@@ -143,7 +143,7 @@ fn position(props: &MessagesProps, dot: &Dot) -> (Spot, impl Fn(f64) -> Spot + u
 }
 
 /// Appends the shape of a message to a path.
-fn put_mark(path: &mut String, dot: &Dot, Spot { x, y }: Spot, radius: f64) {
+fn append_mark(path: &mut String, dot: &Dot, Spot { x, y }: Spot, radius: f64) {
     let mut corners = |corners: [(f64, f64); 4], letters: &str| {
         for ((dx, dy), letter) in corners.into_iter().zip(letters.chars()) {
             put_place(path, letter, (x + dx * radius, y + dy * radius));

@@ -233,9 +233,9 @@ fn a_mesh_and_a_tree_are_groups_of_peers() {
 
 #[test]
 fn a_large_room_has_only_the_card_of_the_selected_node() {
-    assert_eq!(cards("new 24", None).0.len(), 24);
-    assert_eq!(cards("new 25", None).0.len(), 0);
+    assert_eq!(cards("new 24", None).cards.len(), 24);
+    assert_eq!(cards("new 25", None).cards.len(), 0);
     let cards = cards("new 25", Some(NodeId(8007)));
-    let sizes = cards.0.iter().map(|card| (card.id, card.table.len()));
+    let sizes = cards.cards.iter().map(|card| (card.id, card.table.len()));
     assert_eq!(sizes.collect::<Vec<_>>(), [(NodeId(8007), 25)]);
 }

@@ -27,7 +27,7 @@ impl Board {
             .nearest(place, (self.seen.disc() * HALO).max(12.0))
     }
 
-    pub(super) fn down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn pointer_down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let place = self.at(event);
         self.is_click_over = false;
         self.pointers.retain(|(id, _)| *id != event.pointer_id());
@@ -54,20 +54,20 @@ impl Board {
             }
         };
         if self.tool != Tool::Select {
-            self.hold_on(event);
+            self.capture_pointer(event);
         }
         true
     }
 
     /// Captures a pointer, so that its events keep coming outside the picture.
-    fn hold_on(&self, event: &PointerEvent) {
+    fn capture_pointer(&self, event: &PointerEvent) {
         if let Some(element) = self.picture.cast::<web_sys::Element>() {
             // This fails only if the pointer was released meanwhile.
             let _ = element.set_pointer_capture(event.pointer_id());
         }
     }
 
-    pub(super) fn moved(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn pointer_moved(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let place = self.at(event);
         if self.pointers.len() == 2 {
             return self.pinch(ctx, event.pointer_id(), place);
@@ -79,7 +79,7 @@ impl Board {
                 if distance(from, place) < DRAG_FROM || self.lens == Viewport::default() {
                     return false;
                 }
-                self.hold_on(event);
+                self.capture_pointer(event);
                 self.drag(ctx, from, place)
             }
             Gesture::Moving(from) => self.drag(ctx, from, place),
@@ -131,7 +131,7 @@ impl Board {
         true
     }
 
-    pub(super) fn up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         self.pointers.retain(|(id, _)| *id != event.pointer_id());
         let place = self.at(event);
         let gesture = std::mem::replace(&mut self.gesture, Gesture::Nothing);
@@ -153,7 +153,7 @@ impl Board {
         true
     }
 
-    pub(super) fn leave(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn pointer_left(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         if event.type_() == "pointercancel" {
             self.pointers.clear();
             self.gesture = Gesture::Nothing;
@@ -251,7 +251,7 @@ impl Board {
                 };
                 self.lens = self.lens.moved(x, y, size);
             }
-            (Some(way), _) => self.walk(ctx, way),
+            (Some(way), _) => self.move_focus(ctx, way),
             (None, "+" | "=") => self.zoom(ctx, ZOOM_STEP),
             (None, "-" | "_") => self.zoom(ctx, 1.0 / ZOOM_STEP),
             (None, "0") => self.zoom(ctx, 0.0),
@@ -262,7 +262,7 @@ impl Board {
     }
 
     /// Moves from the focused node to its neighbour in a direction.
-    fn walk(&mut self, ctx: &Context<Self>, way: Direction) {
+    fn move_focus(&mut self, ctx: &Context<Self>, way: Direction) {
         let picture = &ctx.props().picture;
         let nodes = &picture.snapshot.nodes;
         let from = self.selected_at(picture).unwrap_or(0);
@@ -340,7 +340,7 @@ impl Board {
         })
     }
 
-    fn give(&self, ctx: &Context<Self>, lines: Result<Vec<String>, String>) {
+    fn give_commands(&self, ctx: &Context<Self>, lines: Result<Vec<String>, String>) {
         let dispatch = &ctx.props().picture.dispatch;
         match lines {
             Ok(lines) => {
@@ -357,12 +357,12 @@ impl Board {
             return;
         }
         let lines = self.with_paper(&ctx.props().picture.snapshot, |paper| paper.cut(stroke));
-        self.give(ctx, lines);
+        self.give_commands(ctx, lines);
     }
 
     fn link(&self, ctx: &Context<Self>, from: usize, to: usize) {
         let line = self.with_paper(&ctx.props().picture.snapshot, |paper| paper.link(from, to));
-        self.give(ctx, Ok(line.into_iter().collect()));
+        self.give_commands(ctx, Ok(line.into_iter().collect()));
     }
 
     fn paint(&mut self, ctx: &Context<Self>, node: Option<usize>, paints: bool) -> bool {
@@ -384,7 +384,7 @@ impl Board {
         if line.is_ok() {
             self.painted.clear();
         }
-        self.give(ctx, line.map(|line| vec![line]));
+        self.give_commands(ctx, line.map(|line| vec![line]));
         true
     }
 }

@@ -110,7 +110,7 @@ impl Board {
     }
 
     /// The stroke in progress: a line and the links it crosses, a new link, or painted nodes.
-    pub(super) fn drawn(&self, props: &PictureProps, size: Size) -> Html {
+    pub(super) fn stroke_in_progress(&self, props: &PictureProps, size: Size) -> Html {
         let seats = &self.seen.seats;
         let line = |class: &'static str, (a, b): Stroke| {
             html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
