@@ -1,71 +1,52 @@
 //! Scripts that report which of their lines run.
 
+use super::Tokens;
+
 /// The function that reports a line. The engine has it for all scripts, and only marked ones call it.
 pub(super) const RAN: &str = "__ran";
+/// The words that continue a statement after a block.
+const CONTINUATIONS: [&str; 3] = ["else", "catch", "until"];
 
 /// Returns a script whose functions report their first line, and each line that begins with a statement.
 ///
-/// This reads braces and semicolons only. Where it takes a part of an expression for a statement, the result cannot be compiled.
-pub(super) fn marked(source: &str) -> String {
-    let mut out = String::with_capacity(source.len() * 2);
-    let mut depth = 0_usize;
-    // The last two characters of the program, without spaces and comments.
-    let mut last = [' '; 2];
-    for (place, line) in source.lines().enumerate() {
-        let report = format!("{RAN}({}); ", place + 1);
-        let mut is_first = true;
-        let mut rest = line;
-        while let Some(c) = rest.chars().next() {
-            let length = match c {
-                '/' if rest.starts_with("//") => rest.len(),
-                '"' | '\'' | '`' => text_length(rest),
-                _ => c.len_utf8(),
-            };
-            let (token, after) = rest.split_at(length);
-            if !c.is_whitespace() && !token.starts_with("//") {
-                let is_block = last[1] == '{' && last[0] != '#';
-                let begins = is_block || matches!(last[1], ';' | '}');
-                if is_first && depth > 0 && begins && begins_statement(rest) {
-                    out.push_str(&report);
-                }
-                is_first = false;
-                last = [last[1], c];
-            }
-            out.push_str(token);
-            match c {
-                '{' => {
-                    if depth == 0 && last[0] != '#' {
-                        out.push_str(&report);
-                    }
-                    depth += 1;
-                }
-                '}' => depth = depth.saturating_sub(1),
-                _ => {}
-            }
-            rest = after;
-        }
-        out.push('\n');
+/// This goes by braces and semicolons. Where it takes a part of an expression for a statement, the result cannot be compiled.
+pub(super) fn with_line_reports(source: &str) -> String {
+    let tokens = Tokens::of(source);
+    let (mut marked, mut copied) = (String::with_capacity(source.len() * 2), 0);
+    for (index, token) in tokens.all.iter().enumerate() {
+        let report_at = if token.text == "{" && token.depth == 0 {
+            token.at + 1
+        } else if begins_line_with_statement(&tokens, index) {
+            token.at
+        } else {
+            continue;
+        };
+        marked += &format!(
+            "{}{RAN}({}); ",
+            &source[copied..report_at],
+            token.place.line
+        );
+        copied = report_at;
     }
-    out
+    marked + &source[copied..]
 }
 
-/// Returns whether a line can begin with a statement.
-fn begins_statement(line: &str) -> bool {
-    let is_word = line.starts_with(|c: char| c.is_alphabetic() || matches!(c, '_' | '#'));
-    let goes_on = ["else", "catch", "until"];
-    is_word && !goes_on.iter().any(|word| line.starts_with(word)) && !line.contains("=>")
-}
-
-/// Returns the length of a text in quotes, up to the end of the line if it does not end there.
-fn text_length(rest: &str) -> usize {
-    let quote = rest.chars().next();
-    let mut is_escaped = false;
-    let end = rest.char_indices().skip(1).find(|(_, c)| {
-        let ends = !is_escaped && Some(*c) == quote;
-        is_escaped = !is_escaped && *c == '\\';
-        ends
-    });
-    end.map_or(rest.len(), |(at, c)| at + c.len_utf8())
+fn begins_line_with_statement(tokens: &Tokens<'_>, index: usize) -> bool {
+    let (token, Some(previous)) = (&tokens.all[index], tokens.all[..index].last()) else {
+        return false;
+    };
+    let is_word = token
+        .text
+        .starts_with(|c: char| c.is_alphabetic() || matches!(c, '_' | '#'));
+    let mut rest_of_line = tokens.all[index..]
+        .iter()
+        .take_while(|other| other.place.line == token.place.line);
+    token.depth > 0
+        && previous.place.line < token.place.line
+        && matches!(previous.text, "{" | ";" | "}")
+        && is_word
+        && !CONTINUATIONS.contains(&token.text)
+        && rest_of_line.all(|other| other.text != "=>")
 }
 
 #[cfg(test)]
@@ -77,7 +58,7 @@ mod tests {
         let source = "// { a comment\nfn on_timer() {\n    let m = #{\n        a: 1,\n        b: \"; }\"\n    };\n    \
             if m.a > 1 {\n        f(m);\n    }\n    else { g(); }\n    switch m \
             {\n        1 => f(1),\n        _ => ()\n    }\n    #{ a: 1 }\n}\nfn f(m) { }\n";
-        let marked = marked(source);
+        let marked = with_line_reports(source);
         let lines: Vec<usize> = marked
             .split(RAN)
             .skip(1)
@@ -85,5 +66,12 @@ mod tests {
             .collect();
         assert_eq!(lines, [2, 3, 7, 8, 11, 15, 17], "{marked}");
         assert_eq!(marked.lines().count(), source.lines().count());
+    }
+
+    #[test]
+    fn texts_and_comments_are_left_alone_and_words_count_whole() {
+        let source = "fn f() { /* } */\nlet text = `a;\nb`;\ncatch_up(\"=>\");\n}";
+        let wanted = "fn f() {__ran(1);  /* } */\n__ran(2); let text = `a;\nb`;\n__ran(4); catch_up(\"=>\");\n}";
+        assert_eq!(with_line_reports(source), wanted);
     }
 }

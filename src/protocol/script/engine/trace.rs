@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::tokens::Tokens;
 use super::{Call, Program, Turn};
-use crate::protocol::script::marked::marked;
+use crate::protocol::script::marked::with_line_reports;
 use crate::protocol::script::values::{port_of, to_json};
 
 /// The function around each condition. The engine has it for all scripts, and only such copies call it.
@@ -56,7 +56,11 @@ impl Call {
 impl Program {
     /// Returns the copy that reports; `None` if the text cannot be read well enough for that.
     pub(super) fn traced(&self) -> Option<&Self> {
-        let build = |source: &str| Self::build(&self.name, &marked(source)).ok().map(Box::new);
+        let build = |source: &str| {
+            Self::build(&self.name, &with_line_reports(source))
+                .ok()
+                .map(Box::new)
+        };
         let build = || build(&with_conditions(&self.source)).or_else(|| build(&self.source));
         self.traced.get_or_init(build).as_deref()
     }
