@@ -131,7 +131,7 @@ fn link_to(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> Comma
 }
 
 /// Returns the number of nodes that join in some lines.
-pub(super) fn joins(lines: &[Line]) -> NodeIndex {
+pub(super) fn join_count(lines: &[Line]) -> NodeIndex {
     lines
         .iter()
         .filter(|line| matches!(line.action, Action::Join(_)))
@@ -224,7 +224,7 @@ impl Case {
         };
         vec![match self.lines[index].action {
             Action::Join(peer) => {
-                return self.join_commands(joins(&self.lines[..index]), peer, subject);
+                return self.join_commands(join_count(&self.lines[..index]), peer, subject);
             }
             Action::Lag(ends, latency) => {
                 return self.lag_commands(ends, Span::from_millis(latency));

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::expectation::Expectation;
-use super::fairness::running;
+use super::fairness::living_nodes;
 use super::files::{lines, link};
 use super::plan::Plan;
 use super::replay::{Replay, Step};
@@ -69,7 +69,7 @@ struct Sentence {
 pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     let replay_failure = || {
         Replay::of(subject, plan, failure.at, &|replay| {
-            shows(replay, &failure.symptom, subject)
+            has_reached_symptom(replay, &failure.symptom, subject)
         })
     };
     let replay = replay_failure();
@@ -99,7 +99,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     {
         opening.push(UNREPEATABLE.to_owned());
     }
-    let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.stretch());
+    let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.rounds_per_second());
     let mut sentences = story.in_order(opening, conclusion, pause);
     let until = diagram_end(
         sentences.last().map_or(SimTime::ZERO, |last| last.at),
@@ -118,7 +118,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     );
     let node = step
         .and_then(|step| step.node)
-        .or(running(&replay.room).first().copied());
+        .or(living_nodes(&replay.room).first().copied());
     let port = node.and_then(NodeId::port).unwrap_or_default();
     let title = format!(
         "A test for this bug: {}",
@@ -150,7 +150,11 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
 }
 
 /// Returns whether a replay has come to a symptom that shows in one event.
-fn shows(Replay { room, steps, .. }: &Replay, symptom: &Symptom, subject: &Subject) -> bool {
+fn has_reached_symptom(
+    Replay { room, steps, .. }: &Replay,
+    symptom: &Symptom,
+    subject: &Subject,
+) -> bool {
     match symptom {
         Symptom::Mistake { entry } => room.journal().length() > *entry,
         Symptom::OlderRow(change) => steps

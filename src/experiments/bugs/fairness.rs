@@ -10,7 +10,7 @@ use crate::simulation::{Simulation, Status};
 pub(super) const HOPS_MAX: u8 = 8;
 
 /// Returns the nodes that are not dead.
-pub(super) fn running(run: &Simulation) -> Vec<NodeId> {
+pub(super) fn living_nodes(run: &Simulation) -> Vec<NodeId> {
     let members = run.members().iter();
     let running = members.filter(|(_, member)| member.status != Status::Dead);
     running.map(|(id, _)| id).collect()
@@ -18,7 +18,7 @@ pub(super) fn running(run: &Simulation) -> Vec<NodeId> {
 
 /// Returns whether the faults are over, and a short chain of peers leads from each running node to each other.
 pub(super) fn has_to_agree(run: &Simulation) -> bool {
-    let nodes = running(run);
+    let nodes = living_nodes(run);
     let reaches_all = |from: &NodeId| {
         let mut unreached: Vec<NodeId> = nodes.iter().copied().filter(|id| id != from).collect();
         let mut next = VecDeque::from([(*from, 0)]);
@@ -29,13 +29,13 @@ pub(super) fn has_to_agree(run: &Simulation) -> bool {
         unreached.is_empty()
     };
     // A node on its own still has to notice that the others are gone.
-    let is_company = nodes.len() > 1 || run.script_question().is_some();
-    are_faults_over(run) && is_company && nodes.iter().all(reaches_all)
+    let has_something_to_agree_on = nodes.len() > 1 || run.script_question().is_some();
+    are_faults_over(run) && has_something_to_agree_on && nodes.iter().all(reaches_all)
 }
 
 /// Returns whether each running node is a peer of each other.
 pub(super) fn all_know_all(run: &Simulation) -> bool {
-    let nodes = running(run);
+    let nodes = living_nodes(run);
     let knows_all = |from: &NodeId| {
         nodes
             .iter()

@@ -3,7 +3,8 @@
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
 use super::case::{
-    Action, COMPLETE, Case, Fate, LINE, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES, joins,
+    Action, COMPLETE, Case, Fate, LINE, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES,
+    join_count,
 };
 use super::fairness::HOPS_MAX;
 use super::faults::{Fault, Faults};
@@ -199,7 +200,7 @@ impl<'a> Draft<'a> {
         self.case.lines.push(Line { at, action });
     }
 
-    fn node(&mut self) -> NodeIndex {
+    fn pick_node(&mut self) -> NodeIndex {
         if self.draws.one_in(2) {
             self.busy
         } else {
@@ -208,23 +209,23 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns a span up to `most`, in steps that are fine enough for races between messages.
-    fn span(&mut self, most: u64) -> u64 {
+    fn pick_span(&mut self, most: u64) -> u64 {
         let step = if self.round >= 500 { 50 } else { 1 };
         self.draws.between(0, most / step) * step
     }
 
     /// Returns an instant; often one close to another command, where races are.
-    fn instant(&mut self) -> u64 {
+    fn pick_instant(&mut self) -> u64 {
         let times = self.case.lines.iter().map(|line| line.at);
         let times: Vec<u64> = times.filter(|at| *at > 0).collect();
         if times.is_empty() || self.draws.one_in(2) {
             let most = self
                 .draws
                 .pick(&[self.case.end.min(3 * self.round), self.case.end]);
-            return self.span(most);
+            return self.pick_span(most);
         }
         let (other, most) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
-        let apart = self.span(self.round / most);
+        let apart = self.pick_span(self.round / most);
         if self.draws.one_in(3) {
             other.saturating_sub(apart)
         } else {
@@ -233,14 +234,17 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns the beginning and the end of an outage.
-    fn outage(&mut self) -> (u64, u64) {
-        let (from, end) = (self.instant(), self.case.end);
+    fn pick_outage(&mut self) -> (u64, u64) {
+        let (from, end) = (self.pick_instant(), self.case.end);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
         if end >= LONG_ROUNDS * self.round && self.draws.one_in(3) {
-            return (self.span(self.round / 2), end - self.span(end / 2));
+            return (
+                self.pick_span(self.round / 2),
+                end - self.pick_span(end / 2),
+            );
         }
         let most = self.draws.pick(&[self.round / 4, 2 * self.round, end, end]);
-        let until = from + self.span(most);
+        let until = from + self.pick_span(most);
         (from, until.min(end.max(from) + self.round))
     }
 
@@ -264,7 +268,7 @@ impl<'a> Draft<'a> {
     }
 
     fn add_request(&mut self, question: Question) {
-        let (at, node) = (self.instant(), self.node());
+        let (at, node) = (self.pick_instant(), self.pick_node());
         let value = match question {
             // Equal values show a counter that takes them for duplicates.
             Question::Sum => self.draws.between(1, 5),
@@ -275,14 +279,14 @@ impl<'a> Draft<'a> {
     }
 
     fn add_favourite(&mut self) {
-        let (at, node) = (self.instant(), self.node());
+        let (at, node) = (self.pick_instant(), self.pick_node());
         let title = self.draws.between(1, TITLES.len() as u64) as usize - 1;
         self.add(at, Action::Book(node, title));
     }
 
     fn add_favourites(&mut self) {
         if self.draws.one_in(8) {
-            let (from, until) = self.outage();
+            let (from, until) = self.pick_outage();
             let every = (self.round / self.draws.pick(&[1, 2, 4, 10])).max(100);
             // The first comes after a whole period.
             let until = (until + 2 * every).min(from + every * 300 / u64::from(self.case.nodes));
@@ -296,10 +300,10 @@ impl<'a> Draft<'a> {
 
     /// Adds one fault.
     pub(super) fn add_one(&mut self, fault: Fault) {
-        let (node, (from, until)) = (self.node(), self.outage());
+        let (node, (from, until)) = (self.pick_node(), self.pick_outage());
         let (begin, end) = match fault {
             Fault::Loss | Fault::Duplicate | Fault::Reorder => {
-                let (link, most) = (self.draws.pick(&self.links), self.messages());
+                let (link, most) = (self.draws.pick(&self.links), self.guess_messages_on_link());
                 let first = self.draws.mostly_small(most);
                 let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
                 let count = if self.is_brief(fault) { 1 } else { count };
@@ -369,7 +373,7 @@ impl<'a> Draft<'a> {
     }
 
     fn add_join(&mut self, at: u64, peer: NodeIndex) {
-        if self.case.nodes + joins(&self.case.lines) < self.subject.nodes {
+        if self.case.nodes + join_count(&self.case.lines) < self.subject.nodes {
             self.add(at, Action::Join(peer));
         }
     }
@@ -404,7 +408,10 @@ impl<'a> Draft<'a> {
             }
             return;
         }
-        let (percent, last) = (self.draws.pick(&[10, 25, 50, 75]), self.messages());
+        let (percent, last) = (
+            self.draws.pick(&[10, 25, 50, 75]),
+            self.guess_messages_on_link(),
+        );
         let first = if self.draws.one_in(2) {
             1
         } else {
@@ -423,7 +430,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns a guess at the number of messages on a link during the time with faults.
-    fn messages(&mut self) -> u64 {
+    fn guess_messages_on_link(&mut self) -> u64 {
         let rounds = (self.case.end / self.round).max(2);
         let nodes = u64::from(self.case.nodes);
         self.draws
@@ -435,12 +442,12 @@ impl<'a> Draft<'a> {
             Fault::Loss => Fate::Lost,
             Fault::Duplicate => Fate::Duplicated,
             _ if self.is_brief(fault) => {
-                Fate::Delayed(self.span(self.round / 2).max(self.round / 8).max(1))
+                Fate::Delayed(self.pick_span(self.round / 2).max(self.round / 8).max(1))
             }
             _ => {
                 let most = [self.round / 4, self.round, 3 * self.round, self.case.end];
                 let most = self.draws.pick(&most);
-                Fate::Delayed(self.span(most) + 50)
+                Fate::Delayed(self.pick_span(most) + 50)
             }
         };
         let messages = MessageFault {

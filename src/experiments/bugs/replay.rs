@@ -515,17 +515,17 @@ impl Replay {
 
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
     pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
-        self.says(sent, news) || self.taught(sent).any(|taught| taught == news)
+        self.shows_news(sent, news) || self.learned_from(sent).any(|taught| taught == news)
     }
 
     /// Returns what the receiver of a message has learned from it.
-    pub(super) fn taught(&self, sent: &Sent) -> impl Iterator<Item = News> {
+    pub(super) fn learned_from(&self, sent: &Sent) -> impl Iterator<Item = News> {
         let arrival = sent.arrival().into_iter();
         arrival.flat_map(|step| self.steps[step].learned())
     }
 
     /// Returns whether the form of a message shows that news.
-    pub(super) fn says(&self, sent: &Sent, news: News) -> bool {
+    pub(super) fn shows_news(&self, sent: &Sent, news: News) -> bool {
         let packet = &sent.flight.packet;
         if packet.rumors().iter().any(|rumor| News::of(rumor) == news) {
             return true;

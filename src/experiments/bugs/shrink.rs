@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id, joins};
+use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id, join_count};
 use super::faults::{Fault, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
@@ -123,7 +123,7 @@ struct Size {
 impl Size {
     fn of(case: &Case) -> Self {
         let mut size = Self {
-            nodes: case.nodes + joins(&case.lines),
+            nodes: case.nodes + join_count(&case.lines),
             lines: case.length(),
             topology: case.topology,
             ..Self::default()

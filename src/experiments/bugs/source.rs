@@ -55,7 +55,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns `line 13`, with its text if that is short.
-    pub(super) fn cite(&self, line: usize) -> String {
+    pub(super) fn cite_line(&self, line: usize) -> String {
         self.cite_first_short(line, &[self.line(line)])
     }
 
@@ -207,7 +207,7 @@ mod tests {
         assert!(!source.can_change(4, "count"));
         assert_eq!(Vec::from_iter(source.fields_in_condition(3)), ["sent"]);
         assert_eq!(
-            source.cite(2),
+            source.cite_line(2),
             r#"line 2 (`if "ack" == m.kind { print("a && b // .ttl"); }`)"#
         );
     }

@@ -192,7 +192,7 @@ impl Subject {
     }
 
     /// Returns how many rounds last at least a second: the timers of a protocol do not get shorter with its rounds.
-    pub(super) fn stretch(&self) -> u64 {
+    pub(super) fn rounds_per_second(&self) -> u64 {
         1_000_u64.div_ceil(self.round_ms)
     }
 
@@ -211,7 +211,7 @@ impl Subject {
         }
         run.apply(&Command::NewMany { count, join: None }).ok()?;
         let (mut last, mut sent) = (0, 0);
-        let step = Span::from_millis(self.round_ms * self.stretch());
+        let step = Span::from_millis(self.round_ms * self.rounds_per_second());
         for rounds in 1..=WATCHED_ROUNDS {
             let work = WATCHED_WORK.saturating_sub(run.work());
             if run.run_until(run.now() + step, work) == Ran::OutOfWork
@@ -236,7 +236,7 @@ impl Subject {
                 last = rounds;
             }
         }
-        (last <= SILENT_AFTER_MAX).then_some(last * self.stretch())
+        (last <= SILENT_AFTER_MAX).then_some(last * self.rounds_per_second())
     }
 }
 

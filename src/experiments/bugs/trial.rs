@@ -62,7 +62,7 @@ pub(super) struct Trial {
     round_ends_at: SimTime,
     wait: Wait,
     /// The latest command, lost or duplicated message, or arrival of a delayed one, which may be still to come.
-    last_fault_at: SimTime,
+    last_disturbance_at: SimTime,
 }
 
 /// How far time has passed in a step.
@@ -87,7 +87,7 @@ impl Trial {
             tables: Tables::default(),
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),
             wait: Wait::default(),
-            last_fault_at: SimTime::ZERO,
+            last_disturbance_at: SimTime::ZERO,
         }
     }
 
@@ -190,7 +190,7 @@ impl Trial {
         self.accepted.push(true);
         self.accepted[index] = is_fair && self.room.simulation.apply(command).is_ok();
         if self.accepted[index] {
-            self.last_fault_at = self.last_fault_at.max(self.room.now());
+            self.last_disturbance_at = self.last_disturbance_at.max(self.room.now());
             self.note_delays();
             self.restart_wait();
         }

@@ -120,13 +120,13 @@ impl<'a> WhatIf<'a> {
         is_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<CriticalCondition> {
         let candidates = self.candidates(steps);
-        let before = self.before(candidates.iter().map(|candidate| candidate.step));
+        let before = self.forks_before(candidates.iter().map(|candidate| candidate.step));
         let reverse = |Candidate {
                            step,
                            condition,
                            is_lasting,
                        }| {
-            let fork = self.reversed(&before[&step], condition)?;
+            let fork = self.reversed_fork(&before[&step], condition)?;
             let mut critical = CriticalCondition {
                 step,
                 condition,
@@ -147,7 +147,7 @@ impl<'a> WhatIf<'a> {
             .filter_map(Sent::arrival)
             .collect();
         let helps = |critical: &CriticalCondition| {
-            let reaches = || self.reaches(&mut critical.fork.fork(), None, is_reached);
+            let reaches = || self.reaches_goal(&mut critical.fork.fork(), None, is_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
             let helps_always = || {
                 critical
@@ -162,7 +162,7 @@ impl<'a> WhatIf<'a> {
             } else {
                 reaches() && (critical.is_direct() || helps_always())
             };
-            does_help && self.misses(&before[&critical.step], is_reached)
+            does_help && self.misses_goal(&before[&critical.step], is_reached)
         };
         reversals
             .into_iter()
@@ -193,7 +193,7 @@ impl<'a> WhatIf<'a> {
             .flatten()
             .take(UNDONE_MAX)
             .collect();
-        let before = self.before(changes.iter().map(|change| change.step));
+        let before = self.forks_before(changes.iter().map(|change| change.step));
         changes.into_iter().find(|HarmfulChange { step, field }| {
             let mut fork = before[step].fork();
             let is_undone = before[step]
@@ -201,16 +201,16 @@ impl<'a> WhatIf<'a> {
                 .script()
                 .is_some_and(|script| script.keeping(field, || fork.advance()));
             is_undone
-                && self.reaches(&mut fork, None, is_reached)
-                && self.misses(&before[step], is_reached)
+                && self.reaches_goal(&mut fork, None, is_reached)
+                && self.misses_goal(&before[step], is_reached)
         })
     }
 
     /// Returns whether a fork without any change misses a goal. Answers that come and go may reach it by chance.
-    fn misses(&self, before: &Replay, is_reached: &dyn Fn(&Room) -> bool) -> bool {
+    fn misses_goal(&self, before: &Replay, is_reached: &dyn Fn(&Room) -> bool) -> bool {
         let mut fork = before.fork();
         self.subject.question.is_none()
-            || fork.advance() && !self.reaches(&mut fork, None, is_reached)
+            || fork.advance() && !self.reaches_goal(&mut fork, None, is_reached)
     }
 
     /// Returns the conditions that are met in these steps, each a few times for each kind of call.
@@ -293,9 +293,9 @@ impl<'a> WhatIf<'a> {
                 .simulation
                 .apply(&Command::Message { number, action })
                 .ok()?;
-            self.reaches(&mut fork, at, is_reached).then_some(step)
+            self.reaches_goal(&mut fork, at, is_reached).then_some(step)
         };
-        self.before(steps)
+        self.forks_before(steps)
             .into_iter()
             .filter_map(is_harmful)
             .collect()
@@ -317,7 +317,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the run as it was before each of these steps.
-    fn before(&self, steps: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
+    fn forks_before(&self, steps: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
         let steps: BTreeSet<usize> = steps.collect();
         let mut again = Replay::begin(self.subject, self.plan, self.replay.room.now());
         let fork = |step: usize| {
@@ -328,7 +328,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
-    fn reversed(&self, before: &Replay, condition: Condition) -> Option<Replay> {
+    fn reversed_fork(&self, before: &Replay, condition: Condition) -> Option<Replay> {
         let (script, mut fork) = (before.room.script()?, before.fork());
         script.reversing(condition, || fork.advance());
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
@@ -336,14 +336,15 @@ impl<'a> WhatIf<'a> {
 
     /// Lets a fork run to an instant, or for some rounds after the last command, and returns whether it has reached a
     /// goal then, without a mistake.
-    fn reaches(
+    fn reaches_goal(
         &self,
         fork: &mut Replay,
         at: Option<SimTime>,
         is_reached: &dyn Fn(&Room) -> bool,
     ) -> bool {
         let commanded = self.plan.last_command_at();
-        let time = Span::from_millis(ROUNDS * self.subject.round_ms * self.subject.stretch());
+        let time =
+            Span::from_millis(ROUNDS * self.subject.round_ms * self.subject.rounds_per_second());
         let (work, left) = (fork.room.work(), self.work_left.get());
         let is_whole = fork.skip_to(at.unwrap_or(fork.room.now().max(commanded) + time), left);
         self.work_left

@@ -19,7 +19,7 @@ use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey, Question};
 use functions::engine;
 use meter::{Meter, Usage};
-use mistakes::{failed, outside_functions, unreadable};
+use mistakes::{explain_parse_error, explain_runtime_error, outside_functions};
 use probes::{EntryPoint, PROBE, Probed, Shared};
 use trace::KeptField;
 use variables::Variables;
@@ -304,7 +304,7 @@ impl Program {
             constants.push_constant(name.text, ());
         }
         let code = engine.compile_with_scope(&constants, source);
-        let code = code.map_err(|error| unreadable(&error, &tokens))?;
+        let code = code.map_err(|error| explain_parse_error(&error, &tokens))?;
         let places = tokens.declared("fn").map(|name| {
             let keyword = tokens.all[tokens.at(name.place) - 1];
             (name.text.to_owned(), keyword.place)
@@ -332,7 +332,9 @@ impl Program {
         exceeded.map_or(Ok(()), Err)?;
         if let Err(error) = run {
             let at = place(error.position().or_else(end));
-            return Err(failed(&error, at, &tokens, functions, &warnings));
+            return Err(explain_runtime_error(
+                &error, at, &tokens, functions, &warnings,
+            ));
         }
         if let Some(name) = tokens.declared("let").next() {
             return Err(outside_functions(name.text, name.place));
@@ -529,7 +531,8 @@ impl Program {
             return mistake.clone();
         }
         let functions = self.meter.built_in.get_or_init(Rc::default);
-        let mistake = failed(error, end, &Tokens::of(&self.source), functions, warnings);
+        let mistake =
+            explain_runtime_error(error, end, &Tokens::of(&self.source), functions, warnings);
         if explained.len() == EXPLAINED_MAX {
             explained.remove(0);
         }

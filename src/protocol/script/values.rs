@@ -89,7 +89,7 @@ pub(super) fn described(value: &Dynamic) -> String {
 #[must_use]
 pub fn brief(value: &Value, most: usize) -> String {
     /// Takes texts until the space is full, and then counts the others.
-    fn fitting(all: impl ExactSizeIterator<Item = String>, mut most: usize) -> Vec<String> {
+    fn texts_that_fit(all: impl ExactSizeIterator<Item = String>, mut most: usize) -> Vec<String> {
         let count = all.len();
         let fits = |text: &String| {
             let fits = most > 0;
@@ -106,7 +106,7 @@ pub fn brief(value: &Value, most: usize) -> String {
         Value::Null => "()".to_owned(),
         Value::String(text) => quoted(text),
         Value::Array(all) => {
-            let mut items = fitting(all.iter().rev().map(|one| brief(one, most / 2)), most);
+            let mut items = texts_that_fit(all.iter().rev().map(|one| brief(one, most / 2)), most);
             items.reverse();
             format!("[{}]", items.join(", "))
         }
@@ -114,7 +114,7 @@ pub fn brief(value: &Value, most: usize) -> String {
         Value::Object(map) => {
             let entry =
                 |(key, one): (&String, _)| format!("{}: {}", printable(key), brief(one, most / 2));
-            let entries = fitting(map.iter().map(entry), most);
+            let entries = texts_that_fit(map.iter().map(entry), most);
             format!("#{{ {} }}", entries.join(", "))
         }
         Value::Bool(_) | Value::Number(_) => value.to_string(),

@@ -155,7 +155,7 @@ impl RoomAttempt {
         self.check_rules()?;
         self.check_budget()?;
         if let Some(judge) = &mut self.judge {
-            return judge.look(&self.run, is_over, self.traffic.as_ref());
+            return judge.observe(&self.run, is_over, self.traffic.as_ref());
         }
         let run = &self.run.simulation;
         if !is_over {
@@ -200,7 +200,7 @@ impl RoomAttempt {
         let to_stranger = self
             .traffic
             .as_mut()
-            .and_then(|traffic| traffic.look(run))
+            .and_then(|traffic| traffic.observe(run))
             .filter(|_| self.is_peers_only);
         forwarded
             .or(to_stranger)

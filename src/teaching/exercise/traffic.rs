@@ -19,7 +19,7 @@ pub(super) struct Traffic {
 
 impl Traffic {
     /// Looks at the messages of the latest event. Returns one that went to a node that is no peer of its sender.
-    pub(super) fn look(&mut self, run: &Simulation) -> Option<Breach> {
+    pub(super) fn observe(&mut self, run: &Simulation) -> Option<Breach> {
         let sent = run.network().tally().sent;
         if std::mem::replace(&mut self.sent, sent) == sent {
             return None;

@@ -276,14 +276,17 @@ fn rehearse(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Problem>
             node(run, Some(&name)).is_some_and(|id| run.members().get(id).is_some())
         };
         if !runs.iter().any(|run| has(run.run())) {
-            found.push((line, nobody(runs[runs.len() - 1].run(), &name)));
+            found.push((
+                line,
+                unknown_name_sentence(runs[runs.len() - 1].run(), &name),
+            ));
         }
     }
     found
 }
 
 /// Says that a room has nobody of this name.
-fn nobody(run: &Simulation, name: &str) -> String {
+fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
     let names = run.members().ids().iter();
     let near = names.map(|id| run.directory().label(*id)).map(|known| {
         let distance = strsim::damerau_levenshtein(&name.to_lowercase(), &known.to_lowercase());

@@ -107,13 +107,13 @@ impl Count {
     #[must_use]
     pub fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
         let summary = run.summary();
-        let about_id = node(run, about);
-        let accuser = about_id.and_then(|id| run.members().get(id));
+        let subject = node(run, about);
+        let accuser = subject.and_then(|id| run.members().get(id));
         let members = run.members().values();
         match self {
             Self::Heard | Self::Know => heard(run, about)
                 .into_iter()
-                .filter(|id| Some(*id) != about_id)
+                .filter(|id| Some(*id) != subject)
                 .count() as u64,
             Self::Messages => summary.sent,
             Self::Copies => summary.sent - summary.control,
@@ -126,7 +126,7 @@ impl Count {
                 .count() as u64,
             Self::Owners => {
                 let has = |member: &&NodeEntry| {
-                    let row = about_id.and_then(|id| member.node.books().get(id));
+                    let row = subject.and_then(|id| member.node.books().get(id));
                     row.is_some_and(|row| row.version > 0 && row.book != BookId::GONE)
                 };
                 members.filter(has).count() as u64
@@ -148,7 +148,7 @@ impl Count {
     }
 }
 
-/// Returns the running nodes that know the newest favourite of a node, with that node itself, in order of number.
+/// Returns the nodes that are not dead and know the newest favourite of a node, with that node itself, in order of number.
 #[must_use]
 pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     let Some((origin, (book, version))) =
@@ -157,8 +157,8 @@ pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
         return Vec::new();
     };
     let members = run.members().iter();
-    let up = members.filter(|(_, member)| member.status != Status::Dead);
-    let knows = up.filter(|(id, member)| {
+    let living = members.filter(|(_, member)| member.status != Status::Dead);
+    let knows = living.filter(|(id, member)| {
         let row = member.node.row(origin);
         *id == origin || row.is_some_and(|row| row.is(version, book))
     });
@@ -204,7 +204,7 @@ pub fn node(run: &Simulation, about: Option<&str>) -> Option<NodeId> {
         .or_else(|| about.parse().ok().map(NodeId))
 }
 
-/// Returns the number of pairs of running nodes that think each other dead.
+/// Returns the number of pairs of nodes that are up and think each other dead.
 fn pairs_thought_dead(run: &Simulation) -> u64 {
     let up = run.members().iter();
     let up = up.filter(|(_, member)| member.status == Status::Up);

@@ -94,13 +94,13 @@ impl Story<'_> {
                 [_],
             ) => format!("{who} gets the request {value}."),
             (Command::New { name, .. }, _)
-                if step.at > SimTime::ZERO || self.founders().is_some() =>
+                if step.at > SimTime::ZERO || self.initial_nodes().is_some() =>
             {
                 format!("{} joins.", capital(name))
             }
             (Command::Kill(_), [_]) => format!("{who} crashes."),
             (Command::Restart { memory, .. }, [_]) => {
-                let after = self.outage(index, |begin| {
+                let after = self.outage_duration(index, |begin| {
                     matches!(begin, Command::Kill(_)) && replay.nodes_of(begin) == nodes
                 });
                 match memory {
@@ -138,7 +138,7 @@ impl Story<'_> {
             }
             (Command::Freeze(_), [_]) => format!("{who} freezes."),
             (Command::Thaw(_), [_]) => {
-                let after = self.outage(index, |begin| {
+                let after = self.outage_duration(index, |begin| {
                     matches!(begin, Command::Freeze(_)) && replay.nodes_of(begin) == nodes
                 });
                 match step.entries.first().map(|(_, entry)| &entry.what) {
@@ -164,7 +164,7 @@ impl Story<'_> {
                 )
             }
             (Command::Heal(None), _) => {
-                let after = self.outage(index, |begin| {
+                let after = self.outage_duration(index, |begin| {
                     matches!(begin, Command::Partition(_) | Command::Cut(_))
                 });
                 format!("The network heals{after}.")
@@ -193,7 +193,7 @@ impl Story<'_> {
     }
 
     /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it, unless that is none.
-    fn outage(&self, end: usize, is_beginning: impl Fn(&Command) -> bool) -> String {
+    fn outage_duration(&self, end: usize, is_beginning: impl Fn(&Command) -> bool) -> String {
         let steps = &self.replay.steps;
         let beginning = steps[..end]
             .iter()

@@ -15,7 +15,7 @@ impl Story<'_> {
     pub(super) fn tell_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
         let (at, step) = (critical.step, &self.replay.steps[critical.step]);
         let (node, arrived) = (step.node.unwrap_or(gap.lacking), self.replay.arrived(step));
-        let value = self.tell_value(critical, node).unwrap_or_default();
+        let value = self.tell_stuck_field(critical, node).unwrap_or_default();
         let (name, condition) = (
             self.name(node),
             self.blame_condition(critical.condition, at) + &value,
@@ -33,7 +33,7 @@ impl Story<'_> {
             return;
         };
         // Nothing is told between the sending of a message and its arrival.
-        let is_plain = |sent: &&Sent| {
+        let arrives_uneventfully = |sent: &&Sent| {
             let has_command = self.replay.steps[sent.step + 1..=at]
                 .iter()
                 .any(|step| step.command.is_some());
@@ -42,7 +42,7 @@ impl Story<'_> {
                 && !has_command
                 && !self.sentences.contains_key(&(at, 0))
         };
-        let (key, beginning) = match arrived.filter(is_plain) {
+        let (key, beginning) = match arrived.filter(arrives_uneventfully) {
             Some(sent) => {
                 let has_come = |other: &Sent| {
                     other.is_like(sent) && other.arrival().is_some_and(|arrival| arrival < at)
@@ -82,29 +82,30 @@ impl Story<'_> {
                 format!("does not store {}", self.with_owner(news))
             });
         }
-        let mut new = critical.new_messages(replay);
-        let other = new.find(|sent| [gap.lacking, gap.holder].contains(&sent.flight.to))?;
-        let (to, what) = (
-            self.name(other.flight.to),
-            self.message_name(&other.flight.packet),
+        let mut only_in_fork = critical.new_messages(replay);
+        let unsent =
+            only_in_fork.find(|sent| [gap.lacking, gap.holder].contains(&sent.flight.to))?;
+        let (to, message) = (
+            self.name(unsent.flight.to),
+            self.message_name(&unsent.flight.packet),
         );
-        let (has_news, owned) = (
-            fork.says(other, news),
-            self.with_owner_unless(news, other.from),
+        let (has_news, favourite) = (
+            fork.shows_news(unsent, news),
+            self.with_owner_unless(news, unsent.from),
         );
-        let is_answer = arrived.is_some_and(|sent| sent.from == other.flight.to);
-        let is_silent = replay.sent(step).all(|sent| sent.link() != other.link());
-        let sends_similar = replay.sent(step).any(|sent| sent.is_like(other));
-        if sends_similar && has_news && other.flight.packet.rumor().is_none() {
-            Some(format!("leaves {owned} out of the {what} for {to}"))
+        let is_answer = arrived.is_some_and(|sent| sent.from == unsent.flight.to);
+        let is_silent = replay.sent(step).all(|sent| sent.link() != unsent.link());
+        let sends_similar = replay.sent(step).any(|sent| sent.is_like(unsent));
+        if sends_similar && has_news && unsent.flight.packet.rumor().is_none() {
+            Some(format!("leaves {favourite} out of the {message} for {to}"))
         } else if has_news && has_heard {
             Some(format!("does not pass it on to {to}"))
         } else if is_answer && is_silent {
             Some("does not answer".to_owned())
         } else if has_news {
-            Some(format!("does not send {owned} to {to}"))
+            Some(format!("does not send {favourite} to {to}"))
         } else {
-            (!sends_similar).then(|| format!("does not send {to} {what}"))
+            (!sends_similar).then(|| format!("does not send {to} {message}"))
         }
     }
 
@@ -132,7 +133,7 @@ impl Story<'_> {
     }
 
     /// Returns `: this.busy stays 6`, if the condition reads a field that is stuck at a short value, and tells when it got that value.
-    fn tell_value(&mut self, critical: &CriticalCondition, node: NodeId) -> Option<String> {
+    fn tell_stuck_field(&mut self, critical: &CriticalCondition, node: NodeId) -> Option<String> {
         let steps = &self.replay.steps;
         let calls = || {
             let at_node = steps

@@ -7,7 +7,7 @@ use super::{AFTER, CHAIN_MAX, Story};
 use crate::base::english::plural;
 use crate::base::sort;
 use crate::base::time::Span;
-use crate::experiments::bugs::fairness::running;
+use crate::experiments::bugs::fairness::living_nodes;
 use crate::experiments::bugs::replay::{Sent, Step};
 use crate::experiments::bugs::report::roughly;
 use crate::experiments::bugs::tables::News;
@@ -38,8 +38,8 @@ impl Gap {
 }
 
 /// Returns the number of favourites that nodes lack, and the gaps of the one that is told: one for each peer that could help.
-fn gaps(run: &Simulation) -> (usize, Vec<Gap>) {
-    let (nodes, mut missing) = (running(run), Vec::new());
+fn missing_favourites(run: &Simulation) -> (usize, Vec<Gap>) {
+    let (nodes, mut missing) = (living_nodes(run), Vec::new());
     for &origin in &nodes {
         let Some((book, version)) = run.favourite_of(origin) else {
             continue;
@@ -76,7 +76,7 @@ fn gaps(run: &Simulation) -> (usize, Vec<Gap>) {
 impl<'a> Story<'a> {
     pub(super) fn tell_disagreement(&mut self, waited: Span) -> String {
         let (replay, steps) = (self.replay, &self.replay.steps);
-        let (missing, gaps) = gaps(&replay.room);
+        let (missing, gaps) = missing_favourites(&replay.room);
         let Some(&first) = gaps.first() else {
             return "Some nodes never learn all favourites.".to_owned();
         };
@@ -166,7 +166,7 @@ impl<'a> Story<'a> {
 
     /// Returns the last sentence about a favourite that is missing so long after the last fault.
     pub(super) fn tell_late_favourite(&mut self, after: Span) -> String {
-        let (_, gaps) = gaps(&self.replay.room);
+        let (_, gaps) = missing_favourites(&self.replay.room);
         let Some(&Gap {
             news,
             lacking,

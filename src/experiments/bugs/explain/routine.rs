@@ -31,7 +31,11 @@ impl<'a> Story<'a> {
                 .or(arrived().next())
         };
         let (ignored, heard) = (first_arrived(gap.lacking), first_arrived(gap.holder));
-        let is_untaught = |sent: &&Sent| self.replay.taught(sent).all(|taught| taught != gap.news);
+        let is_untaught = |sent: &&Sent| {
+            self.replay
+                .learned_from(sent)
+                .all(|taught| taught != gap.news)
+        };
         if let Some(sent) = ignored.filter(is_untaught) {
             return self.tell_ignored(sent, gap);
         }
@@ -46,7 +50,7 @@ impl<'a> Story<'a> {
         }
         let told = self.sentences.keys().next_back().map(|(step, _)| *step);
         let after = calm.max(self.decisive).max(told.unwrap_or_default());
-        let ways = self.ways();
+        let ways = self.ways_of_learning();
         let is_told = ways.iter().any(|way| self.tell_repeated(gap, *way, after))
             || ways
                 .iter()
@@ -57,10 +61,10 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the ways in which nodes have learned news; or if none has, those in which they might.
-    fn ways(&self) -> Vec<Exchange<'a>> {
+    fn ways_of_learning(&self) -> Vec<Exchange<'a>> {
         let (replay, mut ways) = (self.replay, Vec::new());
         let all = || replay.messages.values();
-        let has_taught = |sent: &&Sent| replay.taught(sent).next().is_some();
+        let has_taught = |sent: &&Sent| replay.learned_from(sent).next().is_some();
         let is_any_taught = all().any(|sent| has_taught(&sent));
         let may_teach = |sent: &&Sent| match sent.flight.packet {
             _ if is_any_taught => has_taught(sent),
@@ -80,7 +84,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the messages with which a node begins exchanges in some way.
-    fn openings(
+    fn opening_messages(
         &self,
         from: NodeId,
         way: Exchange<'a>,
@@ -99,7 +103,7 @@ impl<'a> Story<'a> {
     fn tell_repeated(&mut self, gap: Gap, way: Exchange<'a>, after: usize) -> bool {
         let (replay, (from, to)) = (self.replay, opener_and_partner(gap, way));
         let mut late = self
-            .openings(from, way)
+            .opening_messages(from, way)
             .filter(|sent| sent.step > after && sent.flight.to == to);
         let Some(first) = late.next().filter(|_| late.nth(REPEATS - 2).is_some()) else {
             return false;
@@ -151,7 +155,10 @@ impl<'a> Story<'a> {
                 replay.carries(sent, gap.news)
             }
         };
-        let all: Vec<&Sent> = self.openings(from, way).filter(is_about_it).collect();
+        let all: Vec<&Sent> = self
+            .opening_messages(from, way)
+            .filter(is_about_it)
+            .collect();
         let (Some(first), false) = (all.first(), all.iter().any(|sent| sent.flight.to == to))
         else {
             return false;
@@ -186,7 +193,7 @@ impl<'a> Story<'a> {
                 .filter(|sent| sent.link() == (from, to))
         };
         let last = way.and_then(|way| {
-            self.openings(from, way)
+            self.opening_messages(from, way)
                 .filter(|sent| sent.flight.to == to)
                 .last()
         });
@@ -293,7 +300,7 @@ impl<'a> Story<'a> {
         if is_spent && why.is_empty() {
             why += ", because its TTL is used up";
         }
-        let again = if replay.taught(sent).any(|taught| taught == gap.news) {
+        let again = if replay.learned_from(sent).any(|taught| taught == gap.news) {
             ""
         } else {
             " again"

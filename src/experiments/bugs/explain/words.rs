@@ -81,12 +81,12 @@ impl Story<'_> {
             .source
             .as_ref()
             .zip(line)
-            .map(|(source, line)| source.cite(line));
+            .map(|(source, line)| source.cite_line(line));
         cited.map_or(String::new(), |cited| format!("{words} {cited}"))
     }
 
     /// Returns the number of nodes that the topology has linked at the start, if one command has created them.
-    pub(super) fn founders(&self) -> Option<usize> {
+    pub(super) fn initial_nodes(&self) -> Option<usize> {
         let mut given = self
             .replay
             .room
@@ -108,7 +108,7 @@ impl Story<'_> {
     /// Returns the first sentence: the nodes of the start, and their links.
     pub(super) fn room_sentence(&self) -> String {
         let run = &self.replay.room;
-        let Some(count) = self.founders() else {
+        let Some(count) = self.initial_nodes() else {
             return format!("The room has {}.", self.names_or_count(run.members().ids()));
         };
         let nodes = &run.members().ids()[..count.min(run.members().len())];
@@ -117,7 +117,7 @@ impl Story<'_> {
             .topology()
             .links(nodes.len() as u32, run.seed(), first)
             .len();
-        let shape = self.shape(nodes, links);
+        let shape = self.topology_sentence(nodes, links);
         let peers: usize = run
             .members()
             .values()
@@ -138,7 +138,7 @@ impl Story<'_> {
     }
 
     /// Returns a sentence about nodes that the topology has joined by so many links.
-    fn shape(&self, nodes: &[NodeId], links: usize) -> String {
+    fn topology_sentence(&self, nodes: &[NodeId], links: usize) -> String {
         let (run, all) = (&self.replay.room, self.names_or_count(nodes));
         let is_complete = links * 2 == nodes.len() * nodes.len().saturating_sub(1);
         match run.topology() {

@@ -52,7 +52,7 @@ pub(super) fn mutated(
     }
     let shift = draws.pick(&[0, 1]) * draws.between(0, 2 * subject.round_ms);
     for line in &mut case.lines {
-        shake(line, shift, subject.round_ms, draws);
+        delay_line(line, shift, subject.round_ms, draws);
     }
     let added: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
         .map(|_| draws.between(0, faults.len() as u64))
@@ -84,7 +84,7 @@ fn swapped(case: &Case, a: NodeIndex, b: NodeIndex) -> Case {
 }
 
 /// Makes a line later, and may change its numbers a little.
-fn shake(line: &mut Line, shift: u64, round: u64, draws: &mut Draws) {
+fn delay_line(line: &mut Line, shift: u64, round: u64, draws: &mut Draws) {
     let is_changed = draws.one_in(2);
     let mut near =
         |value: u64, reach: u64| (value + draws.between(0, 2 * reach)).saturating_sub(reach);

@@ -2,7 +2,7 @@
 
 use super::{Patience, Trial, is_delayed};
 use crate::base::time::SimTime;
-use crate::experiments::bugs::fairness::{HOPS_MAX, all_know_all, has_to_agree, running};
+use crate::experiments::bugs::fairness::{HOPS_MAX, all_know_all, has_to_agree, living_nodes};
 use crate::experiments::bugs::verdict::{Failure, Symptom, Verdict};
 use crate::network::Flight;
 use crate::protocol::Question;
@@ -114,9 +114,9 @@ impl Trial {
         }
         let agrees = self.agrees();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
-        let is_whole = running(&self.room).len() == self.room.members().len();
+        let is_whole = living_nodes(&self.room).len() == self.room.members().len();
         let silent_after = self.silent_after().filter(|_| agrees && is_whole);
-        let silence = SILENT_ROUNDS * self.subject.stretch();
+        let silence = SILENT_ROUNDS * self.subject.rounds_per_second();
         let is_noisy = now < self.wait.last_busy_round.at + self.rounds(silence);
         if agrees && !(silent_after.is_some() && is_noisy) {
             self.wait.suspicion = None;
@@ -133,9 +133,9 @@ impl Trial {
         match self.subject.question {
             None => self.subject.may_disagree || self.room.coverage().is_complete(),
             Some(Question::Members) => {
-                self.has_been_right_for(STEADY_ROUNDS_OF_MEMBERS * self.subject.stretch())
+                self.has_been_right_for(STEADY_ROUNDS_OF_MEMBERS * self.subject.rounds_per_second())
             }
-            Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.stretch()),
+            Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.rounds_per_second()),
         }
     }
 
@@ -146,7 +146,7 @@ impl Trial {
     }
 
     /// Returns a number that grows as the room comes closer to agreement.
-    fn known(&self) -> u64 {
+    fn progress_so_far(&self) -> u64 {
         match self.subject.question {
             Some(_) => self.room.right_ppm().into(),
             None => self.room.coverage().pairs().0,
@@ -171,7 +171,7 @@ impl Trial {
         if !agrees && self.subject.question.is_some() && self.has_been_right_for(1) {
             return None;
         }
-        let known = self.known();
+        let known = self.progress_so_far();
         let has_turned = self
             .wait
             .suspicion
@@ -217,7 +217,7 @@ impl Trial {
         {
             return true;
         }
-        let (progress, stretch) = (self.wait.progress, self.subject.stretch());
+        let (progress, stretch) = (self.wait.progress, self.subject.rounds_per_second());
         let (_, pairs) = self.room.coverage().pairs();
         let is_busy = self.messages_sent() - progress.messages > BUSY_MESSAGES
             || self.room.work() > BUSY_WORK;

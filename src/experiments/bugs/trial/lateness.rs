@@ -12,7 +12,7 @@ impl Trial {
             .subject
             .within
             .filter(|_| self.accepted.len() == self.plan.commands.len())?;
-        Some(self.last_fault_at + within)
+        Some(self.last_disturbance_at + within)
     }
 
     /// Notes that a fault lasts until the messages that it has delayed arrive.
@@ -23,7 +23,7 @@ impl Trial {
                 .network()
                 .flights_unsorted()
                 .filter(|flight| is_delayed(flight));
-            self.last_fault_at = delayed.fold(self.last_fault_at, |latest, flight| {
+            self.last_disturbance_at = delayed.fold(self.last_disturbance_at, |latest, flight| {
                 latest.max(flight.arrives_at)
             });
         }
@@ -35,6 +35,6 @@ impl Trial {
             && !self.subject.may_disagree
             && self.room.agreed_at().is_none();
         (is_late && has_to_agree(&self.room))
-            .then(|| Symptom::Late(now.since(self.last_fault_at)).at(now))
+            .then(|| Symptom::Late(now.since(self.last_disturbance_at)).at(now))
     }
 }

@@ -106,7 +106,7 @@ impl Trial {
                 }
                 EventKind::Lost(..) | EventKind::Duplicated { .. } => {
                     has_fault = true;
-                    self.last_fault_at = self.last_fault_at.max(*at);
+                    self.last_disturbance_at = self.last_disturbance_at.max(*at);
                 }
                 EventKind::Picked { .. } => self.favourites.push((*at, *node)),
                 _ => {}

@@ -2,7 +2,7 @@
 
 use super::Trial;
 use crate::command::{Command, Memory, MessageAction, Scope};
-use crate::experiments::bugs::fairness::running;
+use crate::experiments::bugs::fairness::living_nodes;
 use crate::experiments::bugs::faults::Fault;
 use crate::experiments::bugs::report::{ReachedLimit, Tried};
 use crate::experiments::bugs::verdict::Verdict;
@@ -45,7 +45,7 @@ impl Trial {
         }
         // A run that fails may end before a restart.
         if !matches!(verdict, Verdict::Failed(_)) {
-            tried.faults[Fault::Crash as usize] = nodes - running(&self.room).len() as u64;
+            tried.faults[Fault::Crash as usize] = nodes - living_nodes(&self.room).len() as u64;
         }
         tried
     }

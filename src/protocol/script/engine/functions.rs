@@ -148,7 +148,7 @@ pub(super) fn engine(
     });
     let (current, counted) = shared();
     engine.register_fn("random_peers", move |count: i64| {
-        current.borrow_mut().choose(count, &counted)
+        current.borrow_mut().pick_peers(count, &counted)
     });
     let (current, counted) = shared();
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
@@ -164,11 +164,11 @@ pub(super) fn engine(
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
             draw: 0,
         });
-        turn.choose(count, &counted)
+        turn.pick_peers(count, &counted)
     });
     let (current, counted) = shared();
     engine.register_fn("random_peer", move || {
-        let mut chosen = current.borrow_mut().choose(1, &counted)?;
+        let mut chosen = current.borrow_mut().pick_peers(1, &counted)?;
         RhaiResult::Ok(chosen.pop().unwrap_or_default())
     });
     let current = Rc::clone(turn);
@@ -319,7 +319,7 @@ impl Turn {
     }
 
     /// Returns the ports of so many peers, picked at random.
-    fn choose(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
+    fn pick_peers(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
         let count = u32::try_from(count).unwrap_or_default();
         let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
         meter.work(u64::from(count) * PORT_WORK)?;

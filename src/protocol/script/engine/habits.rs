@@ -61,7 +61,7 @@ impl Match<'_> {
         let Some((first, rest)) = pattern.split_first() else {
             return (at > self.mistake).then_some(at);
         };
-        let mut ends = self.ends(first.text, at).into_iter();
+        let mut ends = self.possible_ends(first.text, at).into_iter();
         ends.find_map(|end| {
             let hides = matches!(first.text, "$v" | "$w" | "$x" | "$y" | "$z" | "$r");
             if hides && (at..end).contains(&self.mistake) {
@@ -83,7 +83,7 @@ impl Match<'_> {
     }
 
     /// Returns the indices at which one element of a pattern can end, the likeliest first.
-    fn ends(&self, element: &str, at: usize) -> Vec<usize> {
+    fn possible_ends(&self, element: &str, at: usize) -> Vec<usize> {
         let tokens = self.tokens;
         let only = |is: bool, end: usize| Vec::from_iter(is.then_some(end));
         if element == "$$" {

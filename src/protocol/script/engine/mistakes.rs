@@ -38,7 +38,7 @@ const USES: [&str; 8] = [
     "shuffle(list)",
 ];
 
-fn kind(name: &str) -> &str {
+fn type_in_words(name: &str) -> &str {
     let known = TYPES.iter().find(|(theirs, _)| *theirs == name.trim());
     known.map_or(name, |(_, ours)| ours)
 }
@@ -62,11 +62,11 @@ struct Scene<'a> {
     tokens: &'a Tokens<'a>,
     place: Place,
     /// The index of the token there.
-    at: usize,
+    token_index: usize,
 }
 
 /// Returns the mistake for an error of a call. `latest` is its place if the error has none, and `warnings` are those of the call.
-pub(super) fn failed(
+pub(super) fn explain_runtime_error(
     error: &EvalAltResult,
     latest: Place,
     tokens: &Tokens<'_>,
@@ -74,17 +74,17 @@ pub(super) fn failed(
     warnings: &[Mistake],
 ) -> Mistake {
     use EvalAltResult as Error;
-    let (mut error, mut at, mut caller) = (error, latest, None);
+    let (mut error, mut error_place, mut caller) = (error, latest, None);
     loop {
         if !error.position().is_none() && !error.unwrap_inner().is_system_exception() {
-            at = place(error.position());
+            error_place = place(error.position());
         }
         let Error::ErrorInFunctionCall(name, _, inner, _) = error else {
             break;
         };
-        (caller, error) = (Some((name.as_str(), at)), inner);
+        (caller, error) = (Some((name.as_str(), error_place)), inner);
     }
-    let scene = Scene::at(tokens, at);
+    let scene = Scene::at(tokens, error_place);
     let explained = match error {
         Error::ErrorUnboundThis(_) => Some(scene.without_this(caller)),
         Error::ErrorVariableNotFound(name, _) => Some(scene.unknown_variable(name)),
@@ -93,50 +93,63 @@ pub(super) fn failed(
         }
         Error::ErrorDotExpr(text, _) if text.contains("type '()'") => {
             let field = text.split('\'').nth(1).unwrap_or_default();
-            Some(scene.nothing(scene.at.wrapping_sub(2), &format!(".{field}")))
+            Some(
+                scene
+                    .missing_value_mistake(scene.token_index.wrapping_sub(2), &format!(".{field}")),
+            )
         }
-        Error::ErrorDotExpr(text, _) => scene.habit(&["call"]).or_else(|| {
+        Error::ErrorDotExpr(text, _) => scene.foreign_habit(&["call"]).or_else(|| {
             let mut quoted = text.split('\'').skip(1).step_by(2);
-            let (field, of) = (quoted.next()?, kind(quoted.last()?));
-            Some(scene.say(&if functions.contains(field) {
+            let (field, of) = (quoted.next()?, type_in_words(quoted.last()?));
+            Some(scene.mistake(&if functions.contains(field) {
                 format!("write .{field}() instead of .{field}")
             } else {
                 format!("this is {of}, which has no field {field}")
             }))
         }),
         Error::ErrorIndexingType(what, _) if what.starts_with("()") => {
-            let bracket = (0..=scene.at).rfind(|at| tokens.text(*at) == "[");
-            let is_next = tokens.text(scene.at + 1) == "[" && tokens.before(scene.at) != "[";
+            let bracket = (0..=scene.token_index).rfind(|at| tokens.text(*at) == "[");
+            let is_next = tokens.text(scene.token_index + 1) == "["
+                && tokens.before(scene.token_index) != "[";
             let before = bracket.filter(|_| !is_next).map(|at| at.wrapping_sub(1));
-            Some(scene.nothing(before.unwrap_or(scene.at), "[…]"))
+            Some(scene.missing_value_mistake(before.unwrap_or(scene.token_index), "[…]"))
         }
         Error::ErrorMismatchDataType(wanted, is, _) if wanted == "bool" => {
-            let misspelt = scene.misspelt("a condition").filter(|_| is == "()");
-            misspelt.or_else(|| scene.habit(&["default", &format!("condition {is}"), "condition"]))
+            let misspelt = scene.misspelt_field("a condition").filter(|_| is == "()");
+            misspelt.or_else(|| {
+                scene.foreign_habit(&["default", &format!("condition {is}"), "condition"])
+            })
         }
-        Error::ErrorFor(_) => scene.misspelt("for").or_else(|| scene.habit(&["loop"])),
+        Error::ErrorFor(_) => scene
+            .misspelt_field("for")
+            .or_else(|| scene.foreign_habit(&["loop"])),
         _ => None,
     };
-    explained.unwrap_or_else(|| scene.say(&sentence(error)))
+    explained.unwrap_or_else(|| scene.mistake(&runtime_error_sentence(error)))
 }
 
 impl<'a> Scene<'a> {
     fn at(tokens: &'a Tokens<'a>, place: Place) -> Self {
-        let at = tokens.at(place);
-        Self { tokens, place, at }
+        let token_index = tokens.at(place);
+        Self {
+            tokens,
+            place,
+            token_index,
+        }
     }
 
-    fn say(&self, sentence: &str) -> Mistake {
+    fn mistake(&self, sentence: &str) -> Mistake {
         Mistake::new(self.place, sentence)
     }
 
-    fn habit(&self, sections: &[&str]) -> Option<Mistake> {
-        let (place, sentence) = habits::explain(self.tokens, self.at, sections)?;
+    /// Returns the mistake if the code here is JavaScript or Python, by these sections of the table of habits.
+    fn foreign_habit(&self, sections: &[&str]) -> Option<Mistake> {
+        let (place, sentence) = habits::explain(self.tokens, self.token_index, sections)?;
         Some(Mistake::new(place, &sentence))
     }
 
-    /// Returns what the value that ends with a token is.
-    fn missing(&self, last: usize) -> Missing {
+    /// Returns the field or the variable whose name is the `last` token of a value that is `()`.
+    fn missing_value(&self, last: usize) -> Missing {
         let tokens = self.tokens;
         match tokens.all.get(last).filter(|token| token.is_name()) {
             Some(field) if last > 0 && tokens.all[last - 1].is_dot() => {
@@ -147,38 +160,38 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// Returns the mistake that the value that ends with a token is nothing.
-    fn nothing(&self, last: usize, user: &str) -> Mistake {
+    /// Returns the mistake that an operation has got `()` from the value that ends with the `last` token.
+    fn missing_value_mistake(&self, last: usize, operation: &str) -> Mistake {
         let tokens = self.tokens;
         if let Some(at) = tokens.find(&[tokens.text(last), "=", "{", "}"]).next() {
             return Mistake::new(tokens.all[at + 2].place, EMPTY_MAP);
         }
-        let missing = self.missing(last);
+        let missing = self.missing_value(last);
         let place = match missing {
             Missing::Other => self.place,
             _ => tokens.all[last].place,
         };
-        Mistake::new(place, &missing.sentence(user, tokens))
+        Mistake::new(place, &missing.sentence(operation, tokens))
     }
 
-    /// Returns the index of the last token of the value that goes on at a token.
-    fn last_from(&self, mut at: usize) -> usize {
+    /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.
+    fn end_of_value(&self, mut at: usize) -> usize {
         at += usize::from(matches!(self.tokens.text(at), "." | "?."));
         self.tokens.chain(at).pop().map_or(at, |end| end - 1)
     }
 
     /// Returns the mistake that the value here ends with a misspelt field.
-    fn misspelt(&self, user: &str) -> Option<Mistake> {
-        let last = self.last_from(self.at);
-        self.missing(last).meant(self.tokens)?;
-        Some(self.nothing(last, user))
+    fn misspelt_field(&self, operation: &str) -> Option<Mistake> {
+        let last = self.end_of_value(self.token_index);
+        self.missing_value(last).meant(self.tokens)?;
+        Some(self.missing_value_mistake(last, operation))
     }
 
     /// Explains `this` in a function that `caller` has called without it.
     fn without_this(&self, caller: Option<(&str, Place)>) -> Mistake {
         match caller {
             Some((name, _)) if name.starts_with(CLOSURE) => self
-                .say("a closure in this place cannot see this: write let me = this; before it, and me inside it"),
+                .mistake("a closure in this place cannot see this: write let me = this; before it, and me inside it"),
             Some((name, place)) if self.tokens.text(self.tokens.at(place)) == name => {
                 let why = format!("the function {name} uses this");
                 Mistake::new(
@@ -186,12 +199,12 @@ impl<'a> Scene<'a> {
                     &format!("{why}: write this.{name}( instead of {name}("),
                 )
             }
-            _ => self.say("only a function that is called like this.name(…) can use this"),
+            _ => self.mistake("only a function that is called like this.name(…) can use this"),
         }
     }
 
     fn unknown_variable(&self, name: &str) -> Mistake {
-        let (tokens, at) = (self.tokens, self.at);
+        let (tokens, at) = (self.tokens, self.token_index);
         let is_outside = tokens.all.get(at).is_some_and(|token| token.depth == 0);
         let is_field =
             || GIVEN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
@@ -213,7 +226,7 @@ impl<'a> Scene<'a> {
                 meant.map_or(String::new(), |meant| format!("; did you mean {meant}?"))
             }
         };
-        self.say(&format!("there is no variable {name}{advice}"))
+        self.mistake(&format!("there is no variable {name}{advice}"))
     }
 
     fn unknown_function(
@@ -222,7 +235,7 @@ impl<'a> Scene<'a> {
         functions: &BTreeSet<String>,
         warnings: &[Mistake],
     ) -> Mistake {
-        let (tokens, at) = (self.tokens, self.at);
+        let (tokens, at) = (self.tokens, self.token_index);
         let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
         let given = given.strip_suffix(')').unwrap_or(given);
         let given: Vec<&str> = given
@@ -239,46 +252,46 @@ impl<'a> Scene<'a> {
                 .rfind(|warning| warning.place.line == self.place.line);
             return match warning.filter(|_| written == name || first != "()") {
                 Some(warning) => warning.clone(),
-                None if first == "()" => self.nothing(at.wrapping_sub(1), written),
-                None => self.nothing(self.last_from(at + 1), written),
+                None if first == "()" => self.missing_value_mistake(at.wrapping_sub(1), written),
+                None => self.missing_value_mistake(self.end_of_value(at + 1), written),
             };
         }
         if first == "()" && is_method {
-            return self.nothing(at.wrapping_sub(2), &format!(".{name}"));
+            return self.missing_value_mistake(at.wrapping_sub(2), &format!(".{name}"));
         }
         if first == "()" && name == "contains" && matches!(written, "in" | "!") {
             let start = at + 1 + usize::from(written == "!");
-            return self.nothing(self.last_from(start), "in");
+            return self.missing_value_mistake(self.end_of_value(start), "in");
         }
         if let Some(declared) = tokens.find(&["fn", name, "("]).next() {
             let head = tokens.written(declared + 1..tokens.after(declared + 2).unwrap_or_default());
-            return self.say(&format!(
+            return self.mistake(&format!(
                 "call this function with all its values and no more: {head}"
             ));
         }
         let of_type = format!("call {}", if first == TEXT { "string" } else { first });
-        if let Some(habit) = self.habit(&[&of_type, "call"]) {
+        if let Some(habit) = self.foreign_habit(&[&of_type, "call"]) {
             return habit;
         }
         if tokens.find(&[name, "=", "|"]).next().is_some() && !is_method {
-            return self.say(&format!("write {name}.call( instead of {name}("));
+            return self.mistake(&format!("write {name}.call( instead of {name}("));
         }
         let is_on_this = is_method && tokens.text(at.wrapping_sub(2)) == "this";
         let given: Vec<&str> = given
             .into_iter()
             .skip(is_on_this.into())
-            .map(kind)
+            .map(type_in_words)
             .collect();
         let takes = match given[..] {
             [] => "nothing".to_owned(),
             _ => given.join(" and "),
         };
-        let token = tokens.declared("fn").map(|defined| defined.text);
-        let known = token.chain(functions.iter().map(String::as_str));
+        let declared = tokens.declared("fn").map(|defined| defined.text);
+        let known = declared.chain(functions.iter().map(String::as_str));
         let usage = USES
             .iter()
             .find(|usage| usage.split('(').next() == Some(name));
-        self.say(&match (&given[..], usage) {
+        self.mistake(&match (&given[..], usage) {
             _ if name.starts_with(CLOSURE) => {
                 format!("this closure has another number of parameters: it gets {takes}")
             }
@@ -301,10 +314,10 @@ pub(super) fn outside_functions(name: &str, place: Place) -> Mistake {
     Mistake::new(place, &format!("functions cannot see {name}; {advice}"))
 }
 
-fn sentence(error: &EvalAltResult) -> String {
+fn runtime_error_sentence(error: &EvalAltResult) -> String {
     use EvalAltResult as Error;
     match error {
-        Error::ErrorParsing(kind, _) => unreadable_sentence(kind),
+        Error::ErrorParsing(kind, _) => parse_error_sentence(kind),
         Error::ErrorMismatchDataType(wanted, is, _) if wanted == "i64" && is == "string" => {
             "a list is looked up by number, a map #{} by any value".to_owned()
         }
@@ -313,10 +326,10 @@ fn sentence(error: &EvalAltResult) -> String {
         }
         Error::ErrorMismatchDataType(wanted, is, _)
         | Error::ErrorMismatchOutputType(wanted, is, _) => {
-            format!("this needs {}, but is {}", kind(wanted), kind(is))
+            format!("this needs {}, but is {}", type_in_words(wanted), type_in_words(is))
         }
         Error::ErrorIndexingType(what, _) => {
-            let what = kind(what.split(' ').next().unwrap_or_default());
+            let what = type_in_words(what.split(' ').next().unwrap_or_default());
             format!("only a list, a map or a text can be looked into, and this is {what}")
         }
         Error::ErrorArrayBounds(length, index, _) => {
@@ -344,19 +357,19 @@ fn sentence(error: &EvalAltResult) -> String {
         other => {
             let text = other.to_string();
             let text = text.split(" (line ").next().unwrap_or_default();
-            first_small(text)
+            lowercase_first(text)
         }
     }
 }
 
-fn first_small(text: &str) -> String {
+fn lowercase_first(text: &str) -> String {
     let mut rest = text.chars();
     let first = rest.next().map(|first| first.to_ascii_lowercase());
     first.into_iter().chain(rest).collect()
 }
 
 /// Returns the mistake for an error of the parser.
-pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
+pub(super) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
     let mut scene = Scene::at(tokens, place(error.position()));
     let missing = match error.err_type() {
         ParseErrorType::MissingToken(token, _) => token.as_str(),
@@ -373,15 +386,20 @@ pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
         _ if is_outside => &["outside", "syntax"],
         _ => &["syntax"],
     };
-    if let Some(habit) = scene.habit(sections) {
+    if let Some(habit) = scene.foreign_habit(sections) {
         return habit;
     }
     if let ParseErrorType::VariableUndefined(name) = error.err_type() {
         return scene.unknown_variable(name);
     }
     // Rhai notices a missing sign at the next token, which may be many lines later.
-    let is_at_token = tokens.all.get(scene.at).map(|token| token.place) == Some(scene.place);
-    let previous = scene.at.wrapping_sub(is_at_token.into());
+    let is_at_token =
+        tokens.all.get(scene.token_index).map(|token| token.place) == Some(scene.place);
+    let previous = if is_at_token {
+        scene.token_index.wrapping_sub(1)
+    } else {
+        scene.token_index
+    };
     if let Some(previous) = tokens.all.get(previous)
         && previous.place.line < scene.place.line
         && (!missing.is_empty() || !is_at_token)
@@ -389,13 +407,13 @@ pub(super) fn unreadable(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
         scene.place = previous.place;
         scene.place.column += previous.text.chars().count();
     }
-    scene.say(&unreadable_sentence(match missing {
+    scene.mistake(&parse_error_sentence(match missing {
         ";" if !is_at_token => &ParseErrorType::UnexpectedEOF,
         _ => error.err_type(),
     }))
 }
 
-fn unreadable_sentence(error: &ParseErrorType) -> String {
+fn parse_error_sentence(error: &ParseErrorType) -> String {
     use ParseErrorType as Error;
     match error {
         Error::UnexpectedEOF => "the script ends too early; is a } missing?".to_owned(),
@@ -424,6 +442,6 @@ fn unreadable_sentence(error: &ParseErrorType) -> String {
                 .to_owned()
         }
         Error::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
-        other => first_small(&other.to_string()),
+        other => lowercase_first(&other.to_string()),
     }
 }

@@ -49,7 +49,7 @@ pub(super) fn find(
         (Some(question), _) if !has_answer => {
             let sentence = format!(
                 "a script with this question needs fn answer(), which returns {}",
-                form(question)
+                form_of_answer(question)
             );
             return Err(Mistake::new(place(), &sentence));
         }
@@ -63,7 +63,7 @@ pub(super) fn find(
 }
 
 /// Returns what an answer to a question looks like.
-fn form(question: Question) -> &'static str {
+fn form_of_answer(question: Question) -> &'static str {
     match question {
         Question::Members => "a list of ports",
         Question::Set => "a list of numbers",
@@ -124,7 +124,7 @@ impl Program {
                     end,
                     &format!(
                         "the function answer has to return {}, and it returned {found}",
-                        form(question)
+                        form_of_answer(question)
                     ),
                 )
             }),

@@ -54,7 +54,7 @@ impl Judge {
     }
 
     /// Looks at the answers if that is due, and always when the time `is_over`. Returns whether the room has passed.
-    pub(super) fn look(
+    pub(super) fn observe(
         &mut self,
         room: &ScheduledRun,
         is_over: bool,
@@ -87,11 +87,11 @@ impl Judge {
                 "at {at}, {what}, and its {} are over",
                 in_seconds(deadline).replace(".0 ", " ")
             );
-            self.missed = Some(wrong(run, &delay, sentence));
+            self.missed = Some(wrong_answer_failure(run, &delay, sentence));
         }
         if is_over || self.missed.is_some() && self.messages_per_request.is_none() {
             let at_the_end = || {
-                wrong(
+                wrong_answer_failure(
                     run,
                     &delay,
                     format!("when the time is over, {}", describe(run, &delay.wrong)),
@@ -123,8 +123,10 @@ impl Judge {
             (_, Some(Judgement::Mistake(found))) => {
                 return Err(RoomFailure::mistake(found.mistake, Some(found.node)));
             }
-            (Some((at, wrong)), _) => return Err(impossible(run, *at, wrong)),
-            (None, Some(Judgement::Bug(wrong))) => return Err(impossible(run, run.now(), &wrong)),
+            (Some((at, wrong)), _) => return Err(impossible_answer_failure(run, *at, wrong)),
+            (None, Some(Judgement::Bug(wrong))) => {
+                return Err(impossible_answer_failure(run, run.now(), &wrong));
+            }
             _ => {}
         }
         let dropped = self
@@ -180,7 +182,7 @@ impl Judge {
     }
 }
 
-fn wrong(run: &Simulation, delay: &Delay, sentence: String) -> RoomFailure {
+fn wrong_answer_failure(run: &Simulation, delay: &Delay, sentence: String) -> RoomFailure {
     let kind = FailureKind::Wrong {
         cause: cause(run, delay),
     };
@@ -193,7 +195,7 @@ fn wrong(run: &Simulation, delay: &Delay, sentence: String) -> RoomFailure {
 }
 
 /// Returns the failure of an answer that no delay explains.
-fn impossible(run: &Simulation, at: SimTime, wrong: &WrongAnswer) -> RoomFailure {
+fn impossible_answer_failure(run: &Simulation, at: SimTime, wrong: &WrongAnswer) -> RoomFailure {
     let question = match wrong.flaw {
         Flaw::TooHigh { .. } => "Is a request counted again when the same news arrives twice?",
         _ => "Does answer() return only values that came from request.value?",

@@ -240,7 +240,7 @@ impl Writer<'_> {
     }
 
     /// Writes a part that takes so many more levels of the stack.
-    fn deeper<T>(&mut self, levels: u64, write: impl FnOnce(&mut Self) -> T) -> T {
+    fn write_deeper<T>(&mut self, levels: u64, write: impl FnOnce(&mut Self) -> T) -> T {
         self.depth += levels;
         self.deepest = self.deepest.max(self.depth);
         let written = write(self);
@@ -333,7 +333,7 @@ impl Writer<'_> {
         reason = "a new kind of statement needs its probes"
     )]
     fn statement(&mut self, statement: &mut Stmt) {
-        self.deeper(2, |writer| match statement {
+        self.write_deeper(2, |writer| match statement {
             Stmt::If(flow, _) | Stmt::While(flow, _) | Stmt::Do(flow, ..) => {
                 writer.expression(&mut flow.expr);
                 writer.branches(flow);
@@ -366,7 +366,7 @@ impl Writer<'_> {
                 writer.expression(expr);
             }
             Stmt::BreakLoop(value, ..) | Stmt::Return(value, ..) => {
-                writer.each(0, value.as_deref_mut());
+                writer.write_nested(0, value.as_deref_mut());
             }
             Stmt::Assignment(parts) => {
                 let (operator, sides) = &mut **parts;
@@ -439,7 +439,7 @@ impl Writer<'_> {
             return self.literal(expr, constant);
         }
         if let Some(path) = Path::of(expr) {
-            self.deeper(path.depth(), |_| ());
+            self.write_deeper(path.depth(), |_| ());
             let may_be_cell = path.is_root()
                 && path
                     .variable
@@ -528,9 +528,9 @@ impl Writer<'_> {
     }
 
     /// Handles expressions that are nested so many levels deeper.
-    fn each<'e>(&mut self, levels: u64, exprs: impl IntoIterator<Item = &'e mut Expr>) {
+    fn write_nested<'e>(&mut self, levels: u64, exprs: impl IntoIterator<Item = &'e mut Expr>) {
         for expr in exprs {
-            self.deeper(levels, |writer| writer.expression(expr));
+            self.write_deeper(levels, |writer| writer.expression(expr));
         }
     }
 
@@ -542,15 +542,15 @@ impl Writer<'_> {
     fn parts(&mut self, expr: &mut Expr) -> bool {
         match expr {
             Expr::And(parts, _) | Expr::Or(parts, _) | Expr::Coalesce(parts, _) => {
-                self.each(1, parts.iter_mut());
+                self.write_nested(1, parts.iter_mut());
             }
-            Expr::Stmt(block) => self.deeper(1, |writer| writer.block(block)),
+            Expr::Stmt(block) => self.write_deeper(1, |writer| writer.block(block)),
             Expr::Array(parts, _) | Expr::InterpolatedString(parts, _) => {
-                self.each(3, parts.iter_mut());
+                self.write_nested(3, parts.iter_mut());
                 return true;
             }
             Expr::Map(parts, _) => {
-                self.each(3, parts.0.iter_mut().map(|(_, value)| value));
+                self.write_nested(3, parts.0.iter_mut().map(|(_, value)| value));
                 return true;
             }
             Expr::FnCall(call, _) if call.op_token.is_some() => self.operation(call),
@@ -584,7 +584,7 @@ impl Writer<'_> {
             Answer::Scalar
         };
         for operand in &mut call.args {
-            let probe = self.deeper(2, |writer| writer.operand(operand, operator));
+            let probe = self.write_deeper(2, |writer| writer.operand(operand, operator));
             self.allow_answer(probe.filter(|_| COMPARISONS.contains(&operator)), answer);
         }
     }
@@ -608,7 +608,7 @@ impl Writer<'_> {
         // A variable in the first place is lent to the function, which may change it.
         let (name, lent) = (call.name.clone(), call.args.first().and_then(Path::of_root));
         let copied = &mut call.args[usize::from(lent.is_some())..];
-        self.deeper(CALL_DEPTH, |writer| writer.each(0, copied));
+        self.write_deeper(CALL_DEPTH, |writer| writer.write_nested(0, copied));
         if let Some(path) = lent {
             let books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
             let is_search = name == "contains" && !self.is_defined(&name);
@@ -661,11 +661,11 @@ impl Writer<'_> {
             rest: Vec::new(),
         };
         if chain.path.is_none() {
-            self.each(CHAIN_DEPTH, [root]);
+            self.write_nested(CHAIN_DEPTH, [root]);
         }
         let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
         for (link, depth) in links.into_iter().zip(CHAIN_DEPTH..) {
-            self.deeper(depth, |writer| match (link, &mut chain.path) {
+            self.write_deeper(depth, |writer| match (link, &mut chain.path) {
                 (Link::Field(name), Some(path)) if chain.rest.is_empty() => path.push_field(name),
                 (Link::Field(_), _) => chain.rest.push(ChainLink::Field),
                 (Link::Index(index), _) => {
@@ -691,7 +691,7 @@ impl Writer<'_> {
         self.busy.extend(variable);
         let lends_this = self.should_lend_this(&call.name, position);
         let outer_lends_this = replace(&mut self.lends_this, lends_this);
-        self.each(0, call.args.iter_mut());
+        self.write_nested(0, call.args.iter_mut());
         self.lends_this = outer_lends_this;
         self.busy.truncate(outer_busy);
     }
