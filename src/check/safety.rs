@@ -11,7 +11,7 @@ use crate::base::time::Span;
 use crate::check::amount::{Amount, write_time};
 use crate::check::answer::Evidence;
 use crate::check::configuration::Configuration;
-
+use crate::check::configuration::setup::Setup;
 pub use crate::check::models::{Conditions, Fault, SafetyOutcome};
 use crate::check::models::{Model, Run};
 use crate::experiments::job::JobSpec;
@@ -71,6 +71,14 @@ pub struct SafetyCheck {
     /// The figures of the points whose runs are done.
     #[serde(skip)]
     results: Vec<Figures>,
+}
+
+/// A point of a check whose runs are done.
+#[derive(Clone, Copy)]
+struct Tried<'a> {
+    check: &'a SafetyCheck,
+    setup: &'a Setup,
+    figures: &'a Figures,
 }
 
 impl SafetyCheck {
@@ -206,6 +214,14 @@ impl SafetyCheck {
     pub(crate) fn compared(&self) -> impl Iterator<Item = (&PoolPlan, [Option<usize>; 3])> {
         let points = |it: &PoolPlan| [it.yours, it.default.or(it.yours), self.advised(it)];
         self.pools.iter().map(move |pool| (pool, points(pool)))
+    }
+
+    fn tried(&self, point: Option<usize>) -> Option<Tried<'_>> {
+        Some(Tried {
+            check: self,
+            setup: &self.variants[point?].setup,
+            figures: self.results.get(point?)?,
+        })
     }
 
     fn outcomes_of(&self, point: usize) -> &[SafetyOutcome] {

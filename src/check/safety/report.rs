@@ -1,6 +1,6 @@
 //! The answer in words, from the runs that are done.
 
-use super::SafetyCheck;
+use super::{SafetyCheck, Tried};
 use super::estimates::{Failing, Figure, Figures};
 use super::plan::PoolPlan;
 use super::verdict::Judgement;
@@ -9,7 +9,7 @@ use crate::base::stats::Interval;
 use crate::base::text::joined;
 use crate::check::answer::{Advice, Answer, Headline, Pool, Verdict};
 use crate::check::configuration::Warning;
-use crate::check::configuration::setup::{Setup, Split};
+use crate::check::configuration::setup::Split;
 use crate::check::models::Model;
 use crate::check::words::{limit, number, time};
 
@@ -38,14 +38,6 @@ fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
         all.extend((!all.contains(&item)).then_some(item));
         all
     })
-}
-
-/// A point of a check whose runs are done.
-#[derive(Clone, Copy)]
-pub(super) struct Tried<'a> {
-    pub(super) check: &'a SafetyCheck,
-    pub(super) setup: &'a Setup,
-    pub(super) figures: &'a Figures,
 }
 
 impl Tried<'_> {
@@ -167,14 +159,6 @@ impl Tried<'_> {
 }
 
 impl SafetyCheck {
-    pub(super) fn tried(&self, point: Option<usize>) -> Option<Tried<'_>> {
-        Some(Tried {
-            check: self,
-            setup: &self.variants[point?].setup,
-            figures: self.results.get(point?)?,
-        })
-    }
-
     /// Returns the answer so far.
     pub(crate) fn report(&self) -> Answer {
         let plans = || self.pools.iter();

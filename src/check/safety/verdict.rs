@@ -1,9 +1,8 @@
 //! The verdict on a pool, from its runs and its doubts, with its reason.
 
-use super::SafetyCheck;
+use super::{SafetyCheck, Tried};
 use super::estimates::{Failing, Figure};
 use super::plan::{Findings, PoolPlan, SMALL};
-use super::report::Tried;
 use crate::check::answer::Verdict::{self, Running, Safe, Unknown, Unsafe};
 use crate::check::configuration::Doubt;
 use crate::check::configuration::setup::Split;
