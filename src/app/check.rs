@@ -68,7 +68,7 @@ impl App {
     fn ask_check(&mut self, question: Question, within: Option<Span>) {
         let read = Configuration::read(&question.text, question.system.as_deref());
         let check = read.as_ref().map_err(String::clone);
-        let check = check.and_then(|read| SafetyCheck::asked(read, question.given, within));
+        let check = check.and_then(|read| SafetyCheck::plan(read, question.given, within));
         let link = question.link_within(within);
         self.experiments.detect_within = within;
         self.experiments.safety = Some(SafetyWindow {

@@ -116,7 +116,7 @@ impl Found {
 impl Configuration {
     /// Reads the settings of one system, or of one pool.
     pub(super) fn of(document: &Arc<Document>, recognised: Recognised<'_>) -> Self {
-        let mut read = Self {
+        let mut config = Self {
             system: recognised.system,
             found: Vec::new(),
             unknown: Vec::new(),
@@ -127,17 +127,17 @@ impl Configuration {
             other_pool: None,
             document: Arc::clone(document),
         };
-        read.sort_entries(&document.entries);
-        for key in &read.system.keys {
+        config.sort_entries(&document.entries);
+        for key in &config.system.keys {
             let has_value = |it: &&Found| !matches!(it.gap(), Some(Gap::Unread | Gap::Misspelt));
             // The last value counts, as in most systems.
-            let readings = read.readings_of(key).filter(has_value);
+            let readings = config.readings_of(key).filter(has_value);
             let last = readings.max_by_key(|it| it.is_understood());
-            read.found.extend(last.cloned());
+            config.found.extend(last.cloned());
         }
-        sort::sort_by_key(&mut read.found, |found| found.line);
-        read.facts = Text::new(&read, recognised).facts().collect();
-        read
+        sort::sort_by_key(&mut config.found, |found| found.line);
+        config.facts = Text::new(&config, recognised).facts().collect();
+        config
     }
 
     /// Sorts the entries into readings, unknown settings and others.
@@ -244,6 +244,19 @@ impl Configuration {
         std::iter::once(self).chain(self.other_pool.as_deref())
     }
 
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &'static Key> + use<> {
+        self.system.keys.iter()
+    }
+
+    /// Returns the [setting](System::setting) of its system with that name or concept.
+    pub(crate) fn setting(&self, name: &str) -> Option<&'static Key> {
+        self.system.setting(name)
+    }
+
+    pub(crate) fn role(&self, key: &Key) -> keys::Role {
+        self.system.row(key).role
+    }
+
     fn readings_of(&self, key: &Key) -> impl DoubleEndedIterator<Item = &Found> + Clone {
         self.readings.iter().filter(move |it| it.key == key)
     }
@@ -257,11 +270,11 @@ impl Configuration {
     pub(crate) fn essentials(&self) -> Vec<(String, String)> {
         let mut all = Vec::new();
         for pool in self.pools() {
-            let keys = pool.system.keys.iter();
-            let mut telling: Vec<&Found> = keys.flat_map(|key| pool.telling(key)).collect();
-            sort::sort_by_key(&mut telling, |found| found.line);
+            let keys = pool.keys();
+            let mut decisive: Vec<&Found> = keys.flat_map(|key| pool.decisive(key)).collect();
+            sort::sort_by_key(&mut decisive, |found| found.line);
             let setting = |found: &Found| (found.name.to_owned(), found.plain.clone());
-            all.extend(telling.into_iter().map(setting));
+            all.extend(decisive.into_iter().map(setting));
         }
         for (name, number) in &self.facts {
             let value = number.map_or(true.to_string(), |number| number.to_string());
@@ -277,7 +290,7 @@ impl Configuration {
 
     /// Returns the same for the setting with that name or concept.
     pub(crate) fn found_as(&self, name: &str) -> Option<&Found> {
-        self.value_of(self.system.setting(name)?)
+        self.value_of(self.setting(name)?)
     }
 
     /// Returns the value in effect: the user's if the system takes it, otherwise the [default](Self::default_amount).
@@ -291,7 +304,7 @@ impl Configuration {
         let is_zero = found.value.number() == Some(0.0);
         let skips = matches!(self.system.info.bad_value, BadValue::Skipped(_));
         let is_unset = found.plain == LEFT_EMPTY
-            || is_zero && self.system.row(found.key).has(keys::Trait::ZeroIsDefault)
+            || is_zero && self.system.row(found.key).has(keys::Quirk::ZeroIsDefault)
             || skips && self.is_malformed(found);
         found.is_understood() && !is_unset
     }
@@ -303,7 +316,7 @@ impl Configuration {
 
     /// Returns the default in the chosen profile; an empty word if the system has no such setting.
     pub(crate) fn default_amount(&self, name: &str) -> Amount {
-        let key = self.system.setting(name);
+        let key = self.setting(name);
         Amount::read(key.map_or("", |key| self.default_of(key)))
     }
 

@@ -205,7 +205,7 @@ impl Model {
     }
 
     /// Returns its room, or one of plain heartbeats with the same patience if the playground does not have its protocol.
-    pub(crate) fn likeness(&self, given: Conditions) -> Room {
+    pub(crate) fn stand_in(&self, given: Conditions) -> Room {
         if let Self::Room(room) = self {
             return room.clone();
         }

@@ -41,7 +41,7 @@ const MARGIN_MIN: f64 = 1.3;
 pub struct Point {
     /// The value of the varied setting, as it is written in a configuration.
     pub value: String,
-    /// The arguments of the command `protocol`: the model, or a likeness of it if the playground does not have the system's protocol.
+    /// The arguments of the command `protocol`: the model, or a stand-in if the playground does not have the system's protocol.
     pub protocol: String,
     /// The length of a round in milliseconds.
     pub round: u64,
@@ -88,7 +88,7 @@ impl SafetyCheck {
     /// One sentence if the simulation cannot have a value.
     pub fn new(configuration: &Configuration, given: Conditions) -> Result<Self, String> {
         given.check()?;
-        let check = Self::asked(configuration, given, None)?;
+        let check = Self::plan(configuration, given, None)?;
         match check.pools.iter().find_map(|pool| pool.refusal.clone()) {
             Some(why) if check.points.is_empty() => Err(why),
             _ => Ok(check),
@@ -96,7 +96,7 @@ impl SafetyCheck {
     }
 
     /// Returns the seconds within which crashes have to be noticed.
-    fn haste(&self) -> Option<f64> {
+    fn within_secs(&self) -> Option<f64> {
         self.detect_within.map(Span::as_secs_f64)
     }
 
@@ -108,7 +108,7 @@ impl SafetyCheck {
         let is_false = |one: &SafetyOutcome| one.harmed + one.false_deaths > 0;
         let is_false = |nth: &usize| self.outcomes_of(point).get(*nth).is_some_and(is_false);
         let nth = of_kind.clone().find(is_false).or(of_kind.next());
-        let (room, mut given) = (setup.model.likeness(setup.given), setup.given);
+        let (room, mut given) = (setup.model.stand_in(setup.given), setup.given);
         given.nodes = given.nodes.min(SHOWN_MAX);
         let scene = room.scene(given, trouble, nth.unwrap_or(0) as u64);
         let what = match trouble {
@@ -179,7 +179,7 @@ impl SafetyCheck {
 
     fn needs_advice(&self, pool: &PoolPlan) -> bool {
         let yours = pool.yours.and_then(|point| self.results.get(point));
-        yours.is_some_and(|it| !it.is_unfinished && (it.failing.is_some() || pool.is_mended))
+        yours.is_some_and(|it| !it.is_unfinished && (it.failing.is_some() || pool.has_fixes))
     }
 
     /// Returns whether the runs of a point are done, and nothing failed in them.
@@ -192,9 +192,9 @@ impl SafetyCheck {
     fn surely_good(&self, pool: &PoolPlan) -> Option<usize> {
         let wanted = MARGIN_MIN * self.given.pause.as_secs_f64();
         let has_margin = |point: usize| {
-            let is_mend = pool.is_mended && point == pool.candidates[0];
+            let only_fixes = pool.has_fixes && point == pool.candidates[0];
             let is_patient = self.results[point].longest_pause >= Some(wanted);
-            is_mend || is_patient || self.detect_within.is_some()
+            only_fixes || is_patient || self.detect_within.is_some()
         };
         let mut all = pool.candidates.iter().copied();
         all.find(|point| self.is_good(*point) && has_margin(*point))
@@ -235,7 +235,7 @@ impl SafetyCheck {
         let outcomes @ [_, ..] = self.outcomes_of(point) else {
             return Figures::default();
         };
-        let mut figures = Figures::of(&self.variants[point], self.haste(), outcomes);
+        let mut figures = Figures::of(&self.variants[point], self.within_secs(), outcomes);
         let findings = || self.pools.iter().map(|pool| &pool.findings);
         figures.is_inconclusive |= point >= self.results.len();
         figures.is_inconclusive |= findings().any(|it| !it.doubts.is_empty());
@@ -286,7 +286,11 @@ impl JobSpec for SafetyCheck {
         }
         self.outcomes.push(outcome);
         if outcome.is_unfinished || self.outcomes.len() as u64 == self.runs_before(point + 1) {
-            let figures = Figures::of(&self.variants[point], self.haste(), self.outcomes_of(point));
+            let figures = Figures::of(
+                &self.variants[point],
+                self.within_secs(),
+                self.outcomes_of(point),
+            );
             self.results.push(figures);
         }
     }

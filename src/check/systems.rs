@@ -54,8 +54,10 @@ const YIELDS: [[&dyn Vendor; 2]; 7] = [
 /// The names that the file of a system needs.
 mod prelude {
     pub(super) use crate::check::amount::{Amount, write_time};
-    pub(super) use crate::check::configuration::facts::{FROM_ZERO, Fact, PIECE, Test::*, Text};
-    pub(super) use crate::check::configuration::keys::{Role::*, Row, Trait::*, row};
+    pub(super) use crate::check::configuration::facts::{
+        FROM_ZERO, Fact, PIECE, Test::*, Text, fact,
+    };
+    pub(super) use crate::check::configuration::keys::{Quirk::*, Role::*, Row, row};
     pub(super) use crate::check::configuration::mistakes::*;
     pub(super) use crate::check::configuration::names::{Name, before, has_word};
     pub(super) use crate::check::configuration::paste::{Change, Program};

@@ -18,7 +18,7 @@ mod text;
 
 /// Returns the first paragraph of the help.
 pub(super) fn known_systems() -> String {
-    let firsts = SYSTEMS.chunk_by(|one, other| one.info.is_kin(&other.info));
+    let firsts = SYSTEMS.chunk_by(|one, other| one.info.is_same_product(&other.info));
     let names: Vec<&str> = firsts.map(|kin| kin[0].name).collect();
     let lines: Vec<String> = names.chunks(7).map(|line| line.join("; ")).collect();
     format!("It knows {}.", lines.join(";\n"))
@@ -61,7 +61,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
     if !arguments.json {
         print(&configuration.to_string());
     }
-    let safety = SafetyCheck::asked(&configuration, given, arguments.detect_within)?;
+    let safety = SafetyCheck::plan(&configuration, given, arguments.detect_within)?;
     let safety = run(program, safety)?;
     let answer = safety.report();
     let is_open = !matches!(answer.verdict, Verdict::Safe | Verdict::Unsafe);

@@ -216,7 +216,10 @@ fn a_protocol_is_named_in_its_own_file_only() {
                 .replace("pub(crate) use introducer::packets;", "");
             // The default protocol is the example in the grammar.
             let has_name = name != "protocol flooding" && code.contains(name.as_str());
-            let is_named = has_name || code.contains(module.as_str());
+            // Some systems of the check are called like the protocol that they run.
+            let is_system = file.path.starts_with("check/systems");
+            let parent = if is_system { "protocol::" } else { "" };
+            let is_named = has_name || code.contains(&format!("{parent}{module}"));
             assert!(
                 file.path == **path || file.is_tests() || !is_named,
                 "{} names {path}: use the protocol's ProtocolInfo instead",

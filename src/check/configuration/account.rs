@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::facts::{DOUBTFUL_SYSTEM, PIECE, STATED, Test, UNKNOWN_SETTING};
-use super::keys::{Role, Trait, ends};
+use super::keys::{Quirk, Role, ends};
 use super::mistakes::Severity;
 use super::names::{Fit, Name};
 use super::values::Gap;
@@ -82,7 +82,7 @@ impl Configuration {
 
     /// Returns the readings of a setting that the answer depends on, in their order: the first of each gap, the last value, and the
     /// first other value.
-    pub(super) fn telling(&self, key: &Key) -> Vec<&Found> {
+    pub(super) fn decisive(&self, key: &Key) -> Vec<&Found> {
         let last = self.readings_of(key).rfind(|it| it.is_understood());
         let mut kept: Vec<&Found> = Vec::new();
         for found in self.readings_of(key) {
@@ -103,7 +103,7 @@ impl Configuration {
 
     /// Returns everything in the text that forbids the answer "safe".
     pub(crate) fn doubts(&self) -> Vec<Doubt> {
-        let keys = self.system.keys.iter();
+        let keys = self.keys();
         let mut about_keys: Vec<Doubt> = keys.flat_map(|key| self.doubts_about(key)).collect();
         sort::sort_by_key(&mut about_keys, |doubt| doubt.line);
         let mut all = self.doubts_about_whole();
@@ -111,7 +111,7 @@ impl Configuration {
         let mistakes = self.mistakes().into_iter();
         let unsettled = mistakes.filter(|it| it.severity == Severity::Unsettled);
         all.extend(unsettled.filter_map(|it| Some(Doubt::left_out(it.fix?.0))));
-        let is_modelled = |found: &Found| self.system.row(found.key).role == Role::Modelled;
+        let is_modelled = |found: &Found| self.role(found.key) == Role::Modelled;
         if all.is_empty() && self.has(&PIECE) && !self.found.iter().any(is_modelled) {
             all.push(Doubt::left_out("everything about gossip"));
         }
@@ -133,8 +133,8 @@ impl Configuration {
             _ => None,
         };
         let facts = self.system.facts().filter(|fact| self.has(fact));
-        let facts = facts.filter_map(|fact| match fact.1 {
-            Test::Doubt(_, sentence) | Test::Off(_, sentence) => Some(sentence.to_owned()),
+        let facts = facts.filter_map(|fact| match fact.test {
+            Test::Doubt(_, sentence) | Test::NoCluster(_, sentence) => Some(sentence.to_owned()),
             _ => None,
         });
         let sentences = system.into_iter().chain(facts);
@@ -153,9 +153,9 @@ impl Configuration {
 
     fn doubts_about(&self, key: &Key) -> Vec<Doubt> {
         use Gap::{Conditional, Unread, Variable};
-        let telling = self.telling(key).into_iter();
-        let (values, mut gaps): (Vec<_>, Vec<_>) = telling.partition(|it| it.is_understood());
-        let role = self.system.row(key).role;
+        let decisive = self.decisive(key).into_iter();
+        let (values, mut gaps): (Vec<_>, Vec<_>) = decisive.partition(|it| it.is_understood());
+        let role = self.role(key);
         // Whatever such a setting is, it changes no figure; but a system may refuse a wrong one.
         let is_harmless = matches!(role, Role::Harmless | Role::Ignored);
         let is_open = |gap| matches!(gap, Some(Variable | Conditional | Unread));
@@ -221,7 +221,7 @@ impl Configuration {
         let row = self.system.row(key);
         let longest = write_time(Amount::TIME_MAX.as_secs_f64() * 1e3);
         match Amount::read(key.usual) {
-            _ if row.has(Trait::Bare) || row.has(Trait::Fraction) => "a number".to_owned(),
+            _ if row.has(Quirk::Bare) || row.has(Quirk::Fraction) => "a number".to_owned(),
             Amount::Time(_) => format!("a time from 0s to {longest}"),
             Amount::Number(_) => format!("a whole number from 0 to {}", Amount::NUMBER_MAX),
             Amount::Flag(_) => "true or false".to_owned(),
@@ -232,9 +232,9 @@ impl Configuration {
     /// Returns whether the value in effect is beyond doubt: so are the system, the profile, and all mentions of the setting.
     pub(crate) fn is_certain(&self, name: &str) -> bool {
         let is_clear = |key: &Key| {
-            self.telling(key).len() <= 1 && self.readings_of(key).all(Found::is_understood)
+            self.decisive(key).len() <= 1 && self.readings_of(key).all(Found::is_understood)
         };
-        let is_clear = |name| self.system.setting(name).is_none_or(is_clear);
+        let is_clear = |name| self.setting(name).is_none_or(is_clear);
         let is_default_known = || is_clear("profile") && self.doubts_about_whole().is_empty();
         let is_known = self.found_as(name).is_some() || is_default_known();
         is_clear(name) && is_known && !self.has(&DOUBTFUL_SYSTEM)

@@ -15,43 +15,52 @@ pub(crate) const STATED: &str = "fact.";
 
 /// A fact with its name.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Fact(pub(crate) &'static str, pub(crate) Test);
+pub(crate) struct Fact {
+    pub(crate) name: &'static str,
+    pub(crate) test: Test,
+}
+
+pub(crate) const fn fact(name: &'static str, test: Test) -> Fact {
+    Fact { name, test }
+}
 
 /// The way to find a fact, and what follows from it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Test {
     Holds(fn(&Text<'_>) -> bool),
     /// It holds if a setting with that name has that value.
-    Says(&'static str, &'static str),
+    Equals(&'static str, &'static str),
     /// It forbids the answer "safe" for that reason, and leaves the defaults in doubt.
     Doubt(fn(&Text<'_>) -> bool, &'static str),
     /// There is no cluster to model, for that reason.
-    Off(fn(&Text<'_>) -> bool, &'static str),
+    NoCluster(fn(&Text<'_>) -> bool, &'static str),
     /// It is the least number, or milliseconds, of the settings with these names.
     Number(&'static [&'static str]),
     /// Only older links state it.
     Retired,
 }
 
-use Test::{Doubt, Holds, Number, Off, Retired, Says};
+use Test::{Doubt, Equals, Holds, NoCluster, Number, Retired};
 
-pub(super) const DOUBTFUL_SYSTEM: Fact = Fact("system-is-doubtful", Holds(|text| text.is_doubtful));
-pub(super) const UNKNOWN_SETTING: Fact = Fact("has-an-unknown-setting", Holds(has_unknown));
+pub(super) const DOUBTFUL_SYSTEM: Fact = fact("system-is-doubtful", Holds(|text| text.is_doubtful));
+pub(super) const UNKNOWN_SETTING: Fact = fact("has-an-unknown-setting", Holds(has_unknown));
 /// What the text leaves out may be set elsewhere.
-pub(crate) const PIECE: Fact = Fact("is-a-piece", Holds(is_piece));
+pub(crate) const PIECE: Fact = fact("is-a-piece", Holds(is_piece));
 /// It tells a configuration without settings about gossip from an empty text.
-pub(crate) const DEFAULTS: Fact = Fact("has-the-defaults", Holds(has_defaults));
+pub(crate) const DEFAULTS: Fact = fact("has-the-defaults", Holds(has_defaults));
 
 /// The facts of all systems.
 #[rustfmt::skip]
-static COMMON: [Fact; 7] = [
+static COMMON: [Fact; 8] = [
     DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
-    Fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
+    fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
-    Fact("uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the settings; paste \
+    fact("uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the settings; paste \
         that file too, in place of the reference")),
-    Fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
+    fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
         settings that it gives")),
+    fact("no-service-has-a-peer", NoCluster(has_lone_services, "none of its services names a peer, so it forms no \
+        cluster; check the file of a cluster")),
 ];
 
 impl System {
@@ -62,23 +71,23 @@ impl System {
     /// Returns whether an entry states one of its facts.
     pub(super) fn is_stated(&self, entry: &Entry) -> bool {
         let stated = entry.name.strip_prefix(STATED);
-        stated.is_some_and(|stated| self.facts().any(|fact| fact.0 == stated))
+        stated.is_some_and(|stated| self.facts().any(|fact| fact.name == stated))
     }
 }
 
 impl Configuration {
     pub(crate) fn has(&self, fact: &Fact) -> bool {
-        self.facts.contains_key(fact.0)
+        self.facts.contains_key(fact.name)
     }
 
     pub(crate) fn number_of(&self, fact: &Fact) -> Option<f64> {
-        *self.facts.get(fact.0)?
+        *self.facts.get(fact.name)?
     }
 
     /// Returns the reason why it has no cluster to model, if there is one.
-    pub(crate) fn why_off(&self) -> Option<&'static str> {
-        self.system.facts().find_map(|fact| match fact.1 {
-            Off(_, sentence) if self.has(fact) => Some(sentence),
+    pub(crate) fn why_no_cluster(&self) -> Option<&'static str> {
+        self.system.facts().find_map(|fact| match fact.test {
+            NoCluster(_, sentence) if self.has(fact) => Some(sentence),
             _ => None,
         })
     }
@@ -86,17 +95,17 @@ impl Configuration {
 
 /// A configuration whose facts are sought.
 pub(crate) struct Text<'a> {
-    pub(crate) read: &'a Configuration,
+    pub(crate) config: &'a Configuration,
     /// The name of the system, if the user chose it.
     chosen: Option<&'a str>,
     is_doubtful: bool,
 }
 
 impl<'a> Text<'a> {
-    pub(super) fn new(read: &'a Configuration, recognised: Recognised<'a>) -> Self {
-        let is_confirmed = recognised.chosen.is_some() && !read.readings.is_empty();
+    pub(super) fn new(config: &'a Configuration, recognised: Recognised<'a>) -> Self {
+        let is_confirmed = recognised.chosen.is_some() && !config.readings.is_empty();
         Self {
-            read,
+            config,
             chosen: recognised.chosen,
             is_doubtful: recognised.is_doubtful && !is_confirmed,
         }
@@ -104,11 +113,12 @@ impl<'a> Text<'a> {
 
     /// Returns the facts that the text shows or states, each with its number if it has one.
     pub(super) fn facts(&self) -> impl Iterator<Item = (&'static str, Option<f64>)> {
-        self.read.system.facts().filter_map(|Fact(name, test)| {
+        let facts = self.config.system.facts();
+        facts.filter_map(|Fact { name, test }| {
             let stated = self.written(&format!("{STATED}{name}"));
             let is_shown = match test {
-                Holds(test) | Doubt(test, _) | Off(test, _) => test(self),
-                Says(setting, value) => self.written(setting) == Some(value),
+                Holds(test) | Doubt(test, _) | NoCluster(test, _) => test(self),
+                Equals(setting, value) => self.written(setting) == Some(value),
                 Retired => false,
                 Number(settings) => {
                     let all = settings.iter().flat_map(|it| self.all(it));
@@ -122,13 +132,13 @@ impl<'a> Text<'a> {
         })
     }
 
-    pub(crate) fn entries(&self) -> &[Entry] {
-        &self.read.document.entries
+    pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = &Entry> {
+        self.config.document.entries.iter()
     }
 
     /// Returns the text without its comments.
     pub(crate) fn code(&self) -> &str {
-        &self.read.document.code
+        &self.config.document.code
     }
 
     pub(crate) fn has(&self, part: &str) -> bool {
@@ -146,41 +156,41 @@ impl<'a> Text<'a> {
 
     /// Returns whether only the system's name is in the text, and none of its settings.
     pub(crate) fn is_only_named(&self) -> bool {
-        self.chosen.is_none() && self.read.readings.is_empty()
+        self.chosen.is_none() && self.config.readings.is_empty()
     }
 
     /// Returns the settings whose path ends with that name.
     pub(crate) fn all(&self, name: &str) -> impl Iterator<Item = &Entry> {
-        let entries = self.entries().iter();
+        let entries = self.entries();
         entries.filter(move |it| !it.is_section && before(&it.path, name).is_some())
     }
 
     /// Returns the last value of a setting with that name, whatever its section.
     pub(crate) fn written(&self, name: &str) -> Option<&str> {
-        let mut entries = self.entries().iter();
+        let mut entries = self.entries();
         Some(&entries.rfind(|it| it.name == name && !it.is_section)?.value)
     }
 
     /// Returns the settings that are not about gossip. They tell a whole file from a fragment, which may leave out the cluster's switch.
     pub(crate) fn others(&self) -> impl Iterator<Item = &Entry> {
-        let names: BTreeSet<&str> = self.read.others.iter().map(String::as_str).collect();
-        let entries = self.entries().iter();
+        let names: BTreeSet<&str> = self.config.others.iter().map(String::as_str).collect();
+        let entries = self.entries();
         entries.filter(move |it| !it.is_section && names.contains(&*it.name))
     }
 
     pub(crate) fn has_comment(&self, part: &str) -> bool {
-        let mut comments = self.read.document.comments.values().flatten();
+        let mut comments = self.config.document.comments.values().flatten();
         comments.any(|comment| comment.contains(part))
     }
 
     /// Returns whether the setting or the flag with that whole path is there, and not false.
     pub(crate) fn is_on(&self, path: &str) -> bool {
-        let mut entries = self.entries().iter();
+        let mut entries = self.entries();
         entries.any(|it| it.path == path && !it.is_section && it.value != "false")
     }
 
     pub(crate) fn found(&self, name: &str) -> Option<&Found> {
-        self.read.found_as(name)
+        self.config.found_as(name)
     }
 
     /// Returns whether a program builds its settings from a `literal`, and leaves one of the `needed` ones at zero.
@@ -194,20 +204,29 @@ pub(crate) const FROM_ZERO: &str = "the settings do not start from the library's
     are zero; start from the default constructor";
 
 fn has_unknown(text: &Text<'_>) -> bool {
-    text.read.unknown.iter().any(|it| it.near.is_none())
+    text.config.unknown.iter().any(|it| it.near.is_none())
 }
 
 pub(crate) fn is_piece(text: &Text<'_>) -> bool {
-    text.read.document.is_chart || text.read.system.vendor.is_piece(text)
+    text.config.document.is_chart || text.has(".Values") || text.config.system.vendor.is_piece(text)
+}
+
+/// Returns whether a Compose file names no peer, and no file that could. One with settings about gossip is taken for an excerpt.
+fn has_lone_services(text: &Text<'_>) -> bool {
+    let (info, code) = (&text.config.system.info, text.code().to_lowercase());
+    let is_compose = text.entries().any(|it| it.path == "services") && text.has("image:");
+    let mut marks = info.peers.split(' ').chain(info.files.split(' '));
+    let has_peer = marks.any(|mark| code.contains(mark)) || text.has("env_file");
+    is_compose && !info.peers.is_empty() && !has_peer && text.config.readings.is_empty()
 }
 
 fn has_defaults(text: &Text<'_>) -> bool {
     let is_content = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with(STATED);
-    text.read.readings.is_empty() && text.code().lines().any(is_content)
+    text.config.readings.is_empty() && text.code().lines().any(is_content)
 }
 
 fn uses_another_file(text: &Text<'_>) -> bool {
-    let (system, entries) = (text.read.system, || text.entries().iter());
+    let (system, entries) = (text.config.system, || text.entries());
     // What follows an include overrides it.
     let timeout = text.found("failure-timeout").map(|found| found.line);
     let is_reference = |entry: &Entry| match (&*entry.name, entry.form) {
@@ -224,13 +243,13 @@ fn uses_another_file(text: &Text<'_>) -> bool {
     let has_file = text.has("kind: ConfigMap")
         || entries().any(|it| it.name == "config" && it.form == Form::Yaml && it.value != "[…]")
         || entries().any(|it| it.form == Form::Yaml && system.in_section(it).is_some())
-        || !text.read.readings.is_empty();
+        || !text.config.readings.is_empty();
     entries().any(is_reference) || (is_mounted || has_environment) && is_deployment && !has_file
 }
 
 /// Returns whether a section of known settings gets its content from somewhere else.
 fn has_variable_section(text: &Text<'_>) -> bool {
-    let names = text.read.system.names();
+    let names = text.config.system.names();
     let sections = names.filter_map(|name| name.sections().rsplit('.').next());
     let mut sections: Vec<&str> = sections.filter(|name| name.len() > 9).collect();
     sections.dedup();
@@ -251,6 +270,6 @@ fn has_variable_section(text: &Text<'_>) -> bool {
         sections.iter().any(|name| head.ends_with(name)) && is_variable(next.unwrap_or(&rest))
     };
     // Helm values have the section itself beside the template that inserts it.
-    let is_in_file = text.has(".Values") && !text.read.found.is_empty();
+    let is_in_file = text.has(".Values") && !text.config.found.is_empty();
     !is_in_file && lines.iter().enumerate().any(is_filled)
 }

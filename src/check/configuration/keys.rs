@@ -90,12 +90,12 @@ pub(crate) enum Role {
 
 /// A peculiarity of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Trait {
+pub(crate) enum Quirk {
     Fixed,
     /// A time that is written as a number in the unit of its default.
     Bare,
     /// Such a time that the system reads after its start, or only in some modes. A wrong one proves no refusal.
-    Late,
+    Lazy,
     /// A number that need not be whole.
     Fraction,
     /// It takes a time or `off`, whatever its default is.
@@ -118,7 +118,7 @@ pub(crate) struct Row {
     names: &'static str,
     usual: &'static str,
     meaning: &'static str,
-    pub(crate) traits: &'static [Trait],
+    pub(crate) quirks: &'static [Quirk],
 }
 
 /// Returns a row. Its `names` are separated by commas; its `meaning` is the name of a concept, or words.
@@ -127,14 +127,14 @@ pub(crate) const fn row(
     names: &'static str,
     usual: &'static str,
     meaning: &'static str,
-    traits: &'static [Trait],
+    quirks: &'static [Quirk],
 ) -> Row {
     Row {
         role,
         names,
         usual,
         meaning,
-        traits,
+        quirks,
     }
 }
 
@@ -153,17 +153,17 @@ impl Row {
             usual: self.default_in(profile),
             concept: CONCEPTS.iter().find(|it| it.name == self.meaning),
             note: self.meaning,
-            is_fixed: self.has(Trait::Fixed),
+            is_fixed: self.has(Quirk::Fixed),
         }
     }
 
-    pub(crate) fn has(&self, wanted: Trait) -> bool {
-        self.traits.contains(&wanted)
+    pub(crate) fn has(&self, wanted: Quirk) -> bool {
+        self.quirks.contains(&wanted)
     }
 
     pub(super) fn default_in(&self, profile: &str) -> &'static str {
-        let of_profile = self.traits.iter().find_map(|it| match it {
-            Trait::In(name, usual) if *name == profile => Some(*usual),
+        let of_profile = self.quirks.iter().find_map(|it| match it {
+            Quirk::In(name, usual) if *name == profile => Some(*usual),
             _ => None,
         });
         of_profile.unwrap_or(self.usual)
@@ -171,8 +171,8 @@ impl Row {
 
     /// Returns the lowest and the highest value that the system accepts.
     pub(super) fn bounds(&self) -> [f64; 2] {
-        let bounds = self.traits.iter().find_map(|it| match it {
-            Trait::Bounds(range) => ends(range),
+        let bounds = self.quirks.iter().find_map(|it| match it {
+            Quirk::Bounds(range) => ends(range),
             _ => None,
         });
         bounds.unwrap_or([0.0, f64::MAX])
@@ -180,8 +180,8 @@ impl Row {
 
     /// Returns the words that it chooses from; none if it takes other values.
     pub(super) fn choices(&self) -> Vec<&'static str> {
-        let choices = self.traits.iter().find_map(|it| match it {
-            Trait::Choices(words) => Some(words.split(' ').collect()),
+        let choices = self.quirks.iter().find_map(|it| match it {
+            Quirk::Choices(words) => Some(words.split(' ').collect()),
             _ => None,
         });
         choices.unwrap_or_default()

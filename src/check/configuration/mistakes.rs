@@ -1,7 +1,7 @@
 //! Known mistakes in configurations, each with the place where users met it or where the vendor refuses it.
 
 use super::facts::{DOUBTFUL_SYSTEM, PIECE};
-use super::keys::Trait;
+use super::keys::Quirk;
 use super::values::Gap;
 use super::{Configuration, Found};
 use crate::check::amount::Amount;
@@ -96,13 +96,13 @@ impl Mistake {
 }
 
 /// A setting in effect: its name, and its number or milliseconds. It is displayed as both.
-pub(crate) struct Used {
+pub(crate) struct Effective {
     pub(crate) name: &'static str,
     pub(crate) number: f64,
     amount: Amount,
 }
 
-impl std::fmt::Display for Used {
+impl std::fmt::Display for Effective {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} {}", self.name, self.amount)
     }
@@ -131,10 +131,11 @@ impl Configuration {
     }
 
     pub(super) fn mistakes(&self) -> Vec<Mistake> {
-        let found = self.system.keys.iter().filter_map(|key| self.value_of(key));
+        let found = self.keys().filter_map(|key| self.value_of(key));
         let of_rules = self.system.info.rules.iter().map(|rule| rule(self));
         let all = found.map(|it| self.bad_value(it)).chain(of_rules).flatten();
-        let all = all.filter(|it| it.severity == Severity::Refusal || self.why_off().is_none());
+        let all =
+            all.filter(|it| it.severity == Severity::Refusal || self.why_no_cluster().is_none());
         let weighed = all.map(|mistake| match mistake.fix {
             _ if mistake.severity == Severity::Caution => mistake,
             _ if self.has(&DOUBTFUL_SYSTEM) => mistake.with(Severity::Caution),
@@ -150,9 +151,9 @@ impl Configuration {
     }
 
     /// Returns a setting in effect; `None` if the system has none, or if it is in doubt.
-    pub(crate) fn used(&self, name: &str) -> Option<Used> {
-        let (key, amount) = (self.system.setting(name)?, self.amount(name));
-        Some(Used {
+    pub(crate) fn effective(&self, name: &str) -> Option<Effective> {
+        let (key, amount) = (self.setting(name)?, self.amount(name));
+        Some(Effective {
             name: self.value_of(key).map_or(key.names[0], |found| found.name),
             number: amount.number().filter(|_| self.is_certain(name))?,
             amount,
@@ -161,7 +162,7 @@ impl Configuration {
 
     /// Returns whether a time has a unit or a fraction where the system takes a whole number.
     pub(super) fn is_malformed(&self, found: &Found) -> bool {
-        let is_bare = self.system.row(found.key).has(Trait::Bare);
+        let is_bare = self.system.row(found.key).has(Quirk::Bare);
         is_bare && found.value.number().is_some() && found.plain.parse::<u64>().is_err()
     }
 

@@ -8,6 +8,8 @@ use crate::check::document::{Entry, Form};
 const PREFIXES: [&str; 3] = ["cfg", "conf", "config"];
 /// Names that are too common to count as a mention.
 const COMMON: [&str; 4] = ["profile", "label", "Label", "Join"];
+/// The health checks of Kubernetes, whose settings end like those of probes.
+const HEALTH_CHECKS: [&str; 5] = ["liveness", "readiness", "startup", "Liveness", "Readiness"];
 
 /// How the name of an entry fits a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -143,7 +145,8 @@ impl System {
             let mut names = ends.chain(dots.take(3)).filter_map(|end| self.ending(end));
             names.find(|it| !COMMON.contains(&it.leaf) && (it.leaf.len() > 1 || word.len() > 1))
         };
-        let words = words.filter(|word| !word.is_empty());
+        let is_health_check = |word: &str| HEALTH_CHECKS.iter().any(|it| word.contains(it));
+        let words = words.filter(|word| !word.is_empty() && !is_health_check(word));
         words.filter_map(in_word).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::keys::Trait;
+use super::keys::Quirk;
 use super::values::{Gap, Notation};
 use super::{Configuration, Key};
 use crate::check::amount::{Amount, write_time};
@@ -128,7 +128,7 @@ pub(crate) enum Place {
 impl Configuration {
     /// Returns the text that gives a setting that value, rounded up to what the vendor accepts.
     pub(crate) fn paste(&self, name: &str, amount: Amount) -> Paste {
-        let key = self.system.setting(name);
+        let key = self.setting(name);
         let key = key.expect("BUG: advice is about a known setting");
         let amount = self.accepted(key, amount);
         let value = self.written(key, &amount);
@@ -146,17 +146,14 @@ impl Configuration {
         let last = changes.pop();
         let Change { shown, place, edit } =
             last.unwrap_or_else(|| self.addition(&lines, name, &value));
+        let others = changes.into_iter().map(|it| it.edit);
         Paste {
             name: whole.to_owned(),
             value,
             line: shown,
             amount,
             place,
-            edits: changes
-                .into_iter()
-                .map(|it| it.edit)
-                .chain([edit])
-                .collect(),
+            edits: others.chain([edit]).collect(),
         }
     }
 
@@ -185,8 +182,8 @@ impl Configuration {
         let [least, most] = row.bounds();
         // What is a rounding error above a whole number is that number.
         let up = |number: f64| (number - 1e-6).ceil().abs();
-        let rounded = match (&amount, row.has(Trait::Fraction)) {
-            (Amount::Time(it), false) if row.has(Trait::Bare) => up(it / key.unit()) * key.unit(),
+        let rounded = match (&amount, row.has(Quirk::Fraction)) {
+            (Amount::Time(it), false) if row.has(Quirk::Bare) => up(it / key.unit()) * key.unit(),
             (Amount::Number(number), true) => up(number * 100.0) / 100.0,
             (Amount::Time(number) | Amount::Number(number), _) => up(*number),
             _ => return amount,
@@ -206,10 +203,10 @@ impl Configuration {
         }
         let rust = self.is_rust().then_some(Notation::Rust);
         let notation = rust.unwrap_or(self.system.notation(key));
-        let has_fraction = self.system.row(key).has(Trait::Fraction);
+        let is_float = rust.is_some() && self.system.row(key).has(Quirk::Fraction);
         let millis = match *amount {
             Amount::Time(millis) => millis,
-            Amount::Number(it) if rust.is_some() && has_fraction => return format!("{it:?}"),
+            Amount::Number(it) if is_float && it.fract() == 0.0 => return format!("{it}.0"),
             _ => return amount.to_string(),
         };
         let (seconds, is_whole) = (millis / 1e3, millis % 1e3 == 0.0);

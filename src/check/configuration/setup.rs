@@ -25,16 +25,16 @@ pub(crate) type Ladder = Vec<Changes>;
 /// The values that a model reads: those of a configuration or its defaults, with changes.
 #[derive(Clone, Copy)]
 pub(crate) struct Values<'a> {
-    pub(crate) read: &'a Configuration,
+    pub(crate) config: &'a Configuration,
     pub(crate) given: Conditions,
     is_default: bool,
     changes: &'a [(&'static str, Amount)],
 }
 
 impl<'a> Values<'a> {
-    pub(crate) fn of(read: &'a Configuration, given: Conditions) -> Self {
+    pub(crate) fn of(config: &'a Configuration, given: Conditions) -> Self {
         Self {
-            read,
+            config,
             given,
             is_default: false,
             changes: &[],
@@ -52,12 +52,12 @@ impl<'a> Values<'a> {
 
     /// Returns the system's model with these values, or one sentence if there is none.
     pub(crate) fn setup(&self) -> Result<Setup, String> {
-        self.read.system.vendor.setup(self)
+        self.config.system.vendor.setup(self)
     }
 
     /// Returns the value that a change gives a setting.
     pub(crate) fn changed(&self, name: &str) -> Option<&Amount> {
-        let system = self.read.system;
+        let system = self.config.system;
         let (key, mut changes) = (system.setting(name)?, self.changes.iter());
         let (_, amount) = changes.rfind(|(name, _)| system.setting(name) == Some(key))?;
         Some(amount)
@@ -65,17 +65,17 @@ impl<'a> Values<'a> {
 
     /// Returns whether a setting has another value than that which the system chooses.
     pub(crate) fn is_set(&self, name: &str) -> bool {
-        self.changed(name).is_some() || !self.is_default && self.read.found_as(name).is_some()
+        self.changed(name).is_some() || !self.is_default && self.config.found_as(name).is_some()
     }
 
     pub(crate) fn amount(&self, name: &str) -> Amount {
-        let system = self.read.system;
+        let system = self.config.system;
         let fixed = system.setting(name).filter(|key| key.is_fixed);
         match (self.changed(name), self.changed("profile").zip(fixed)) {
             (Some(amount), _) => amount.clone(),
             (_, Some((Amount::Word(it), key))) => Amount::read(system.row(key).default_in(it)),
-            _ if self.is_default => self.read.default_amount(name),
-            _ => self.read.amount(name),
+            _ if self.is_default => self.config.default_amount(name),
+            _ => self.config.amount(name),
         }
     }
 
@@ -90,7 +90,7 @@ impl<'a> Values<'a> {
 
     /// Returns the number of a setting that the system may lack.
     pub(crate) fn number_or(&self, name: &str, usual: f64) -> f64 {
-        let key = self.read.system.setting(name);
+        let key = self.config.setting(name);
         key.map_or(usual, |_| self.number(name))
     }
 
@@ -106,7 +106,7 @@ impl<'a> Values<'a> {
     }
 
     fn name(&self, name: &str) -> &'static str {
-        let key = self.read.system.setting(name);
+        let key = self.config.setting(name);
         key.map_or("the setting", |key| key.names[0])
     }
 
@@ -132,7 +132,7 @@ impl<'a> Values<'a> {
     /// Adds the options that the table of concepts has for the system's settings, except for the `skipped` concepts.
     pub(crate) fn add_options(&self, room: &mut Room, skipped: &[&str]) -> Result<(), String> {
         use Amount::{Flag, Number, Time};
-        for key in &self.read.system.keys {
+        for key in &self.config.system.keys {
             let concept = key.concept.filter(|it| !skipped.contains(&it.name));
             let (name, option) = (key.names[0], concept.map_or("", |it| it.option));
             if ["", "round", "profile"].contains(&option) {
@@ -257,7 +257,7 @@ impl Setup {
         let memory = values.number(name);
         if memory < REMEMBERED {
             let reason = "A split heals only while both sides remember each other; the default outlasts a long outage.";
-            self.cure(name, values.read.default_amount(name), reason);
+            self.cure(name, values.config.default_amount(name), reason);
             let why = format!("after {} both sides have forgotten the other", time(memory));
             self.split = Split::Stays(why);
         }

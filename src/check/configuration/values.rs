@@ -1,6 +1,6 @@
 //! The value of a known setting as its system understands it, written with numbers and with the words of this file alone.
 
-use super::keys::{Role, Trait};
+use super::keys::{Quirk, Role};
 use super::{Found, Key, System};
 use crate::check::amount::{Amount, write_time};
 use crate::check::document::Form;
@@ -93,7 +93,7 @@ impl Found {
 
 impl System {
     pub(crate) fn notation(&self, key: &Key) -> Notation {
-        let bare = self.row(key).has(Trait::Bare).then_some(Notation::Bare);
+        let bare = self.row(key).has(Quirk::Bare).then_some(Notation::Bare);
         bare.unwrap_or(self.info.notation)
     }
 
@@ -119,8 +119,8 @@ impl System {
             LEFT_EMPTY => return word(LEFT_EMPTY),
             _ => {}
         }
-        let takes_any = row.has(Trait::TimeOrOff);
-        let takes = |number: f64| number.fract() == 0.0 || row.has(Trait::Fraction);
+        let takes_any = row.has(Quirk::TimeOrOff);
+        let takes = |number: f64| number.fract() == 0.0 || row.has(Quirk::Fraction);
         let is_chosen = |choice: &&str| choice.eq_ignore_ascii_case(last);
         let chosen = row.choices().into_iter().find(is_chosen);
         let value = match (Amount::read(written), Amount::read(key.usual)) {
@@ -137,7 +137,7 @@ impl System {
             Time(millis) => self.plain_time(key, written, millis, form),
             _ => value.number().unwrap_or_default().to_string(),
         };
-        let is_wrong = row.has(Trait::Late) && plain.parse::<u64>().is_err();
+        let is_wrong = row.has(Quirk::Lazy) && plain.parse::<u64>().is_err();
         (!is_wrong).then_some((plain, value)).ok_or(Gap::Unreadable)
     }
 

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use super::Configuration;
 use super::facts::{Fact, Text};
-use super::keys::{Key, Row, Trait};
+use super::keys::{Key, Quirk, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
 use super::paste::{Change, Program};
@@ -41,6 +41,8 @@ pub(crate) struct Info {
     pub(crate) harmless: &'static str,
     pub(crate) facts: &'static [Fact],
     pub(crate) rules: &'static [Rule],
+    /// The words, in small letters, of which a deployment needs one to give a node a peer. Empty if there are other ways.
+    pub(crate) peers: &'static str,
     /// The configuration files that its deployments mount.
     pub(crate) files: &'static str,
     /// Whether its image takes settings from the environment.
@@ -57,7 +59,7 @@ pub(crate) struct Info {
 
 impl Info {
     /// Returns whether two systems are the same, or pools or profiles of one product.
-    pub(crate) fn is_kin(&self, other: &Self) -> bool {
+    pub(crate) fn is_same_product(&self, other: &Self) -> bool {
         self.words.split(' ').next() == other.words.split(' ').next()
     }
 
@@ -85,8 +87,8 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
     /// Returns its model with these values, or one sentence if there is none.
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String>;
 
-    /// Returns the ways to make it more patient, or faster if it `is_in_haste`, the better ways first.
-    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder>;
+    /// Returns the ways to make it more patient, or faster if it `is_too_slow`, the better ways first.
+    fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder>;
 
     /// Returns whether an entry only looks as if it stood in one of its [sections](Info::sections).
     fn is_outside(&self, _: &Entry) -> bool {
@@ -107,18 +109,18 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
     }
 
     /// Returns the profile that the facts choose, if no setting does.
-    fn profile(&self, read: &Configuration) -> &'static str {
-        read.system.info.profile
+    fn profile(&self, config: &Configuration) -> &'static str {
+        config.system.info.profile
     }
 
     /// Returns the heading of what was read.
-    fn title(&self, read: &Configuration) -> &'static str {
-        read.system.name
+    fn title(&self, config: &Configuration) -> &'static str {
+        config.system.name
     }
 
     /// Returns the form in which a new setting is written if nothing in the text shows one.
-    fn form(&self, read: &Configuration) -> Form {
-        read.system.info.form
+    fn form(&self, config: &Configuration) -> Form {
+        config.system.info.form
     }
 
     /// Returns the name of a new setting in this kind of configuration; `None` if it cannot have the setting.
@@ -181,7 +183,7 @@ impl System {
     /// Returns its settings, once for each of their names.
     pub(crate) fn names(&'static self) -> impl Iterator<Item = Name> {
         let of_key = |key: &'static Key| {
-            let (names, is_dotted) = (key.names.iter(), self.row(key).has(Trait::Dotted));
+            let (names, is_dotted) = (key.names.iter(), self.row(key).has(Quirk::Dotted));
             names.map(move |whole| Name::new(key, whole, is_dotted))
         };
         let all = || self.keys.iter().flat_map(of_key).collect();

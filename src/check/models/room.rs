@@ -225,7 +225,7 @@ impl Room {
             nodes: room as usize,
             at,
             end,
-            read: 0,
+            entries_read: 0,
             watched: vec![alive; watched as usize],
             calm: None,
             outcome: SafetyOutcome::default(),
@@ -244,7 +244,7 @@ pub(crate) struct RoomRun {
     at: f64,
     end: f64,
     /// The number of entries of the journal that have been read.
-    read: u64,
+    entries_read: u64,
     /// The nodes that the fault hits, which are the first ones; in a split, all.
     watched: Vec<Watched>,
     /// A time at rest, and the messages until then.
@@ -258,7 +258,7 @@ struct Watched {
     opinions: Vec<Liveness>,
     /// The numbers of nodes that suspect it and that think it dead.
     suspecting: usize,
-    mourning: usize,
+    convicting: usize,
     /// The most that thought it dead at once.
     most: usize,
     /// The nodes that suspected it because of their own probe, and whether one of them declared it dead.
@@ -276,8 +276,8 @@ impl Watched {
         let was = std::mem::replace(&mut self.opinions[by], is);
         let count = |count: usize, of| count + usize::from(is == of) - usize::from(was == of);
         self.suspecting = count(self.suspecting, Liveness::Suspect);
-        self.mourning = count(self.mourning, Liveness::Dead);
-        self.most = self.most.max(self.mourning);
+        self.convicting = count(self.convicting, Liveness::Dead);
+        self.most = self.most.max(self.convicting);
         match is {
             Liveness::Alive => {}
             Liveness::Suspect => {
@@ -287,7 +287,7 @@ impl Watched {
             Liveness::Dead => {
                 self.first.get_or_insert(time);
                 self.is_convicted |= self.accusers.contains(&by);
-                self.all = self.all.or((self.mourning >= running).then_some(time));
+                self.all = self.all.or((self.convicting >= running).then_some(time));
             }
         }
     }
@@ -330,11 +330,11 @@ impl RoomRun {
     fn read_journal(&mut self) -> bool {
         let run = &self.scheduled.simulation;
         let journal = run.journal();
-        let has_gap = self.read < journal.dropped();
-        self.read = self.read.max(journal.dropped());
+        let has_gap = self.entries_read < journal.dropped();
+        self.entries_read = self.entries_read.max(journal.dropped());
         let hit = self.watched.len();
-        while let Some(entry) = journal.get(self.read) {
-            self.read += 1;
+        while let Some(entry) = journal.get(self.entries_read) {
+            self.entries_read += 1;
             let EventKind::Believes { about, is, because } = &entry.what else {
                 continue;
             };
@@ -368,7 +368,7 @@ impl RoomRun {
     /// Returns whether no node doubts another. With loss there are always some suspicions.
     fn is_whole(&self) -> bool {
         let mut all = self.watched.iter();
-        all.all(|one| one.mourning == 0 && (one.suspecting == 0 || self.given.loss > 0))
+        all.all(|one| one.convicting == 0 && (one.suspecting == 0 || self.given.loss > 0))
     }
 
     /// Returns whether a paused node counts as declared dead: not only by a few nodes that missed its objection.

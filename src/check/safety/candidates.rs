@@ -10,8 +10,8 @@ pub(super) const MARGIN: f64 = 1.5;
 /// The factors by which the candidates go further than the first one.
 const FURTHER: [f64; COUNT_MAX] = [1.0, 1.1, 1.6, 3.0];
 
-/// Returns the changes to try on top of `base`, the most promising first. Crashes should be noticed within `haste` seconds.
-pub(super) fn of(values: Values<'_>, base: &Changes, haste: Option<f64>) -> Vec<Changes> {
+/// Returns the changes to try on top of `base`, the most promising first. Crashes should be noticed `within` that many seconds.
+pub(super) fn of(values: Values<'_>, base: &Changes, within: Option<f64>) -> Vec<Changes> {
     let guess = |changes: &Changes| {
         let setup = values.with(&[&base[..], changes].concat()).setup().ok()?;
         let guess = setup.model.guess(values.given);
@@ -20,18 +20,21 @@ pub(super) fn of(values: Values<'_>, base: &Changes, haste: Option<f64>) -> Vec<
     let Some(Guess { survives, notices }) = guess(&Vec::new()) else {
         return Vec::new();
     };
-    let (pause, vendor) = (values.given.pause.as_secs_f64(), values.read.system.vendor);
-    let is_in_haste = haste.is_some_and(|haste| notices > 0.85 * haste && survives >= pause);
+    let (pause, vendor) = (
+        values.given.pause.as_secs_f64(),
+        values.config.system.vendor,
+    );
+    let is_too_slow = within.is_some_and(|within| notices > 0.85 * within && survives >= pause);
     // If the guess says that the pause is survived, the failure has another cause, which more patience may cure.
     let wanted = (MARGIN * pause).max(1.2 * survives);
     // The guesses can be a little off in both directions.
-    let latest = 1.1 * haste.unwrap_or(f64::INFINITY);
+    let latest = 1.1 * within.unwrap_or(f64::INFINITY);
     let fits = |it: &Guess| it.survives >= 0.9 * pause && it.notices <= latest;
     let mut best: Vec<Changes> = Vec::new();
-    for ladder in vendor.ladders(&values.with(base), is_in_haste) {
+    for ladder in vendor.ladders(&values.with(base), is_too_slow) {
         let rung = |changes| Some((guess(&changes).filter(fits)?.survives, changes));
         let mut rungs: Vec<(f64, Changes)> = ladder.into_iter().filter_map(rung).collect();
-        if haste.is_some() && !rungs.is_empty() {
+        if within.is_some() && !rungs.is_empty() {
             // The most patient values that are fast enough.
             let fast = rungs.into_iter().rev().take(COUNT_MAX);
             return fast.map(|(_, changes)| changes).collect();

@@ -142,8 +142,8 @@ fn false_death_rate(setup: &Setup, outcomes: &[SafetyOutcome]) -> Interval {
 }
 
 impl Figures {
-    /// Returns the figures of a set of values from the outcomes of its first runs. Crashes should be noticed within `haste` seconds.
-    pub(super) fn of(variant: &Variant, haste: Option<f64>, outcomes: &[SafetyOutcome]) -> Self {
+    /// Returns the figures of a set of values from the outcomes of its first runs. Crashes should be noticed `within` that many seconds.
+    pub(super) fn of(variant: &Variant, within: Option<f64>, outcomes: &[SafetyOutcome]) -> Self {
         let (setup, faults, given) = (&variant.setup, &variant.runs, variant.setup.given);
         let of = |fault| {
             let all = faults.iter().zip(outcomes);
@@ -181,7 +181,7 @@ impl Figures {
         figures.is_rate_open = is_lossy && !is_frequent && rate.high > FALSE_DEATHS_MAX;
         let has_unnoticed = sum(|one| one.unnoticed) > 0;
         figures.is_inconclusive = figures.is_unfinished || figures.is_rate_open || has_unnoticed;
-        let is_slow = haste.is_some() && figures.most_noticed > haste;
+        let is_slow = within.is_some() && figures.most_noticed > within;
         figures.failing = match figures.longest_pause {
             _ if is_about_news => (figures.harmed.0 > 0).then_some(Failing::Missed),
             _ if is_frequent => Some(Failing::FalseDeaths),

@@ -35,7 +35,7 @@ pub(crate) struct PoolPlan {
     pub(super) default: Option<usize>,
     pub(super) candidates: Vec<usize>,
     /// Whether the first candidate only mends what the rules show to be wrong. It is tried even if the runs do not fail.
-    pub(super) is_mended: bool,
+    pub(super) has_fixes: bool,
     #[serde(skip)]
     pub(super) findings: Findings,
 }
@@ -53,7 +53,7 @@ pub(super) struct Findings {
     pub(super) times_in_doubt: bool,
     pub(super) split_in_doubt: bool,
     /// The changes that mend mistakes and what the rules show to be wrong.
-    pub(super) mends: Vec<Advice>,
+    pub(super) fixes: Vec<Advice>,
 }
 
 /// A set of values to try.
@@ -64,7 +64,7 @@ pub(super) struct Variant {
     pub(super) runs: Vec<Fault>,
     /// The value of the varied setting.
     value: String,
-    /// The changes that lead from the user's values to it, beside the mends. Their reason comes from the runs.
+    /// The changes that lead from the user's values to it, beside the fixes. Their reason comes from the runs.
     #[serde(skip)]
     pub(super) changes: Vec<Advice>,
 }
@@ -82,109 +82,106 @@ impl Variant {
 
 /// The planner of one pool.
 struct Planner<'a> {
-    read: &'a Configuration,
+    config: &'a Configuration,
     values: Values<'a>,
     /// The model of the user's values, or the reason why there is none.
     yours: Result<Setup, String>,
     varied: Option<&'static Key>,
     /// The changes that mend mistakes and flaws, and the same as advice.
     base: Changes,
-    mends: Vec<Advice>,
+    fixes: Vec<Advice>,
     /// The changes to try on top of these.
     ladder: Vec<Changes>,
 }
 
 /// Returns the settings that the model of a configuration reads.
-fn modelled(read: &Configuration) -> impl Iterator<Item = &'static Key> {
-    let keys = read.system.keys.iter();
-    keys.filter(|key| read.system.row(key).role == Role::Modelled)
+fn modelled(config: &Configuration) -> impl Iterator<Item = &'static Key> {
+    let keys = config.keys();
+    keys.filter(|key| config.role(key) == Role::Modelled)
 }
 
 /// Returns why a value that the model needs was not understood. The default would stand in for it, and its figures would mislead.
-fn why_unread(read: &Configuration) -> Option<String> {
-    let mut found = modelled(read).filter_map(|key| read.value_of(key));
+fn why_unread(config: &Configuration) -> Option<String> {
+    let mut found = modelled(config).filter_map(|key| config.value_of(key));
     let unread = found.find(|it| !it.is_understood() && it.key.concept.is_some())?;
-    let mut doubts = read.doubts().into_iter();
+    let mut doubts = config.doubts().into_iter();
     Some(doubts.find(|it| it.is_about(unread.key))?.sentence)
 }
 
 /// Returns whether neither a doubt nor the rest of the configuration can change a setting.
-fn is_settled(read: &Configuration, name: &str) -> bool {
-    read.is_certain(name) && !read.is_left_out(name)
+fn is_settled(config: &Configuration, name: &str) -> bool {
+    config.is_certain(name) && !config.is_left_out(name)
 }
 
 impl<'a> Planner<'a> {
-    fn new(read: &'a Configuration, given: Conditions, haste: Option<f64>) -> Self {
-        let (values, mut base, mut mends) = (Values::of(read, given), Changes::new(), Vec::new());
-        for (name, amount) in read.failures().filter_map(|it| it.fix) {
-            let paste = read.paste(name, amount);
+    fn new(config: &'a Configuration, given: Conditions, within: Option<f64>) -> Self {
+        let (values, mut base, mut fixes) = (Values::of(config, given), Changes::new(), Vec::new());
+        for (name, amount) in config.failures().filter_map(|it| it.fix) {
+            let paste = config.paste(name, amount);
             base.push((name, paste.amount.clone()));
             // The answer lists the mistake itself.
-            mends.push(Advice::new(paste, "This mends a known mistake."));
+            fixes.push(Advice::new(paste, "This mends a known mistake."));
         }
-        for cure in values
-            .with(&base)
-            .setup()
-            .into_iter()
-            .flat_map(|it| it.cures)
-        {
-            let paste = read.paste(cure.name, cure.value);
+        let cures = values.with(&base).setup().map(|it| it.cures);
+        for cure in cures.unwrap_or_default() {
+            let paste = config.paste(cure.name, cure.value);
             base.push((cure.name, paste.amount.clone()));
-            mends.retain(|mend| mend.paste.name != paste.name);
-            mends.extend(is_settled(read, cure.name).then(|| Advice::new(paste, cure.why)));
+            fixes.retain(|fix| fix.paste.name != paste.name);
+            fixes.extend(is_settled(config, cure.name).then(|| Advice::new(paste, cure.why)));
         }
-        let refusal = read.why_off().map(str::to_owned).or(why_unread(read));
-        let mut decisive = DECISIVE.split(' ').filter_map(|it| read.system.setting(it));
+        let no_cluster = config.why_no_cluster().map(str::to_owned);
+        let refusal = no_cluster.or(why_unread(config));
+        let mut decisive = DECISIVE.split(' ').filter_map(|it| config.setting(it));
         Self {
-            read,
+            config,
             values,
             yours: refusal.map_or_else(|| values.setup(), Err),
             varied: decisive.find(|key| !key.is_fixed),
-            ladder: candidates::of(values, &base, haste),
+            ladder: candidates::of(values, &base, within),
             base,
-            mends,
+            fixes,
         }
     }
 
     /// Returns the user's value of the varied setting.
     fn value(&self) -> &str {
-        let found = self.varied.and_then(|key| self.read.value_of(key));
+        let found = self.varied.and_then(|key| self.config.value_of(key));
         found.map_or(self.default_value(), |found| &found.plain)
     }
 
     fn default_value(&self) -> &str {
-        self.varied.map_or("", |key| self.read.default_of(key))
+        self.varied.map_or("", |key| self.config.default_of(key))
     }
 
     /// Returns whether the times of the runs may not be those of the user's cluster.
     fn are_times_in_doubt(&self, doubts: &[Doubt]) -> bool {
-        let (read, mut keys) = (self.read, self.read.system.keys.iter());
+        let (config, mut keys) = (self.config, self.config.keys());
         let is_doubted = |key: &Key| doubts.iter().any(|it| it.is_about(key));
-        let is_certain = |key: &Key| read.is_certain(key.names[0]);
+        let is_certain = |key: &Key| config.is_certain(key.names[0]);
         // A default that another file may replace is accepted, unless everything depends on it.
         let first = self.ladder.first().map(|changes| changes[0].0);
-        let knob = first.and_then(|it| read.system.setting(it)).or(self.varied);
-        let set = modelled(read).filter(|key| read.value_of(key).is_some() || is_doubted(key));
+        let knob = first.and_then(|it| config.setting(it)).or(self.varied);
+        let set = modelled(config).filter(|key| config.value_of(key).is_some() || is_doubted(key));
         // A value that is certain is a doubt only if no model reads it.
         let is_beyond_model = keys.any(|key| is_doubted(key) && is_certain(key));
         let [yours, usual] = [self.values, self.values.defaults()].map(|it| it.setup());
         let is_usual = yours.map(|it| it.model) == usual.map(|it| it.model);
-        let is_left_out = is_usual && knob.is_some_and(|key| read.is_left_out(key.names[0]));
+        let is_left_out = is_usual && knob.is_some_and(|key| config.is_left_out(key.names[0]));
         !set.chain(knob).all(is_certain) || is_beyond_model || is_left_out
     }
 
     fn findings(&self) -> Findings {
-        let (read, doubts) = (self.read, self.read.doubts());
+        let (config, doubts) = (self.config, self.config.doubts());
         Findings {
-            failures: read.failures().map(|it| it.warning).collect(),
-            cautions: read.cautions(),
-            is_piece: read.has(&PIECE),
+            failures: config.failures().map(|it| it.warning).collect(),
+            cautions: config.cautions(),
+            is_piece: config.has(&PIECE),
             times_in_doubt: self.are_times_in_doubt(&doubts),
             split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
                 [] => !doubts.is_empty(),
-                cures => !cures.iter().all(|cure| is_settled(read, cure.name)),
+                cures => !cures.iter().all(|cure| is_settled(config, cure.name)),
             },
-            mends: self.mends.clone(),
+            fixes: self.fixes.clone(),
             doubts,
         }
     }
@@ -203,24 +200,25 @@ impl<'a> Planner<'a> {
     }
 
     fn defaults(&self) -> Option<Variant> {
-        let (read, setup) = (self.read, self.other(self.values.defaults())?);
+        let (config, setup) = (self.config, self.other(self.values.defaults())?);
         let change = |key: &Key| {
-            let (name, usual) = (key.names[0], read.default_amount(key.names[0]));
+            let (name, usual) = (key.names[0], config.default_amount(key.names[0]));
             // Advice never takes a cure back.
             let mut cures = setup.cures.iter();
-            let is_cure = cures.any(|cure| read.system.setting(cure.name) == Some(key));
-            let is_kept = is_cure || read.amount(name) == usual || matches!(usual, Amount::Word(_));
-            (!is_kept).then(|| Advice::new(read.paste(name, usual), ""))
+            let is_cure = cures.any(|cure| config.setting(cure.name) == Some(key));
+            let is_kept =
+                is_cure || config.amount(name) == usual || matches!(usual, Amount::Word(_));
+            (!is_kept).then(|| Advice::new(config.paste(name, usual), ""))
         };
-        let changes = modelled(read).filter_map(change).collect();
+        let changes = modelled(config).filter_map(change).collect();
         Some(Variant::new(setup, self.default_value(), changes))
     }
 
-    /// Returns the user's values with the mends and these changes, rounded to what the vendor accepts.
+    /// Returns the user's values with the fixes and these changes, rounded to what the vendor accepts.
     fn with(&self, changes: &Changes) -> Option<Variant> {
         let (mut all, mut advice) = (self.base.clone(), Vec::new());
         for (name, amount) in changes {
-            let paste = self.read.paste(name, amount.clone());
+            let paste = self.config.paste(name, amount.clone());
             all.push((name, paste.amount.clone()));
             advice.push(Advice::new(paste, ""));
         }
@@ -232,34 +230,34 @@ impl<'a> Planner<'a> {
 }
 
 impl SafetyCheck {
-    /// Returns the check of a configuration, even if nothing of it can be modelled. It fails too if crashes are not noticed `within`
-    /// that time. The number of nodes can be [`Conditions::ANY_SIZE`].
+    /// Returns the check of a configuration, even if nothing of it can be modelled. It fails too if crashes are not noticed within
+    /// `detect_within`. The number of nodes can be [`Conditions::ANY_SIZE`].
     ///
     /// # Errors
     /// One sentence if the circumstances cannot be simulated.
-    pub(crate) fn asked(
-        read: &Configuration,
+    pub(crate) fn plan(
+        config: &Configuration,
         given: Conditions,
-        within: Option<Span>,
+        detect_within: Option<Span>,
     ) -> Result<Self, String> {
         let (is_size_assumed, given) = (given.nodes == Conditions::ANY_SIZE, given.sized());
         given.check()?;
-        let haste = within.map(Span::as_secs_f64);
-        let pool = |system: &System| read.pools().find(|it| std::ptr::eq(it.system, system));
-        let pools = SYSTEMS.iter().filter_map(pool);
-        let planners: Vec<_> = pools.map(|pool| Planner::new(pool, given, haste)).collect();
+        let within = detect_within.map(Span::as_secs_f64);
+        let pool = |system: &System| config.pools().find(|it| std::ptr::eq(it.system, system));
+        let planner = |system| Some(Planner::new(pool(system)?, given, within));
+        let planners: Vec<_> = SYSTEMS.iter().filter_map(planner).collect();
         let leading = planners.iter().find(|it| it.yours.is_ok());
-        let Planner { read, varied, .. } = *leading.unwrap_or(&planners[0]);
-        let varied = varied.map(|key| read.value_of(key).map_or(key.names[0], |it| it.name));
+        let Planner { config, varied, .. } = *leading.unwrap_or(&planners[0]);
+        let varied = varied.map(|key| config.value_of(key).map_or(key.names[0], |it| it.name));
         // The defaults have a model even if the user's values have none.
-        let usual = Values::of(read, given).defaults().setup();
+        let usual = Values::of(config, given).defaults().setup();
         let mut check = Self {
             given,
             varied: varied.unwrap_or_default().to_owned(),
             is_about_news: usual.is_ok_and(|it| it.model.runs(given).contains(&Fault::Outage)),
             points: Vec::new(),
-            detect_within: within,
-            evidence: match read.system.info.measured_against {
+            detect_within,
+            evidence: match config.system.info.measured_against {
                 _ if leading.is_none() => Evidence::MistakesOnly,
                 Some(program) => Evidence::Measured(program.to_owned()),
                 None => Evidence::Modelled,
@@ -275,7 +273,8 @@ impl SafetyCheck {
 
     fn add_pools(&mut self, planners: &[Planner<'_>], is_size_assumed: bool) {
         for planner in planners {
-            let name = planner.read.system.info.pool.filter(|_| planners.len() > 1);
+            let info = &planner.config.system.info;
+            let name = info.pool.filter(|_| planners.len() > 1);
             let yours = self.add(planner.among(self.given.nodes));
             self.pools.push(PoolPlan {
                 name: name.unwrap_or_default().to_owned(),
@@ -290,10 +289,10 @@ impl SafetyCheck {
         for (pool, planner) in planners.iter().enumerate() {
             self.pools[pool].small = self.add(planner.among(SMALL).filter(|_| is_size_assumed));
             self.pools[pool].default = self.add(planner.defaults());
-            let mended = planner.with(&Changes::new());
-            self.pools[pool].is_mended = mended.is_some();
+            let fixed = planner.with(&Changes::new());
+            self.pools[pool].has_fixes = fixed.is_some();
             let further = planner.ladder.iter().filter_map(|it| planner.with(it));
-            queues.push(mended.into_iter().chain(further));
+            queues.push(fixed.into_iter().chain(further));
         }
         // Pools take turns, so that one that needs no advice costs few runs.
         for _ in 0..=candidates::COUNT_MAX {
@@ -307,7 +306,7 @@ impl SafetyCheck {
     /// Adds a point; returns its place.
     fn add(&mut self, variant: Option<Variant>) -> Option<usize> {
         let variant = variant?;
-        let room = variant.setup.model.likeness(variant.setup.given);
+        let room = variant.setup.model.stand_in(variant.setup.given);
         self.points.push(Point {
             value: variant.value.clone(),
             protocol: room.protocol,

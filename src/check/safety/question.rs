@@ -64,13 +64,13 @@ impl Question {
 
     /// Returns the [link](Self::link) to it, with the time within which a crash has to be noticed.
     pub(crate) fn link_within(&self, detect_within: Option<Span>) -> String {
-        let read = self.read().ok();
+        let config = self.read().ok();
         let shared = Shared {
-            system: read.as_ref().map(|read| read.system.name.to_owned()),
+            system: config.as_ref().map(|config| config.system.name.to_owned()),
             given: self.given.sized(),
             is_any_size: self.given.nodes == Conditions::ANY_SIZE,
             detect_within,
-            settings: read.iter().flat_map(Configuration::essentials).collect(),
+            settings: config.iter().flat_map(Configuration::essentials).collect(),
         };
         let json = serde_json::to_string(&shared);
         sealed(&json.expect("BUG: a question is numbers and texts"))
@@ -101,7 +101,7 @@ impl Question {
         let mut shared: Shared = decoded(body).ok_or(NEWER)?;
         // Older links to the defaults have no settings at all.
         if shared.settings.is_empty() && shared.system.is_some() {
-            let fact = format!("{STATED}{}", DEFAULTS.0);
+            let fact = format!("{STATED}{}", DEFAULTS.name);
             shared.settings.push((fact, true.to_string()));
         }
         if shared.is_any_size {
@@ -115,7 +115,7 @@ impl Question {
             system: shared.system,
             given: shared.given,
         };
-        let known = question.read().map(|read| read.essentials().len());
+        let known = question.read().map(|config| config.essentials().len());
         match known {
             Ok(known) if known >= shared.settings.len() => Ok((question, shared.detect_within)),
             Err(_) if question.system.is_none() => Ok((question, shared.detect_within)),
@@ -128,10 +128,10 @@ impl Question {
     /// # Errors
     /// One sentence for each that fails.
     pub fn check(&self) -> (Result<Configuration, String>, Result<SafetyCheck, String>) {
-        let read = self.read();
-        let safety = read.as_ref().map_err(String::clone);
-        let safety = safety.and_then(|read| SafetyCheck::new(read, self.given));
-        (read, safety)
+        let config = self.read();
+        let safety = config.as_ref().map_err(String::clone);
+        let safety = safety.and_then(|config| SafetyCheck::new(config, self.given));
+        (config, safety)
     }
 
     fn read(&self) -> Result<Configuration, String> {

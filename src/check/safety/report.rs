@@ -1,9 +1,9 @@
 //! The answer in words, from the runs that are done.
 
-use super::{SafetyCheck, Tried};
 use super::estimates::{Failing, Figure, Figures};
 use super::plan::PoolPlan;
 use super::verdict::Judgement;
+use super::{SafetyCheck, Tried};
 use crate::base::english::capital;
 use crate::base::stats::Interval;
 use crate::base::text::joined;
@@ -13,15 +13,39 @@ use crate::check::configuration::setup::Split;
 use crate::check::models::Model;
 use crate::check::words::{limit, number, time};
 
-/// The words before the three figures of systems that watch their nodes, and of those that only spread news.
-#[rustfmt::skip]
-const LABELS: [[&str; 3]; 2] = [
-    ["Survives a pause of", "Notices a crash after", "After a split"],
-    ["After a tenth of the nodes crash", "All have a message after", "Repeats per useful message"],
-];
 /// The seconds from which noticing a crash, and healing a split, get a caution.
 const SLOW_DETECTION: f64 = 900.0;
 const SLOW_HEALING: f64 = 3_600.0;
+
+/// One of the three figures that stand at the top of an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Topic {
+    Pause,
+    Crash,
+    Split,
+    Delivery,
+    Delay,
+    Repeats,
+}
+
+impl Topic {
+    fn label(self) -> &'static str {
+        match self {
+            Self::Pause => "Survives a pause of",
+            Self::Crash => "Notices a crash after",
+            Self::Split => "After a split",
+            Self::Delivery => "After a tenth of the nodes crash",
+            Self::Delay => "All have a message after",
+            Self::Repeats => "Repeats per useful message",
+        }
+    }
+}
+
+/// A figure in words: `heals`, and `within 30 s`.
+struct Phrase {
+    value: String,
+    detail: String,
+}
 
 /// Returns a text as a sentence. The name of a setting at its beginning keeps its spelling.
 fn sentence(text: &str) -> String {
@@ -63,41 +87,52 @@ impl Tried<'_> {
         crash.into_iter().chain(split)
     }
 
-    /// Returns one of the three figures in words, if it is known, and a few words after it.
-    fn words(&self, at: usize) -> (Option<String>, String) {
+    /// Returns a figure in words, if it is known.
+    fn phrase(&self, topic: Topic) -> Option<Phrase> {
         let (figures, (harmed, all)) = (self.figures, self.figures.harmed);
-        let alone = |value: Option<String>| (value, String::new());
-        let pair = |value: &str, detail: &str| (Some(value.to_owned()), detail.to_owned());
-        match (self.check.is_about_news, at, &self.setup.split) {
-            _ if figures.is_unfinished => alone(None),
-            (true, 0, _) if harmed == 0 => pair("all arrives", ""),
-            (true, 0, _) => pair("news is lost", &format!("in {harmed} of {all} runs")),
-            (true, 1, _) => alone(figures.middle(Figure::HeardByAll).map(time)),
-            (true, ..) => alone(figures.middle(Figure::RepeatsPerNews).map(number)),
-            (_, 0, _) => alone(figures.longest_pause.map(limit)),
-            (_, 1, _) => self.crash(),
-            _ if figures.split_stays => pair("never heals", ""),
-            _ if figures.splits.0 > 0 => pair("heals", "but some take very long"),
-            (.., Split::Downs(it)) => pair("one side is downed", &format!("after {}", time(*it))),
-            _ if let Some(it) = self.healing() => pair("heals", &format!("within {}", time(it))),
-            _ => pair("heals", ""),
-        }
+        let time_of = |figure| figures.middle(figure).map(time);
+        let value = match (topic, &self.setup.split) {
+            _ if figures.is_unfinished => return None,
+            (Topic::Pause, _) => limit(figures.longest_pause?),
+            (Topic::Crash, _) => time_of(Figure::FirstDetection)?,
+            (Topic::Split, _) if figures.split_stays => "never heals".to_owned(),
+            (Topic::Split, Split::Downs(_)) => "one side is downed".to_owned(),
+            (Topic::Split, _) => "heals".to_owned(),
+            (Topic::Delivery, _) if harmed == 0 => "all arrives".to_owned(),
+            (Topic::Delivery, _) => "news is lost".to_owned(),
+            (Topic::Delay, _) => time_of(Figure::HeardByAll)?,
+            (Topic::Repeats, _) => number(figures.middle(Figure::RepeatsPerNews)?),
+        };
+        let detail = match topic {
+            Topic::Crash => self.crash_detail(),
+            Topic::Split if !figures.split_stays => self.split_detail(),
+            Topic::Delivery if harmed > 0 => Some(format!("in {harmed} of {all} runs")),
+            _ => None,
+        };
+        let detail = detail.unwrap_or_default();
+        Some(Phrase { value, detail })
     }
 
-    fn crash(&self) -> (Option<String>, String) {
-        let time_of = |figure| self.figures.middle(figure).map(time);
-        let stage = self.setup.suspect.as_ref().zip(time_of(Figure::Suspected));
-        let detail = match (stage, self.check.haste(), self.figures.most_noticed) {
-            (Some((suspect, after)), None, _) => format!("{suspect} after {after}"),
-            (.., Some(most)) => format!("9 of 10 within {}", time(most)),
-            _ => String::new(),
-        };
-        (time_of(Figure::FirstDetection), detail)
+    fn crash_detail(&self) -> Option<String> {
+        let suspected = self.figures.middle(Figure::Suspected).map(time);
+        let stage = self.setup.suspect.as_ref().zip(suspected);
+        Some(match (stage, self.check.detect_within) {
+            (Some((suspect, after)), None) => format!("{suspect} after {after}"),
+            _ => format!("9 of 10 within {}", time(self.figures.most_noticed?)),
+        })
+    }
+
+    fn split_detail(&self) -> Option<String> {
+        Some(match (self.figures.splits, &self.setup.split) {
+            ((1.., _), _) => "but some take very long".to_owned(),
+            (_, Split::Downs(wait)) => format!("after {}", time(*wait)),
+            _ => format!("within {}", time(self.healing()?)),
+        })
     }
 
     fn notes(&self) -> Vec<String> {
-        let (mut notes, figures, given) =
-            (self.setup.notes.clone(), self.figures, self.setup.given);
+        let (figures, given) = (self.figures, self.setup.given);
+        let mut notes = self.setup.notes.clone();
         let thin = 1.2 * given.pause.as_secs_f64();
         if figures.failing.is_none() && figures.longest_pause.is_some_and(|it| it < thin) {
             let note = "The margin is thin: a slightly longer pause than yours is not survived.";
@@ -109,10 +144,7 @@ impl Tried<'_> {
                  others did not follow them."
             ));
         }
-        if let Some(rate) = figures
-            .estimate(Figure::FalseAlarms)
-            .filter(|_| given.loss > 0)
-        {
+        if let (Some(rate), 1..) = (figures.estimate(Figure::FalseAlarms), given.loss) {
             let rate = match rate.low {
                 0.001.. => number(rate.middle),
                 _ => format!("at most {}", number(rate.high.max(0.001))),
@@ -198,12 +230,17 @@ impl SafetyCheck {
         let curve = |point| self.tried(point).map(|it| it.figures.curve.clone());
         let model = plan.yours.map(|point| &self.variants[point].setup.model);
         let notes = self.tried(plan.yours).into_iter().flat_map(|it| it.notes());
-        let headlines = (0..3).map(|at| self.headline(plan, at));
+        let topics = if self.is_about_news {
+            [Topic::Delivery, Topic::Delay, Topic::Repeats]
+        } else {
+            [Topic::Pause, Topic::Crash, Topic::Split]
+        };
+        let headlines = model.map(|_| topics.map(|topic| self.headline(plan, topic)));
         Pool {
             name: plan.name.clone(),
             verdict,
             sentence: sentence(&why),
-            figures: headlines.filter(|_| model.is_some()).collect(),
+            figures: headlines.map(Vec::from).unwrap_or_default(),
             curve: curve(plan.yours).unwrap_or_default(),
             default_curve: curve(plan.default).unwrap_or_default(),
             notes: notes.chain(self.way_out(plan)).collect(),
@@ -213,25 +250,27 @@ impl SafetyCheck {
     }
 
     /// Returns one of the three figures of a pool.
-    fn headline(&self, plan: &PoolPlan, at: usize) -> Headline {
-        let [yours, default] = [plan.yours, plan.default].map(|point| self.tried(point));
-        let is_open =
-            |it: Tried<'_>| at == 2 && it.figures.split_stays && plan.findings.split_in_doubt;
-        let known = |value: Option<String>| value.unwrap_or("not known".to_owned());
-        let words = yours.map(|it| (!is_open(it)).then(|| it.words(at)));
-        let (value, detail) = words.map(Option::unwrap_or_default).unzip();
+    fn headline(&self, plan: &PoolPlan, topic: Topic) -> Headline {
+        const UNKNOWN: &str = "not known";
+        let (yours, is_split) = (self.tried(plan.yours), topic == Topic::Split);
+        let split_stays = yours.is_some_and(|it| it.figures.split_stays);
+        let is_open = is_split && split_stays && plan.findings.split_in_doubt;
+        let phrase = yours.filter(|_| !is_open).and_then(|it| it.phrase(topic));
+        let (value, detail) = phrase.map(|it| (it.value, it.detail)).unzip();
         Headline {
-            label: LABELS[usize::from(self.is_about_news)][at],
-            value: value.map(known),
+            label: topic.label(),
+            value: yours.map(|_| value.unwrap_or(UNKNOWN.to_owned())),
             detail: detail.unwrap_or_default(),
-            default: default.map(|it| match it.words(at) {
-                (Some(it), detail) if at == 2 && !detail.is_empty() => format!("{it} {detail}"),
-                (value, _) => known(value),
+            default: self.tried(plan.default).map(|it| match it.phrase(topic) {
+                Some(Phrase { value, detail }) if !is_split || detail.is_empty() => value,
+                Some(Phrase { value, detail }) => format!("{value} {detail}"),
+                None => UNKNOWN.to_owned(),
             }),
             fails: yours.is_some_and(|it| match it.figures.failing {
-                _ if at == 2 => it.figures.split_stays && !is_open(it) || it.figures.has_flaw,
-                Some(Failing::Slow) => at == 1,
-                failing => at == 0 && failing.is_some(),
+                _ if is_split => split_stays && !is_open || it.figures.has_flaw,
+                Some(Failing::Slow) => topic == Topic::Crash,
+                Some(_) => matches!(topic, Topic::Pause | Topic::Delivery),
+                None => false,
             }),
         }
     }
@@ -251,13 +290,13 @@ impl SafetyCheck {
         Some(format!("No value was found that cures this. {way_out}."))
     }
 
-    /// Returns the changes for a pool: the mends, and those of the point that the runs have shown to be good.
+    /// Returns the changes for a pool: the fixes, and those of the point that the runs have shown to be good.
     fn advice(&self, plan: &PoolPlan) -> Vec<Advice> {
-        let mut all = plan.findings.mends.clone();
+        let mut all = plan.findings.fixes.clone();
         let point = self.advised(plan).filter(|_| !plan.findings.times_in_doubt);
         if let Some((point, tried)) = point.zip(self.tried(point)) {
             for Advice { paste, .. } in &self.variants[point].changes {
-                all.retain(|mend| mend.paste.name != paste.name);
+                all.retain(|fix| fix.paste.name != paste.name);
                 all.push(Advice::new(paste.clone(), &tried.effect()));
             }
         }

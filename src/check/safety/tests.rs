@@ -36,11 +36,11 @@ fn begun(safety: SafetyCheck) -> SafetyCheck {
 }
 
 fn asked(text: &str, system: &str, given: Conditions) -> SafetyCheck {
-    SafetyCheck::asked(&read(text, system), given, None).expect(text)
+    SafetyCheck::plan(&read(text, system), given, None).expect(text)
 }
 
-fn in_haste(text: &str, given: Conditions, within: Option<u64>) -> SafetyCheck {
-    SafetyCheck::asked(&read(text, ""), given, within.map(Span::from_secs)).expect(text)
+fn with_goal(text: &str, given: Conditions, within: Option<u64>) -> SafetyCheck {
+    SafetyCheck::plan(&read(text, ""), given, within.map(Span::from_secs)).expect(text)
 }
 
 fn finished(safety: SafetyCheck) -> SafetyCheck {
@@ -267,8 +267,11 @@ fn a_setting_that_is_listed_as_modelled_changes_the_model() {
     );
     for (system, name) in modelled_settings() {
         let matters = |text: &str| {
-            let read = read(text, system);
-            let (values, usual) = (Values::of(&read, among(3, 2.0)), read.default_amount(name));
+            let config = read(text, system);
+            let (values, usual) = (
+                Values::of(&config, among(3, 2.0)),
+                config.default_amount(name),
+            );
             let changes = [0.01, 5e3].map(|it| vec![(name, usual.with_number(it))]);
             let differs = |changes| values.with(changes).setup() != values.setup();
             changes.iter().any(differs)
@@ -337,7 +340,7 @@ fn the_varied_setting_is_that_of_the_first_release_whatever_is_advised() {
         ("gossip_lan {}", Some(3), "suspicion_mult", "4"),
         ("gossip_interval_ms: 100", None, "phi_threshold", "8"),
     ] {
-        let safety = in_haste(text, among(6, 2.0), within);
+        let safety = with_goal(text, among(6, 2.0), within);
         assert!(safety.varied.ends_with(varied), "{}", safety.varied);
         assert_eq!(safety.points[0].value, value);
     }

@@ -1,8 +1,8 @@
 //! The verdict on a pool, from its runs and its doubts, with its reason.
 
-use super::{SafetyCheck, Tried};
 use super::estimates::{Failing, Figure};
 use super::plan::{Findings, PoolPlan, SMALL};
+use super::{SafetyCheck, Tried};
 use crate::check::answer::Verdict::{self, Running, Safe, Unknown, Unsafe};
 use crate::check::configuration::Doubt;
 use crate::check::configuration::setup::Split;
@@ -55,12 +55,10 @@ impl SafetyCheck {
     /// Returns what a verdict from runs assumes, in words; nothing if the question and the text say it all.
     pub(super) fn assumptions(&self, plan: &PoolPlan, verdict: Verdict) -> Vec<String> {
         let mut all = Vec::new();
-        if plan.small.is_some()
-            && plan.findings.failures.is_empty()
-            && matches!(verdict, Safe | Unsafe)
-        {
+        let is_from_runs = plan.findings.failures.is_empty() && matches!(verdict, Safe | Unsafe);
+        if plan.small.is_some() && is_from_runs {
             all.push(format!("{SMALL} or {} nodes", self.given.nodes));
-            all.extend((self.given.loss == 0).then(|| "no loss".to_owned()));
+            all.extend((self.given.loss == 0 && verdict == Safe).then(|| "no loss".to_owned()));
         }
         if plan.findings.is_piece && verdict == Safe {
             all.push("the defaults for what it leaves out".to_owned());
@@ -82,10 +80,8 @@ impl Tried<'_> {
         let of_times = in_time.iter().filter(|_| !findings.times_in_doubt);
         let of_split = in_split.iter().filter(|_| !findings.split_in_doubt);
         let certain: Vec<&str> = of_times.chain(of_split).map(String::as_str).collect();
-        match (
-            findings.doubts.first(),
-            in_time.as_ref().or(in_split.as_ref()),
-        ) {
+        let failure = in_time.as_ref().or(in_split.as_ref());
+        match (findings.doubts.first(), failure) {
             _ if !certain.is_empty() => Unsafe.because(certain.join(", and ")),
             (Some(doubt), _) => Unknown.because(&doubt.sentence),
             (None, Some(failure)) => {
@@ -123,7 +119,8 @@ impl Tried<'_> {
             return "every message reached every running node, even right after a tenth of the nodes had crashed".to_owned();
         }
         let pause = self.setup.given.pause.as_secs_f64();
-        let within = self.check.haste().map(|it| format!(" within {}", time(it)));
+        let within = self.check.within_secs().map(time);
+        let within = within.map(|time| format!(" within {time}"));
         let although = match &self.setup.model {
             Model::Deadline(it) if it.wait.is_some() && it.grace < pause => {
                 " (but can make the node unreachable for a while)"
@@ -142,15 +139,15 @@ impl Tried<'_> {
         let pause = self.setup.given.pause.as_secs_f64();
         let node = format!("a node that pauses for {pause} s");
         let every = time(3_600.0 / figures.middle(Figure::FalseAlarms).unwrap_or(1.0));
-        let [most, haste] =
-            [figures.most_noticed, self.check.haste()].map(|it| time(it.unwrap_or(0.0)));
+        let [most, within] =
+            [figures.most_noticed, self.check.within_secs()].map(|it| time(it.unwrap_or(0.0)));
         match failing {
             Failing::Pause if harmed == 0 => format!("{node} can be {dead}"),
             Failing::Pause if harmed == all => format!("{node} is {dead}"),
             Failing::Pause => format!("{node} is {dead} in {harmed} of {all} cases"),
             Failing::FalseDeaths => format!("each living node is {dead} about every {every}"),
             Failing::Slow => format!(
-                "it takes {most} until nine of ten crashes are noticed, and {haste} was asked for"
+                "it takes {most} until nine of ten crashes are noticed, and {within} was asked for"
             ),
             Failing::Missed => format!(
                 "right after a tenth of the nodes had crashed, messages did not reach everyone in {harmed} of \

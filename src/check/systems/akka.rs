@@ -45,20 +45,20 @@ const RELEASE: Release = Release {
     source: "github.com/akka/akka-core/tree/v2.6.21/akka-cluster/src/main/scala/akka/cluster",
 };
 
-const CLUSTER: Fact = Fact("has-a-cluster", Holds(has_cluster));
-const DOWNING: Fact = Fact("has-a-downing-provider", Holds(has_provider));
-const WRONG_PACKAGE: Fact = Fact("provider-is-of-the-other", Holds(has_wrong_package));
+const CLUSTER: Fact = fact("has-a-cluster", Holds(has_cluster));
+const DOWNING: Fact = fact("has-a-downing-provider", Holds(has_provider));
+const WRONG_PACKAGE: Fact = fact("provider-is-of-the-other", Holds(has_wrong_package));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
     CLUSTER, DOWNING, WRONG_PACKAGE,
-    Fact("is-for-dotnet", Off(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, which has defaults of its own \
-        and no model here; test it in a real cluster")),
-    Fact("does-not-gossip", Off(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
-    Fact("provider-is-not-cluster", Off(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add \
+    fact("is-for-dotnet", NoCluster(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, \
+        which has defaults of its own and no model here; test it in a real cluster")),
+    fact("does-not-gossip", NoCluster(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
+    fact("provider-is-not-cluster", NoCluster(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add \
         actor.provider = cluster if another file sets it")),
-    Fact("has-its-own-provider", Doubt(|text| text.read.is(PROVIDER, NOT_SHARED), "only the split brain \
+    fact("has-its-own-provider", Doubt(|text| text.config.is(PROVIDER, NOT_SHARED), "only the split brain \
         resolver is modelled, and not this downing provider; test it in a real cluster")),
-    Fact("has-a-static-quorum", Doubt(|text| text.read.is("active-strategy", "static-quorum"), "static-quorum \
+    fact("has-a-static-quorum", Doubt(|text| text.config.is("active-strategy", "static-quorum"), "static-quorum \
         is not modelled, and one crash downs all nodes unless quorum-size is more than half of the members and at most all but one; \
         compare these yourself, or use keep-majority")),
 ];
@@ -154,7 +154,7 @@ impl Vendor for Akka {
     /// The file that says how the cluster forms is the place where a resolver is missed.
     fn is_piece(&self, text: &Text<'_>) -> bool {
         let has_formation = text.has_any(&["seed-nodes", "bootstrap", "discovery"]);
-        let is_stated = text.entries().iter().any(|it| it.name.ends_with(CLUSTER.0));
+        let is_stated = text.entries().any(|it| it.name.ends_with(CLUSTER.name));
         has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
     }
 
@@ -164,29 +164,29 @@ impl Vendor for Akka {
         key.names[0].ends_with(PROVIDER).then_some(word)
     }
 
-    fn path(&self, read: &Configuration, name: Name) -> Vec<&'static str> {
-        let library = if is_pekko(read) { "pekko" } else { "akka" };
+    fn path(&self, config: &Configuration, name: Name) -> Vec<&'static str> {
+        let library = if is_pekko(config) { "pekko" } else { "akka" };
         [vec![library], name.path()].concat()
     }
 
-    fn flag(&self, read: &Configuration, name: Name) -> String {
-        self.path(read, name).join(".")
+    fn flag(&self, config: &Configuration, name: Name) -> String {
+        self.path(config, name).join(".")
     }
 
-    fn write(&self, read: &Configuration, amount: &Amount) -> Option<String> {
+    fn write(&self, config: &Configuration, amount: &Amount) -> Option<String> {
         let is_resolver = matches!(amount, Amount::Word(word) if word == RESOLVER);
-        let package = if is_pekko(read) { PEKKO } else { "akka." };
+        let package = if is_pekko(config) { PEKKO } else { "akka." };
         is_resolver.then(|| format!("{package}cluster.sbr.{RESOLVER}"))
     }
 }
 
-fn is_pekko(read: &Configuration) -> bool {
-    let mut entries = read.document.entries.iter();
+fn is_pekko(config: &Configuration) -> bool {
+    let mut entries = config.document.entries.iter();
     entries.any(|it| it.after("pekko.").is_some())
 }
 
 fn has_resolver(values: &Values<'_>) -> bool {
-    values.changed(PROVIDER).is_some() || values.read.has(&DOWNING)
+    values.changed(PROVIDER).is_some() || values.config.has(&DOWNING)
 }
 
 fn weigh_patience(stable: f64, setup: &mut Setup) {
@@ -232,7 +232,7 @@ fn weigh_strategy(values: &Values<'_>, setup: &mut Setup) {
 }
 
 fn has_cluster(text: &Text<'_>) -> bool {
-    text.has("cluster") || !text.read.readings.is_empty()
+    text.has("cluster") || !text.config.readings.is_empty()
 }
 
 fn has_provider(text: &Text<'_>) -> bool {
@@ -266,28 +266,28 @@ fn with_resolver(mistake: Mistake) -> Mistake {
     mistake.fixed_by(PROVIDER, Amount::Word(RESOLVER.to_owned()))
 }
 
-fn wrong_package(read: &Configuration) -> Option<Mistake> {
+fn wrong_package(config: &Configuration) -> Option<Mistake> {
     let cause = "the class of the resolver is in the package of the other library, akka or org.apache.pekko";
     let mistake = with_resolver(RELEASE.refuses(cause));
-    read.has(&WRONG_PACKAGE).then_some(mistake)
+    config.has(&WRONG_PACKAGE).then_some(mistake)
 }
 
-fn lacks_lease(read: &Configuration) -> Option<Mistake> {
+fn lacks_lease(config: &Configuration) -> Option<Mistake> {
     const LEASE: &str = "lease-implementation";
-    let needs_lease = read.has(&DOWNING) && read.is("active-strategy", "lease-majority");
-    let is_missing = read.is_certain(LEASE) && read.amount(LEASE) == Amount::read(EMPTY);
+    let needs_lease = config.has(&DOWNING) && config.is("active-strategy", "lease-majority");
+    let is_missing = config.is_certain(LEASE) && config.amount(LEASE) == Amount::read(EMPTY);
     (needs_lease && is_missing).then(|| RELEASE.refuses(&format!("lease-majority has no {LEASE}")))
 }
 
-fn lacks_resolver(read: &Configuration) -> Option<Mistake> {
+fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
     const MANUAL: &str = "doc.akka.io/libraries/akka-core/current/split-brain-resolver.html";
-    let auto_down = read.used("auto-down-unreachable-after");
-    if auto_down.filter(|_| !read.has(&DOWNING))?.number > 0.0 {
+    let auto_down = config.effective("auto-down-unreachable-after");
+    if auto_down.filter(|_| !config.has(&DOWNING))?.number > 0.0 {
         let sentence = "with auto-down-unreachable-after, each side of a split removes the other, and since Akka 2.6 and in Pekko it \
             removes nobody; use the split brain resolver instead";
         // A piece has this mistake whatever the rest is, but the rest may have the resolver.
         let mut mistake = with_resolver(failure(sentence, MANUAL));
-        mistake.fix.take_if(|_| read.has(&PIECE));
+        mistake.fix.take_if(|_| config.has(&PIECE));
         return Some(mistake);
     }
     let sentence = format!(
@@ -295,11 +295,14 @@ fn lacks_resolver(read: &Configuration) -> Option<Mistake> {
         resolver"
     );
     let mistake = with_resolver(failure(sentence, "akka/akka-core#18067"));
-    (read.has(&CLUSTER) && read.is_certain(PROVIDER)).then_some(mistake)
+    (config.has(&CLUSTER) && config.is_certain(PROVIDER)).then_some(mistake)
 }
 
-fn hasty_resolver(read: &Configuration) -> Option<Mistake> {
-    let (stable, pause) = (read.used("stable-after")?, read.used("acceptable-pause")?);
+fn hasty_resolver(config: &Configuration) -> Option<Mistake> {
+    let (stable, pause) = (
+        config.effective("stable-after")?,
+        config.effective("acceptable-pause")?,
+    );
     let [calm, forgiven] = [stable.number, pause.number].map(write_time);
     let sentence = format!(
         "stable-after {calm} is too short for acceptable-heartbeat-pause {forgiven}: the resolver decides before all nodes have noticed a \
@@ -307,5 +310,5 @@ fn hasty_resolver(read: &Configuration) -> Option<Mistake> {
     );
     let mistake = failure(sentence, "akka/akka-core#29540")
         .fixed_by(stable.name, Amount::Time((2.0 * pause.number).max(20e3)));
-    (stable.number <= pause.number && read.has(&DOWNING)).then_some(mistake)
+    (stable.number <= pause.number && config.has(&DOWNING)).then_some(mistake)
 }

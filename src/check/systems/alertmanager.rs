@@ -17,13 +17,13 @@ const KEYS: &[Row] = &[
     row(Harmless, "cluster.label", "\"\"", "keeps clusters apart", &[]),
 ];
 
-const GROUP_INTERVAL: Fact = Fact("group_interval", Number(&["group_interval"]));
+const GROUP_INTERVAL: Fact = fact("group_interval", Number(&["group_interval"]));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    GROUP_INTERVAL, Fact("port-is-tcp-only", Retired),
-    Fact("does-not-gossip", Off(|text| text.written("cluster.listen-address") == Some(""), "an empty cluster.listen-address turns gossip \
-        off; check the command of a cluster")),
-    Fact("has-no-peer", Off(has_no_peer, "no instance has a peer, so each notifies by itself; add --cluster.peer, or more replicas")),
+    GROUP_INTERVAL, fact("port-is-tcp-only", Retired),
+    fact("does-not-gossip", NoCluster(|text| text.written("cluster.listen-address") == Some(""), "an empty \
+        cluster.listen-address turns gossip off; check the command of a cluster")),
+    fact("has-no-peer", NoCluster(has_no_peer, "no instance has a peer, so each notifies by itself; add --cluster.peer, or more replicas")),
 ];
 
 #[derive(Debug)]
@@ -81,7 +81,7 @@ impl Vendor for Alertmanager {
 /// A chart or an operator gives its replicas their peers, and a fragment with only times need not show any.
 fn has_no_peer(text: &Text<'_>) -> bool {
     let names_peer = |(at, _)| !text.code()[at..].starts_with("cluster.peer-");
-    let is_managed = text.read.document.is_chart || text.has("kind: Alertmanager");
+    let is_managed = text.config.document.is_chart || text.has("kind: Alertmanager");
     let replicas = || text.all("replicas").chain(text.all("replicaCount"));
     let is_single = replicas().count() > 0 && replicas().all(|it| it.value == "1");
     let is_whole = text.others().any(|it| it.name != "group_interval");
@@ -89,14 +89,14 @@ fn has_no_peer(text: &Text<'_>) -> bool {
     is_alone && !text.code().match_indices("cluster.peer").any(names_peer)
 }
 
-fn late_peers(read: &Configuration) -> Option<Mistake> {
+fn late_peers(config: &Configuration) -> Option<Mistake> {
     const SOURCE: &str = "prometheus/alertmanager#3283";
-    let wait = read.used("peer-timeout")?;
-    let usual = read.default_amount(wait.name);
+    let wait = config.effective("peer-timeout")?;
+    let usual = config.default_amount(wait.name);
     let (third, factor) = (2.0 * wait.number, wait.number / usual.number()?);
     let waits = write_time(third);
     let effect = format!("with {wait}, the third peer waits {waits} before it notifies");
-    let Some(group) = read.number_of(&GROUP_INTERVAL) else {
+    let Some(group) = config.number_of(&GROUP_INTERVAL) else {
         let sentence = effect + "; notifications flap unless every group_interval is longer";
         return (factor >= 4.0).then(|| caution(sentence, SOURCE));
     };

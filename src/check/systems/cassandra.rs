@@ -7,10 +7,10 @@ use crate::check::models::Gossiped;
 const KEYS: &[Row] = &[
     row(Modelled, "gossip_interval", "1s", "heartbeat-interval", &[Fixed]),
     row(Modelled, "phi_convict_threshold", "8", "phi-threshold", &[Bounds("5..16"), Fraction]),
-    row(Unmodelled("2s.."), "cassandra.fd_initial_value_ms", "2000ms", "first-response", &[Bare, Late]),
-    row(Modelled, "cassandra.fd_max_interval_ms", "2000ms", "longer intervals are not learnt", &[Bare, Late]),
-    row(Unmodelled(""), "cassandra.max_local_pause_in_ms", "5000ms", "the own pauses that are forgiven", &[Bare, Late]),
-    row(Harmless, "cassandra.ring_delay_ms", "30000ms", "the wait before a node joins", &[Bare, Late]),
+    row(Unmodelled("2s.."), "cassandra.fd_initial_value_ms", "2000ms", "first-response", &[Bare, Lazy]),
+    row(Modelled, "cassandra.fd_max_interval_ms", "2000ms", "longer intervals are not learnt", &[Bare, Lazy]),
+    row(Unmodelled(""), "cassandra.max_local_pause_in_ms", "5000ms", "the own pauses that are forgiven", &[Bare, Lazy]),
+    row(Harmless, "cassandra.ring_delay_ms", "30000ms", "the wait before a node joins", &[Bare, Lazy]),
 ];
 
 #[derive(Debug)]
@@ -27,6 +27,7 @@ impl Vendor for Cassandra {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             harmless: "settle_*",
+            peers: "seed",
             files: "cassandra.yaml",
             reads_environment: true,
             lacks_flags: true,

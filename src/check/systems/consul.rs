@@ -32,11 +32,11 @@ const RELEASE: Release = Release {
     source: "github.com/hashicorp/consul/blob/main/agent/config/builder.go",
 };
 
-const CLIENT: Fact = Fact("is-a-client", Says("server", "false"));
-const SERVER: Fact = Fact("is-a-server", Says("server", "true"));
+const CLIENT: Fact = fact("is-a-client", Equals("server", "false"));
+const SERVER: Fact = fact("is-a-server", Equals("server", "true"));
 #[rustfmt::skip]
-const DEV: Fact = Fact("is-in-dev-mode", Off(|text| text.is_on("dev"), "-dev shortens all times of gossip for a single node; check the \
-    command without it"));
+const DEV: Fact = fact("is-in-dev-mode", NoCluster(|text| text.is_on("dev"), "-dev shortens all times of gossip for a \
+    single node; check the command without it"));
 
 #[derive(Debug)]
 pub(super) enum Consul {
@@ -52,6 +52,7 @@ impl Vendor for Consul {
             harmless: "probe_interval probe_timeout suspicion_mult gossip_interval gossip_nodes retransmit_mult",
             facts: &[CLIENT, SERVER, DEV],
             rules: &[memberlist::late_probe, forgets, server_is_forgotten],
+            peers: "join",
             files: "consul/config consul.d config-dir config-file",
             reads_environment: true,
             lacks_flags: true,
@@ -97,16 +98,16 @@ impl Vendor for Consul {
         memberlist::reconnecting(values)
     }
 
-    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder> {
-        memberlist::Memberlist.ladders(values, is_in_haste)
+    fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder> {
+        memberlist::Memberlist.ladders(values, is_too_slow)
     }
 }
 
-fn forgets(read: &Configuration) -> Option<Mistake> {
+fn forgets(config: &Configuration) -> Option<Mistake> {
     const MANUAL: &str =
         "developer.hashicorp.com/consul/docs/reference/agent/configuration-file/general";
-    let memory = read.used("forget-timeout")?;
-    let name = read.found_as(memory.name)?.name;
+    let memory = config.effective("forget-timeout")?;
+    let name = config.found_as(memory.name)?.name;
     if memory.number < 8.0 * 3.6e6 {
         let sentence = format!(
             "{memory} is below the 8h that Consul's manual asks for: a split that lasts longer never heals"
@@ -116,12 +117,12 @@ fn forgets(read: &Configuration) -> Option<Mistake> {
     let sentence = format!(
         "{name} is set on a client: each agent forgets by its own clock, so set it on all of them, servers too"
     );
-    read.has(&CLIENT)
-        .then(|| caution(sentence, "hashicorp/consul#2982"))
+    let is_client = config.has(&CLIENT);
+    is_client.then(|| caution(sentence, "hashicorp/consul#2982"))
 }
 
-fn server_is_forgotten(read: &Configuration) -> Option<Mistake> {
-    let is_set = read.used("advertise_reconnect_timeout")?.number > 0.0;
+fn server_is_forgotten(config: &Configuration) -> Option<Mistake> {
+    let is_set = config.effective("advertise_reconnect_timeout")?.number > 0.0;
     let cause = "advertise_reconnect_timeout is only for clients, and this is a server";
-    (is_set && read.has(&SERVER)).then(|| RELEASE.refuses(cause))
+    (is_set && config.has(&SERVER)).then(|| RELEASE.refuses(cause))
 }

@@ -22,12 +22,12 @@ const KEYS: &[Row] = &[
 
 const SUSPICION: &str = "suspicion-time";
 /// The size that the program gives its constructor, and whether it gives one that is not known.
-const SIZE: Fact = Fact("cluster-size", Number(&["new_lan", "new_wan"]));
-const SIZED: Fact = Fact("is-built-for-a-size", Holds(|it| it.has("Config::new_")));
+const SIZE: Fact = fact("cluster-size", Number(&["new_lan", "new_wan"]));
+const SIZED: Fact = fact("is-built-for-a-size", Holds(|it| it.has("Config::new_")));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
     SIZE, SIZED,
-    Fact("has-two-profiles", Doubt(has_two_profiles, "it has two of foca's constructors; keep the one that applies")),
+    fact("has-two-profiles", Doubt(has_two_profiles, "it has two of foca's constructors; keep the one that applies")),
 ];
 
 #[derive(Debug)]
@@ -61,10 +61,10 @@ impl Vendor for Foca {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        let (read, nodes) = (values.read, values.given.nodes);
+        let (config, nodes) = (values.config, values.given.nodes);
         // A constructor multiplies the suspicion by log10 of its argument (`config.rs`).
-        let assumed = read.has(&SIZED).then_some(nodes.into());
-        let size = read.number_of(&SIZE).or(assumed);
+        let assumed = config.has(&SIZED).then_some(nodes.into());
+        let size = config.number_of(&SIZE).or(assumed);
         let size = size.filter(|_| !values.is_set(SUSPICION)).unwrap_or(1.0);
         let suspicion = values.positive(SUSPICION)? * libm::log10(size).max(1.0);
         let probes = Probes {

@@ -114,8 +114,10 @@ const IN_RUST: Release = Release {
 };
 
 /// Go checks what `WithGossipSubParams` gets, and not the variables of its package.
-const UNCHECKED: Fact = Fact("is-not-validated", Holds(sets_only_variables));
-const ZEROED: Fact = Fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
+const UNCHECKED: Fact = fact("is-not-validated", Holds(sets_only_variables));
+const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
+#[rustfmt::skip]
+const RETIRED: &[Fact] = &[fact("needs-no-peers", Retired), fact("has-direct-peers", Retired)];
 
 #[derive(Debug)]
 pub(super) enum Gossipsub {
@@ -141,7 +143,6 @@ impl Vendor for Gossipsub {
                 marks: "GossipSubParams, DefaultGossipSubParams, NewGossipSub, WithGossipSubParams, go-libp2p-pubsub, ~pubsub.",
                 keys: GO,
                 facts: &[UNCHECKED, ZEROED],
-
                 notation: Notation::Go,
                 ..common
             },
@@ -151,7 +152,6 @@ impl Vendor for Gossipsub {
                 protocol: "gossipsub profile rust",
                 marks: "gossipsub::, GossipsubConfigBuilder, libp2p::gossipsub, ~ConfigBuilder, ~validation_mode",
                 keys: RUST,
-
                 notation: Notation::Rust,
                 ..common
             },
@@ -162,7 +162,7 @@ impl Vendor for Gossipsub {
                 marks: "gossipsub(, @chainsafe/libp2p-gossipsub, @libp2p/gossipsub, allowPublishToZeroTopicPeers, fallbackToFloodsub, \
                     globalSignaturePolicy",
                 keys: JS,
-                facts: &[Fact("needs-no-peers", Retired)],
+                facts: RETIRED,
                 ..common
             },
             Self::Ethereum => Info {
@@ -180,7 +180,7 @@ impl Vendor for Gossipsub {
                 protocol: "gossipsub profile lotus",
                 marks: "[Libp2p], [Pubsub], DirectPeers, ~Bootstrapper, ~lotus",
                 keys: LOTUS,
-                facts: &[Fact("has-direct-peers", Retired)],
+                facts: RETIRED,
                 form: Form::Assigned,
                 ..common
             },
@@ -191,7 +191,7 @@ impl Vendor for Gossipsub {
         if values.number("D") == 0.0 {
             return Err("a node without a mesh only introduces others; check the configuration of those that carry messages".to_owned());
         }
-        let system = values.read.system;
+        let system = values.config.system;
         let heartbeat = system.setting("mesh-heartbeat");
         let round = heartbeat.map_or(Ok(1e3), |_| values.round("mesh-heartbeat"))?;
         let mut room = Room::new(system.protocol, round, None);
@@ -223,63 +223,75 @@ impl Vendor for Gossipsub {
 }
 
 /// Returns whether the library refuses a mesh whose sizes are out of order.
-fn checks_mesh(read: &Configuration) -> bool {
-    read.system.info.notation == Notation::Go && !read.has(&UNCHECKED)
+fn checks_mesh(config: &Configuration) -> bool {
+    config.system.info.notation == Notation::Go && !config.has(&UNCHECKED)
 }
 
 /// Returns two settings and a sentence about them, if the first is more than the second.
-fn exceeds(read: &Configuration, one: &str, other: &str) -> Option<(Used, Used, String)> {
-    let (one, other) = (read.used(one)?, read.used(other)?);
+fn exceeds(
+    config: &Configuration,
+    one: &str,
+    other: &str,
+) -> Option<(Effective, Effective, String)> {
+    let (one, other) = (config.effective(one)?, config.effective(other)?);
     let cause = format!("{one} is more than {other}");
     (one.number > other.number).then_some((one, other, cause))
 }
 
-fn scores(read: &Configuration) -> Option<Mistake> {
-    let (scored, high, cause) = exceeds(read, "D_score", "D_high")?;
+fn scores(config: &Configuration) -> Option<Mistake> {
+    let (scored, high, cause) = exceeds(config, "D_score", "D_high")?;
     let fix = Amount::Number(high.number);
-    checks_mesh(read).then(|| IN_GO.refuses(&cause).fixed_by(scored.name, fix))
+    checks_mesh(config).then(|| IN_GO.refuses(&cause).fixed_by(scored.name, fix))
 }
 
-fn mesh(read: &Configuration) -> Option<Mistake> {
-    let (name, value, cause) = match (exceeds(read, "D_low", "D"), exceeds(read, "D", "D_high")) {
+fn mesh(config: &Configuration) -> Option<Mistake> {
+    let (name, value, cause) = match (
+        exceeds(config, "D_low", "D"),
+        exceeds(config, "D", "D_high"),
+    ) {
         (Some((low, wanted, cause)), _) => (low.name, wanted.number, cause),
         (_, Some((wanted, high, cause))) => (high.name, (1.5 * wanted.number).ceil(), cause),
         _ => return None,
     };
     let unsettled = format!("{cause}: the mesh never settles");
-    let refusal = checks_mesh(read).then(|| IN_GO.refuses(&cause));
+    let refusal = checks_mesh(config).then(|| IN_GO.refuses(&cause));
     let mistake = refusal.unwrap_or(failure(unsettled, "libp2p/rust-libp2p#6183"));
     Some(mistake.fixed_by(name, Amount::Number(value)))
 }
 
-fn outbound(read: &Configuration) -> Option<Mistake> {
-    let (outbound, wanted, low) = (read.used("D_out")?, read.used("D")?, read.used("D_low")?);
+fn outbound(config: &Configuration) -> Option<Mistake> {
+    let (outbound, wanted, low) = (
+        config.effective("D_out")?,
+        config.effective("D")?,
+        config.effective("D_low")?,
+    );
     let (bound, limit) = match (wanted.number / 2.0).floor() {
         half if half <= low.number => (half, format!("{}/2, which is {half}", wanted.name)),
         _ => (low.number, low.to_string()),
     };
-    if read.system.info.notation == Notation::Rust && outbound.number > bound {
+    if config.system.info.notation == Notation::Rust && outbound.number > bound {
         let effect = "versions before 0.49 refuse that, and later ones for a topic with a size limit of its own";
         let sentence = format!("{outbound} is more than {limit}: {effect}");
         return Some(caution(sentence, IN_RUST.source));
     }
-    let is_bootstrapper = outbound.number + wanted.number + read.used("D_high")?.number == 0.0;
+    let is_bootstrapper =
+        outbound.number + wanted.number + config.effective("D_high")?.number == 0.0;
     let (name, value) = match bound {
-        _ if outbound.number < bound || is_bootstrapper || !checks_mesh(read) => return None,
+        _ if outbound.number < bound || is_bootstrapper || !checks_mesh(config) => return None,
         1.0.. => (outbound.name, Amount::Number(bound - 1.0)),
-        _ if wanted.number < 2.0 => (wanted.name, read.default_amount("D")),
+        _ if wanted.number < 2.0 => (wanted.name, config.default_amount("D")),
         _ => (low.name, Amount::Number((wanted.number / 2.0).floor())),
     };
     let mistake = IN_GO.refuses(&format!("{outbound} is not below {limit}"));
     Some(mistake.fixed_by(name, value))
 }
 
-fn history(read: &Configuration) -> Option<Mistake> {
+fn history(config: &Configuration) -> Option<Mistake> {
     const SPECIFICATION: &str =
         "github.com/libp2p/specs/blob/master/pubsub/gossipsub/gossipsub-v1.0.md";
-    let (announced, kept, cause) = exceeds(read, "history-gossip", "history-length")?;
+    let (announced, kept, cause) = exceeds(config, "history-gossip", "history-length")?;
     let effect = "nodes announce messages that can no longer be fetched";
-    let mistake = match read.system.info.notation {
+    let mistake = match config.system.info.notation {
         Notation::Go => IN_GO.refuses(&cause),
         Notation::Rust => IN_RUST.refuses(&cause),
         _ => failure(format!("{cause}: {effect}"), SPECIFICATION),

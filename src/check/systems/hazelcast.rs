@@ -10,7 +10,7 @@ const KEYS: &[Row] = &[
         "deadline or phi-accrual", &[Dotted, Choices("deadline phi-accrual")]),
     row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.threshold", "10", "the threshold of the detector phi-accrual", &[Dotted]),
     row(Unmodelled("100.."), "hazelcast.heartbeat.phiaccrual.failuredetector.sample.size", "200", "phi-window", &[Dotted]),
-    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.min.std.dev.millis", "100ms", "min-std", &[Dotted, Bare, Late]),
+    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.min.std.dev.millis", "100ms", "min-std", &[Dotted, Bare, Lazy]),
     row(Modelled, "hazelcast.merge.first.run.delay.seconds", "300s", "the wait before a split cluster is merged", &[Dotted, Bare]),
     row(Modelled, "hazelcast.merge.next.run.delay.seconds", "120s", "merge-interval", &[Dotted, Bare]),
     row(Unmodelled("30s.."), "hazelcast.mastership.claim.timeout.seconds", "120s",
@@ -20,8 +20,11 @@ const KEYS: &[Row] = &[
 ];
 
 #[rustfmt::skip]
-const CLIENT: Fact = Fact("is-a-client", Off(is_client, "it configures a client, and only members watch each other; check the \
-    configuration of a member"));
+const FACTS: &[Fact] = &[
+    fact("is-a-client", NoCluster(is_client, "it configures a client, and only members watch each other; \
+        check the configuration of a member")),
+    fact("has-no-peer", NoCluster(has_no_peer, "every way to join is turned off, so no member has a peer; turn on the one that you use")),
+];
 
 #[derive(Debug)]
 pub(super) struct Hazelcast;
@@ -37,7 +40,7 @@ impl Vendor for Hazelcast {
             keys: KEYS,
             sections: "hazelcast.heartbeat. hazelcast.max.no. hazelcast.merge. hazelcast.mastership. hazelcast.partial.member. \
                 hazelcast.connection.monitor.",
-            facts: &[CLIENT],
+            facts: FACTS,
             rules: &[one_heartbeat],
             files: "hazelcast.xml hazelcast.yaml",
             reads_environment: true,
@@ -82,9 +85,9 @@ impl Vendor for Hazelcast {
         vec![values.keep(timeouts, "heartbeat-interval", 1.0 / 3.0, 1e3)]
     }
 
-    fn form(&self, read: &Configuration) -> Form {
-        let has_code = read.document.entries.iter().any(|it| it.form.is_code());
-        let is_xml = read.document.code.contains("</");
+    fn form(&self, config: &Configuration) -> Form {
+        let has_code = config.document.entries.iter().any(|it| it.form.is_code());
+        let is_xml = config.document.code.contains("</");
         let in_file = if is_xml { Form::Xml } else { Form::Yaml };
         if has_code { Form::Call } else { in_file }
     }
@@ -104,14 +107,20 @@ fn is_client(text: &Text<'_>) -> bool {
     text.has("<hazelcast-client") || text.has("hazelcast-client:") && !text.has("hazelcast:")
 }
 
-fn one_heartbeat(read: &Configuration) -> Option<Mistake> {
-    let interval = read.used("heartbeat-interval")?;
-    let timeout = read.used("failure-timeout")?;
+fn has_no_peer(text: &Text<'_>) -> bool {
+    let switches = || text.all("enabled").filter(|it| it.after("join.").is_some());
+    let has_multicast = switches().any(|it| it.after("multicast.").is_some());
+    has_multicast && switches().all(|it| it.value == "false") && !text.has("discovery-strateg")
+}
+
+fn one_heartbeat(config: &Configuration) -> Option<Mistake> {
+    let interval = config.effective("heartbeat-interval")?;
+    let timeout = config.effective("failure-timeout")?;
     let sentence =
         format!("with {timeout} and {interval}, one late heartbeat is enough to remove a member");
     let mistake = failure(sentence, "apereo/cas#1818")
         .fixed_by(timeout.name, Amount::Time(4.0 * interval.number));
     // The other detector adds the timeout to the interval.
-    let is_deadline = read.amount("type") == read.default_amount("type");
+    let is_deadline = config.amount("type") == config.default_amount("type");
     (is_deadline && timeout.number < 2.0 * interval.number).then_some(mistake)
 }

@@ -41,7 +41,7 @@ impl Vendor for Iroh {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        Setup::of_news(values, Room::new(values.read.system.protocol, 1e3, None))
+        Setup::of_news(values, Room::new(values.config.system.protocol, 1e3, None))
     }
 
     fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
@@ -54,12 +54,12 @@ impl Vendor for Iroh {
     }
 }
 
-fn small_messages(read: &Configuration) -> Option<Mistake> {
-    let size = read.used("max_message_size")?;
+fn small_messages(config: &Configuration) -> Option<Mistake> {
+    let size = config.effective("max_message_size")?;
     let (most, name) = ((size.number - HEADER).max(0.0), size.name);
     let sentence = format!(
         "messages of more than {most} bytes vanish without an error; split them, or raise {name} at all nodes"
     );
-    let is_small = size.number < read.default_amount(name).number()?;
+    let is_small = size.number < config.default_amount(name).number()?;
     is_small.then(|| caution(sentence, "n0-computer/iroh-gossip#131"))
 }

@@ -45,17 +45,18 @@ const RELEASE: Release = Release {
     source: "github.com/grafana/loki/blob/v3.7.6/pkg/util/cfg/files.go",
 };
 
-const MIMIR: Fact = Fact("is-mimir", Holds(|text| product(text) == "mimir"));
-const TEMPO: Fact = Fact("is-tempo", Holds(|text| product(text) == "tempo"));
-const LIVE_STORE: Fact = Fact("has-a-live-store", Holds(has_live_store));
-const COMMON_RING: Fact = Fact("has-a-common-ring", Holds(has_common_ring));
+const MIMIR: Fact = fact("is-mimir", Holds(|text| product(text) == "mimir"));
+const TEMPO: Fact = fact("is-tempo", Holds(|text| product(text) == "tempo"));
+const LIVE_STORE: Fact = fact("has-a-live-store", Holds(has_live_store));
+const COMMON_RING: Fact = fact("has-a-common-ring", Holds(has_common_ring));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
     MIMIR, TEMPO, LIVE_STORE, COMMON_RING,
-    Fact("does-not-gossip", Off(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not gossip; check a configuration \
-        with the store memberlist")),
-    Fact("has-no-peer", Off(has_no_peer, "without join_members no instance has a peer to join or to join again; add it if a flag sets it")),
-    Fact("another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and \
+    fact("does-not-gossip", NoCluster(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not \
+        gossip; check a configuration with the store memberlist")),
+    fact("has-no-peer", NoCluster(has_no_peer, "without join_members no instance has a peer to join or to join again; \
+        add it if a flag sets it")),
+    fact("another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and \
         only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
 ];
 
@@ -113,7 +114,7 @@ impl Vendor for Loki {
             0.0 => setup.never_calls("reconnect-interval", 60.0, why),
             rejoin => setup.split = Split::Heals(Some(rejoin)),
         }
-        if values.read.profile() == "tempo" && !values.is_set("ring-timeout") {
+        if values.config.profile() == "tempo" && !values.is_set("ring-timeout") {
             setup = setup.noting("These are the defaults of Tempo 2. Tempo 3 has no ingester, and its rings time out after 60 s.");
         }
         Ok(setup)
@@ -124,31 +125,31 @@ impl Vendor for Loki {
     }
 
     fn is_piece(&self, text: &Text<'_>) -> bool {
-        let mut sections = text.entries().iter().filter(|it| it.is_section);
-        sections.any(|it| text.read.system.info.is_called(&it.path)) && !text.has("image:")
+        let mut sections = text.entries().filter(|it| it.is_section);
+        sections.any(|it| text.config.system.info.is_called(&it.path)) && !text.has("image:")
     }
 
-    fn profile(&self, read: &Configuration) -> &'static str {
+    fn profile(&self, config: &Configuration) -> &'static str {
         let all = [
             (LIVE_STORE, "tempo3"),
             (TEMPO, "tempo"),
             (MIMIR, "mimir"),
             (COMMON_RING, "common.ring"),
         ];
-        let found = all.into_iter().find(|(fact, _)| read.has(fact));
+        let found = all.into_iter().find(|(fact, _)| config.has(fact));
         found.map_or("", |(_, profile)| profile)
     }
 
-    fn title(&self, read: &Configuration) -> &'static str {
-        match read.profile() {
+    fn title(&self, config: &Configuration) -> &'static str {
+        match config.profile() {
             "mimir" => "Mimir",
             "tempo" | "tempo3" => "Tempo",
-            _ => read.system.name,
+            _ => config.system.name,
         }
     }
 
-    fn path(&self, read: &Configuration, name: Name) -> Vec<&'static str> {
-        match (name.whole, read.profile()) {
+    fn path(&self, config: &Configuration, name: Name) -> Vec<&'static str> {
+        match (name.whole, config.profile()) {
             _ if name.whole != name.leaf => name.path(),
             (leaf, "mimir") => vec!["ingester", "ring", leaf],
             (leaf, "tempo3") => vec!["live_store", "ring", leaf],
@@ -157,10 +158,10 @@ impl Vendor for Loki {
         }
     }
 
-    fn flag(&self, read: &Configuration, name: Name) -> String {
-        match (name.whole, read.profile()) {
+    fn flag(&self, config: &Configuration, name: Name) -> String {
+        match (name.whole, config.profile()) {
             ("memberlist.pull_push_interval", _) => "memberlist.pullpush-interval".to_owned(),
-            (_, "mimir" | "tempo3") => self.path(read, name).join("."),
+            (_, "mimir" | "tempo3") => self.path(config, name).join("."),
             ("heartbeat_period", _) => "ingester.heartbeat-period".to_owned(),
             ("heartbeat_timeout", _) => "ring.heartbeat-timeout".to_owned(),
             (whole, _) => whole.to_owned(),
@@ -179,14 +180,13 @@ fn product(text: &Text<'_>) -> &'static str {
 
 /// Tempo 3 has a live store in place of the ingesters.
 fn has_live_store(text: &Text<'_>) -> bool {
-    let has = |name| text.entries().iter().any(|it| it.name == name);
+    let has = |name| text.entries().any(|it| it.name == name);
     let is_new = has("live_store") || has("block_builder") || has("backend_scheduler");
     product(text) == "tempo" && is_new && !has("ingester")
 }
 
 fn has_common_ring(text: &Text<'_>) -> bool {
-    let mut entries = text.entries().iter();
-    entries.any(|it| it.path.contains("common.ring."))
+    text.entries().any(|it| it.path.contains("common.ring."))
 }
 
 fn ring_is_elsewhere(text: &Text<'_>) -> bool {
@@ -199,7 +199,7 @@ fn ring_is_elsewhere(text: &Text<'_>) -> bool {
 
 /// Returns whether a whole file joins again and again, but nobody.
 fn has_no_peer(text: &Text<'_>) -> bool {
-    let system = text.read.system;
+    let system = text.config.system;
     let mut outside = text.others().filter(|it| system.in_section(it).is_none());
     let is_whole = outside.any(|it| !it.name.starts_with("heartbeat_")) && !is_piece(text);
     let has_peer = text.has_any(&["join_members", "memberlist.join"]);
@@ -209,7 +209,7 @@ fn has_no_peer(text: &Text<'_>) -> bool {
 /// Returns whether the ring of another component than the ingesters can time out between two heartbeats.
 fn has_hasty_ring(text: &Text<'_>) -> bool {
     // An alias of YAML can share a line with the ring of the ingesters, whose model then judges it.
-    let found = || text.read.found.iter();
+    let found = || text.config.found.iter();
     let is_read =
         |entry: &Entry| found().any(|it| it.line == entry.line && it.written == entry.value);
     let mut rings = BTreeMap::new();
@@ -226,23 +226,26 @@ fn has_hasty_ring(text: &Text<'_>) -> bool {
     rings.into_values().any(is_hasty)
 }
 
-fn misspelt(read: &Configuration) -> Option<Mistake> {
-    let mut in_section = read.readings.iter().filter(|it| it.name != it.leaf);
+fn misspelt(config: &Configuration) -> Option<Mistake> {
+    let mut in_section = config.readings.iter().filter(|it| it.name != it.leaf);
     let leaf = in_section.find(|it| it.gap() == Some(Gap::Misspelt))?.leaf;
     let cause = format!("the key is spelt {leaf}, and an unknown one is refused");
     // A chart has keys of its own.
-    (!read.has(&PIECE)).then(|| RELEASE.refuses(&cause))
+    (!config.has(&PIECE)).then(|| RELEASE.refuses(&cause))
 }
 
-fn without_label(read: &Configuration) -> Option<Mistake> {
-    let label = read.found_as("cluster_label");
-    let is_missing = label.map_or(!read.has(&PIECE), |label| label.plain == EMPTY);
+fn without_label(config: &Configuration) -> Option<Mistake> {
+    let label = config.found_as("cluster_label");
+    let is_missing = label.map_or(!config.has(&PIECE), |label| label.plain == EMPTY);
     let sentence = "without cluster_label, two clusters merge when one gets an address that the other still knows; give each its own label";
     is_missing.then(|| caution(sentence, "grafana/mimir#6187"))
 }
 
-fn late_heartbeat(read: &Configuration) -> Option<Mistake> {
-    let (period, timeout) = (read.used("ring-heartbeat")?, read.used("ring-timeout")?);
+fn late_heartbeat(config: &Configuration) -> Option<Mistake> {
+    let (period, timeout) = (
+        config.effective("ring-heartbeat")?,
+        config.effective("ring-timeout")?,
+    );
     let effect = "healthy ingesters are left out between two heartbeats";
     let sentence = format!("{period} is not below {timeout}: {effect}");
     let mistake = failure(sentence, "github.com/grafana/dskit/blob/main/ring/model.go");

@@ -38,8 +38,8 @@ const RECONNECT: f64 = 30.0;
 /// The rounds that are allowed for both halves of a split to learn of each other, after a call has connected them.
 const REUNION: f64 = 30.0;
 
-const JOINS: Fact = Fact("joins-periodically", Holds(joins_periodically));
-const ZEROED: Fact = Fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
+const JOINS: Fact = fact("joins-periodically", Holds(joins_periodically));
+const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 
 #[derive(Debug)]
 pub(super) struct Memberlist;
@@ -71,15 +71,15 @@ impl Vendor for Memberlist {
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
         let mut setup = probing(values)?;
         match values.number("Join") {
-            0.0 if values.read.has(&JOINS) => {}
+            0.0 if values.config.has(&JOINS) => {}
             0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
             every => setup.split = Split::Heals(Some(every)),
         }
         Ok(setup)
     }
 
-    fn ladders(&self, values: &Values<'_>, is_in_haste: bool) -> Vec<Ladder> {
-        let patient = (!is_in_haste).then(|| numbers("suspicion-mult", [3, 4, 5, 6, 7, 8, 10, 12]));
+    fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder> {
+        let patient = (!is_too_slow).then(|| numbers("suspicion-mult", [3, 4, 5, 6, 7, 8, 10, 12]));
         patient.into_iter().chain([probes(values)]).collect()
     }
 
@@ -162,7 +162,7 @@ pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
         reconnect: None,
         bytes: Some(BYTES),
     };
-    let mut room = Room::new(values.read.system.protocol, round, Some(probes));
+    let mut room = Room::new(values.config.system.protocol, round, Some(probes));
     if let Some(profile) = PROFILES.split(' ').find(|it| values.is("profile", it)) {
         values.add(&mut room, &format!("profile {profile}"), "profile")?;
     }
@@ -193,8 +193,11 @@ pub(super) fn probes(values: &Values<'_>) -> Ladder {
 }
 
 /// Finds a timeout of a probe that leaves no time for indirect ones.
-pub(super) fn late_probe(read: &Configuration) -> Option<Mistake> {
-    let (interval, timeout) = (read.used("probe-interval")?, read.used("probe-timeout")?);
+pub(super) fn late_probe(config: &Configuration) -> Option<Mistake> {
+    let (interval, timeout) = (
+        config.effective("probe-interval")?,
+        config.effective("probe-timeout")?,
+    );
     let effect = "when a node does not answer, the others have no time left to check it";
     let sentence = format!("{timeout} is not below {interval}: {effect}");
     // A longer interval takes no margin away.

@@ -15,13 +15,13 @@ const RELEASE: Release = Release {
     source: "github.com/hashicorp/nomad/blob/v1.11.0/command/agent/config_parse.go",
 };
 
-const UNDER_CLIENT: Fact = Fact("has-a-setting-under-client", Holds(is_under_client));
+const UNDER_CLIENT: Fact = fact("has-a-setting-under-client", Holds(is_under_client));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
     UNDER_CLIENT,
-    Fact("is-a-client", Off(is_client, "it configures a client, and the servers decide when a client is down; check the configuration of a \
-        server")),
-    Fact("server-is-off", Off(lacks_server, "the server is not turned on, and only servers decide when a client is down; add \
+    fact("is-a-client", NoCluster(is_client, "it configures a client, and the servers decide when a client is down; \
+        check the configuration of a server")),
+    fact("server-is-off", NoCluster(lacks_server, "the server is not turned on, and only servers decide when a client is down; add \
         enabled = true to the section server if another file sets it")),
 ];
 
@@ -92,7 +92,7 @@ impl Vendor for Nomad {
 }
 
 fn is_under_client(text: &Text<'_>) -> bool {
-    let mut names = text.read.system.names();
+    let mut names = text.config.system.names();
     names.any(|name| text.is_on(&format!("client.{}", name.leaf)))
 }
 
@@ -107,7 +107,7 @@ fn lacks_server(text: &Text<'_>) -> bool {
     !is_server && !is_client(text) && (is_whole || is_off)
 }
 
-fn misplaced(read: &Configuration) -> Option<Mistake> {
+fn misplaced(config: &Configuration) -> Option<Mistake> {
     let cause = "a setting of heartbeats stands under client, and belongs in server";
-    read.has(&UNDER_CLIENT).then(|| RELEASE.refuses(cause))
+    config.has(&UNDER_CLIENT).then(|| RELEASE.refuses(cause))
 }

@@ -22,9 +22,12 @@ const RELEASE: Release = Release {
     source: "github.com/quickwit-oss/quickwit/blob/v0.8.2/quickwit/quickwit-config/src/node_config/serialize.rs",
 };
 
-const PROGRAM: Fact = Fact("is-a-program", Holds(is_program));
+const PROGRAM: Fact = fact("is-a-program", Holds(is_program));
 #[rustfmt::skip]
-const ALONE: Fact = Fact("has-no-peer", Off(has_no_peer, "without peer_seeds no node has a peer; add it if a variable sets it"));
+const FACTS: &[Fact] = &[
+    PROGRAM, fact("seed-is-a-service", Retired),
+    fact("has-no-peer", NoCluster(has_no_peer, "without peer_seeds no node has a peer; add it if a variable sets it")),
+];
 
 #[derive(Debug)]
 pub(super) struct Quickwit;
@@ -38,10 +41,10 @@ impl Vendor for Quickwit {
             measured_against: Some("the chitchat crate"),
             marks: "peer_seeds, ChitchatConfig, FailureDetectorConfig, metastore_uri, gossip_listen_port, quickwit/quickwit, QW_, \
                 ~quickwit, ~chitchat, ~searcher, ~cluster_id, ~node_id",
-
             keys: KEYS,
-            facts: &[PROGRAM, ALONE, Fact("seed-is-a-service", Retired)],
+            facts: FACTS,
             rules: &[unknown_key],
+            peers: "peer_seeds",
             files: "quickwit.yaml node.yaml",
             reads_environment: true,
             lacks_flags: true,
@@ -70,21 +73,21 @@ impl Vendor for Quickwit {
     }
 
     fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
-        if !values.read.has(&PROGRAM) {
+        if !values.config.has(&PROGRAM) {
             return vec![times("heartbeat-interval", 100.0)];
         }
         let doubled = |power: u8| [4, 5, 6].map(|it| it << power);
         vec![numbers("phi-intervals", (0..6).flat_map(doubled))]
     }
 
-    fn form(&self, read: &Configuration) -> Form {
-        let is_program = read.has(&PROGRAM);
+    fn form(&self, config: &Configuration) -> Form {
+        let is_program = config.has(&PROGRAM);
         if is_program { Form::Code } else { Form::Yaml }
     }
 
-    fn spelling(&self, read: &Configuration, key: &Key) -> Option<&'static str> {
+    fn spelling(&self, config: &Configuration, key: &Key) -> Option<&'static str> {
         let in_file = key.names.contains(&IN_FILE).then_some(IN_FILE);
-        read.has(&PROGRAM).then_some(key.names[0]).or(in_file)
+        config.has(&PROGRAM).then_some(key.names[0]).or(in_file)
     }
 
     /// The fields are in two structures.
@@ -100,7 +103,7 @@ impl Vendor for Quickwit {
 }
 
 fn is_program(text: &Text<'_>) -> bool {
-    let has_code = text.entries().iter().any(|it| it.form.is_code());
+    let has_code = text.entries().any(|it| it.form.is_code());
     let has_types = text.has_any(&["Duration::", "FailureDetectorConfig"]);
     has_code || has_types || text.is_chosen_as("chitchat")
 }
@@ -111,11 +114,11 @@ fn has_no_peer(text: &Text<'_>) -> bool {
     text.is_on("version") && !text.has("image:") && !has_peer
 }
 
-fn unknown_key(read: &Configuration) -> Option<Mistake> {
-    let mut understood = read.found.iter().filter(|it| it.is_understood());
+fn unknown_key(config: &Configuration) -> Option<Mistake> {
+    let mut understood = config.found.iter().filter(|it| it.is_understood());
     let name = understood.find(|it| it.name != IN_FILE)?.name;
     let cause = format!(
         "of these settings Quickwit's file has only {IN_FILE}, and {name} is an unknown key"
     );
-    (!read.has(&PROGRAM)).then(|| RELEASE.refuses(&cause))
+    (!config.has(&PROGRAM)).then(|| RELEASE.refuses(&cause))
 }

@@ -34,21 +34,23 @@ impl Configuration {
         let document = Arc::new(Document::read(text, idioms).ok_or(too_large(most))?);
         let mut recognised = recognise(&document, chosen)?;
         recognised.chosen = system;
-        let read = Self::of(&document, recognised);
-        let is_pool = |it: &&System| it.info.pool.is_some() && it.info.is_kin(&read.system.info);
+        let config = Self::of(&document, recognised);
+        let is_pool =
+            |it: &&System| it.info.pool.is_some() && it.info.is_same_product(&config.system.info);
         let mut pools = SYSTEMS.iter().filter(is_pool).enumerate();
-        let Some((at, other)) = pools.find(|(_, it)| it.info.pool != read.system.info.pool) else {
-            return Ok(read);
+        let Some((at, other)) = pools.find(|(_, it)| it.info.pool != config.system.info.pool)
+        else {
+            return Ok(config);
         };
         recognised.system = other;
-        Ok(read.with_pool(Self::of(&document, recognised), at > 0, chosen.is_some()))
+        Ok(config.with_pool(Self::of(&document, recognised), at > 0, chosen.is_some()))
     }
 }
 
 /// Returns the first system of a type.
 fn system_of(vendor: &dyn Vendor) -> &'static System {
     let info = vendor.info();
-    let system = SYSTEMS.iter().find(|it| it.info.is_kin(&info));
+    let system = SYSTEMS.iter().find(|it| it.info.is_same_product(&info));
     system.expect("BUG: every system is in the list")
 }
 
@@ -105,7 +107,7 @@ impl Evidence {
     }
 
     fn is(&self, system: &System) -> bool {
-        self.system.info.is_kin(&system.info)
+        self.system.info.is_same_product(&system.info)
     }
 
     /// Returns whether it has a setting that the other system does not have.
@@ -151,7 +153,7 @@ fn recognise(
     let rival = best.and_then(|best| {
         if chosen.is_some() {
             let is_other = best.points >= CLEAR && kin(system).all(|it| it.points == 0);
-            let is_derived = best.is(original) && system.info.is_kin(&derived.info);
+            let is_derived = best.is(original) && system.info.is_same_product(&derived.info);
             return (is_other && !is_derived).then_some(best.system);
         }
         let is_rival = |other: &&Evidence| {

@@ -14,12 +14,12 @@ const KEYS: &[Row] = &[
 ];
 
 /// The longest time of a script, under its two names.
-const LUA_LIMIT: Fact = Fact("lua-time-limit", Number(&["lua-time-limit"]));
-const BUSY_LIMIT: Fact = Fact("busy-reply-threshold", Number(&["busy-reply-threshold"]));
+const LUA_LIMIT: Fact = fact("lua-time-limit", Number(&["lua-time-limit"]));
+const BUSY_LIMIT: Fact = fact("busy-reply-threshold", Number(&["busy-reply-threshold"]));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
     LUA_LIMIT, BUSY_LIMIT,
-    Fact("does-not-gossip", Off(lacks_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the \
+    fact("does-not-gossip", NoCluster(lacks_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the \
         command sets it")),
 ];
 
@@ -97,18 +97,21 @@ fn lacks_cluster(text: &Text<'_>) -> bool {
         let name = entry.name.to_lowercase();
         // `CONFIG SET` changes one setting of a running node.
         let is_change = name == "config" && entry.form == Form::Spaced;
-        name.contains("cluster") || is_change || [LUA_LIMIT.0, BUSY_LIMIT.0].contains(&&*name)
+        name.contains("cluster") || is_change || [LUA_LIMIT.name, BUSY_LIMIT.name].contains(&&*name)
     };
     let is_command = text.has("redis-server") || text.has("valkey-server");
     let is_whole = is_command || !text.others().all(is_about_cluster) || text.has_comment(SWITCH);
     !text.has(SWITCH) && !is_on && (is_whole || text.is_only_named())
 }
 
-fn long_scripts(read: &Configuration) -> Option<Mistake> {
+fn long_scripts(config: &Configuration) -> Option<Mistake> {
     let limits = [LUA_LIMIT, BUSY_LIMIT];
-    let limit = limits.iter().find(|it| read.has(it))?;
-    let (timeout, longest) = (read.used("failure-timeout")?, read.number_of(limit)?);
-    let (time, name) = (write_time(longest), limit.0);
+    let limit = limits.iter().find(|it| config.has(it))?;
+    let (timeout, longest) = (
+        config.effective("failure-timeout")?,
+        config.number_of(limit)?,
+    );
+    let (time, name) = (write_time(longest), limit.name);
     let cause = format!("scripts may block a node for {time} ({name})");
     let sentence = format!("{cause}, longer than {timeout}: that leads to failover");
     (longest > timeout.number).then(|| caution(sentence, "valkey-io/valkey#2773"))

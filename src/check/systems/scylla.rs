@@ -28,6 +28,7 @@ impl Vendor for Scylla {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             rules: &[has_no_effect],
+            peers: "seed",
             files: "scylla.yaml",
             bad_value: BadValue::Skipped(Release {
                 program: "ScyllaDB 2026.2",
@@ -55,10 +56,11 @@ impl Vendor for Scylla {
     }
 }
 
-fn has_no_effect(read: &Configuration) -> Option<Mistake> {
-    let is_changed = |it: &&Found| it.value != read.default_amount(it.name);
-    let is_ignored = |it: &&Found| read.system.row(it.key).role == Ignored;
-    let name = read.found.iter().filter(is_changed).find(is_ignored)?.name;
+fn has_no_effect(config: &Configuration) -> Option<Mistake> {
+    let is_changed = |it: &&Found| it.value != config.default_amount(it.name);
+    let is_ignored = |it: &&Found| config.role(it.key) == Ignored;
+    let mut changed = config.found.iter().filter(is_changed);
+    let name = changed.find(is_ignored)?.name;
     let sentence =
         format!("{name} has no effect in ScyllaDB; set failure_detector_timeout_in_ms instead");
     Some(caution(sentence, "scylladb/scylladb#5355"))

@@ -30,7 +30,7 @@ impl Vendor for Serf {
                 \"profile\": \"lan\", \"profile\": \"wan\", \"profile\": \"local\", \"profile\":\"lan\", \"profile\":\"wan\", \
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
-
+            peers: "join discover",
             files: "config-dir config-file",
             form: Form::Json,
             bad_value: BadValue::Refused(Release {

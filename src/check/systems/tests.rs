@@ -33,12 +33,12 @@ pub(crate) fn examples() -> Vec<&'static str> {
 
 /// Returns what is read from a configuration, with its doubts and the cures for its failures.
 fn report(text: &str) -> String {
-    let read = match Configuration::read(text, None) {
-        Ok(read) => read,
+    let config = match Configuration::read(text, None) {
+        Ok(config) => config,
         Err(why) => return why,
     };
-    let mut report = read.to_string();
-    for pool in read.pools() {
+    let mut report = config.to_string();
+    for pool in config.pools() {
         for doubt in pool.doubts() {
             report += &format!("\nDoubt: {}.", doubt.sentence);
         }
@@ -116,9 +116,9 @@ fn each_system_has_its_own_units_and_defaults() {
         ("Mimir", "", "ring-heartbeat", 15e3),
         ("ScyllaDB", "# Scylla\nnum_tokens: 256", "failure-timeout", 20e3),
     ] {
-        let read = read(text, system);
-        assert_eq!(read.amount(name), Amount::Time(millis), "{system} {text}");
-        assert!(read.doubts().iter().all(|it| it.name.is_none() && read.has(&PIECE)), "{text}");
+        let config = read(text, system);
+        assert_eq!(config.amount(name), Amount::Time(millis), "{system} {text}");
+        assert!(config.doubts().iter().all(|it| it.name.is_none() && config.has(&PIECE)), "{text}");
     }
 }
 
@@ -135,9 +135,7 @@ fn line_ends_and_byte_order_marks_change_nothing() {
 #[test]
 fn no_system_is_named_outside_its_file() {
     // These are also the playground's protocols, or other words.
-    let common: Vec<&str> = "memberlist gossipsub go rust js lan wan qw"
-        .split(' ')
-        .collect();
+    let is_common = |word: &str| has_word("memberlist gossipsub go rust js lan wan qw", word);
     let modules = ["check", "components/check", "terminal/check", "app/check"];
     let paths = modules.map(|it| [format!("src/{it}"), format!("src/{it}.rs")]);
     let mut paths: Vec<PathBuf> = paths.concat().iter().map(PathBuf::from).collect();
@@ -153,10 +151,7 @@ fn no_system_is_named_outside_its_file() {
         let lines = text.lines().filter(|it| !it.contains("measured_against: "));
         let words = lines.flat_map(|line| line.split(|c: char| !c.is_alphabetic()));
         let words = words.filter(|it| !is_of_system || it.starts_with(char::is_uppercase));
-        for word in words
-            .map(str::to_lowercase)
-            .filter(|it| !common.contains(&&**it))
-        {
+        for word in words.map(str::to_lowercase).filter(|it| !is_common(it)) {
             let mut named = SYSTEMS.iter().filter(|it| it.info.is_called(&word));
             let is_here = |it: &System| is_of_system && text.contains(&format!("\"{}\"", it.name));
             assert!(named.all(is_here), "{path:?} names {word}");
@@ -169,7 +164,7 @@ fn in_manual(system: &System) -> String {
     let mut roles = ["Read", "Not modelled", "Harmless"].map(|heading| (heading, Vec::new()));
     for (key, row) in system.keys.iter().zip(system.info.keys) {
         let mut details = key.usual.to_owned();
-        details.extend(row.traits.iter().filter_map(|it| match it {
+        details.extend(row.quirks.iter().filter_map(|it| match it {
             In(profile, usual) => Some(format!(", {profile} {usual}")),
             Fixed => Some(", fixed".to_owned()),
             _ => None,

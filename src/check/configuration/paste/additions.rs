@@ -78,9 +78,9 @@ impl Configuration {
             // A product's name is also that of a service.
             is_outer || is_mark && !info.is_called(&entry.name)
         };
-        let read = self.found.iter().filter(|it| it.is_understood());
-        let read = read.filter_map(|it| self.entry_of(it));
-        let beside = read.filter(|it| sections.is_empty() || it.parent().is_empty());
+        let found = self.found.iter().filter(|it| it.is_understood());
+        let set = found.filter_map(|it| self.entry_of(it));
+        let beside = set.filter(|it| sections.is_empty() || it.parent().is_empty());
         let is_flag = |it: &Entry| matches!(it.form, Form::Flag | Form::Environment);
         let all = beside.chain(entries().filter(is_mark));
         let usable = all.filter(|it| !info.lacks_flags || !is_flag(it));

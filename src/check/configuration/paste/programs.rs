@@ -7,17 +7,17 @@ use crate::check::document::{Entry, Form};
 
 /// A program, and the setting that is added to it.
 pub(crate) struct Program<'a> {
-    read: &'a Configuration,
+    config: &'a Configuration,
     lines: &'a [&'a str],
     pub(crate) name: Name,
     pub(crate) value: String,
 }
 
 impl<'a> Program<'a> {
-    pub(super) fn new(read: &'a Configuration, lines: &'a [&str], name: Name, value: &str) -> Self {
-        let value = read.system.vendor.expression(name.key, value);
+    pub(super) fn new(config: &'a Configuration, lines: &'a [&str], name: Name, new: &str) -> Self {
+        let value = config.system.vendor.expression(name.key, new);
         Self {
-            read,
+            config,
             lines,
             name,
             value,
@@ -25,13 +25,13 @@ impl<'a> Program<'a> {
     }
 
     pub(super) fn statement(&self) -> Change {
-        let statement = self.read.system.vendor.statement(self);
+        let statement = self.config.system.vendor.statement(self);
         statement.unwrap_or_else(|| self.assignment(&["Config::"]))
     }
 
     /// Returns the first line that has one of the words outside comments, and its place from 0.
     fn find(&self, words: &[&str]) -> Option<(usize, &str)> {
-        let mut code = self.read.document.code.lines().enumerate();
+        let mut code = self.config.document.code.lines().enumerate();
         code.find(|(_, line)| words.iter().any(|word| line.contains(word)))
     }
 
@@ -42,7 +42,7 @@ impl<'a> Program<'a> {
     }
 
     fn assigned(&self, prefix: &str) -> String {
-        let end = if self.read.is_rust() { ";" } else { "" };
+        let end = if self.config.is_rust() { ";" } else { "" };
         format!("{prefix}{} = {}{end}", self.name.leaf, self.value)
     }
 
@@ -52,7 +52,7 @@ impl<'a> Program<'a> {
 
     /// Returns the change that assigns the setting below the line with one of the `constructors`.
     pub(crate) fn assignment(&self, constructors: &[&str]) -> Change {
-        let is_whole = |line: &str| !self.read.is_rust() || line.trim_end().ends_with(';');
+        let is_whole = |line: &str| !self.config.is_rust() || line.trim_end().ends_with(';');
         let Some((at, _)) = self.find(constructors).filter(|(_, line)| is_whole(line)) else {
             return Change::at_end(self.assigned("config."));
         };
@@ -63,13 +63,13 @@ impl<'a> Program<'a> {
 
     /// Returns the change that writes the setting in the way of another one that `fits`.
     pub(crate) fn beside_sibling(&self, fits: impl Fn(&Entry) -> bool) -> Option<Change> {
-        let read = self.read;
-        let mut understood = read.found.iter().filter(|it| it.is_understood());
+        let config = self.config;
+        let mut understood = config.found.iter().filter(|it| it.is_understood());
         let (found, sibling) = understood.find_map(|found| {
-            let entry = read.entry_of(found)?;
+            let entry = config.entry_of(found)?;
             (entry.form == Form::Code && fits(entry)).then_some((found, entry))
         })?;
-        (read.is_alone(sibling) || sibling.name.contains('.')).then_some(())?;
+        (config.is_alone(sibling) || sibling.name.contains('.')).then_some(())?;
         let line = self.lines[sibling.line - 1];
         let start = indentation(line);
         if line.trim_start().starts_with(&format!("{}:", found.leaf)) {

@@ -100,9 +100,9 @@ fn received(question: &Question) -> Question {
 
 /// Returns what decides the answer: for each pool the system, the values in effect, the mistakes and the doubts.
 fn answer(question: &Question) -> Option<String> {
-    let read = question.read().ok()?;
+    let config = question.read().ok()?;
     let of_pool = |pool: &Configuration| {
-        let keys = || pool.system.keys.iter();
+        let keys = || pool.keys();
         let value = |key: &Key| (pool.amount(key.names[0]), pool.is_certain(key.names[0]));
         let values: Vec<_> = keys().map(value).collect();
         // The name of an unknown setting is text of the configuration.
@@ -114,7 +114,7 @@ fn answer(question: &Question) -> Option<String> {
         let mistakes = (pool.warnings(), pool.failures().count());
         format!("{} {values:?} {mistakes:?} {doubts:?}", pool.system.name)
     };
-    Some(read.pools().map(of_pool).collect())
+    Some(config.pools().map(of_pool).collect())
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         let body = BASE64.decode(link.split('.').nth(1).expect("a body"));
         let body = String::from_utf8(body.expect("base64")).expect("JSON");
         // "See a run" opens a scenario, which goes into the address, the storage and other links.
-        let (read, safety) = question.check();
+        let (config, safety) = question.check();
         let example = |it: &SafetyCheck| it.example(0, it.variants[0].runs[0]);
         let run = safety.as_ref().map(example);
         let public = format!("{body}\n{}", run.unwrap_or_default());
@@ -159,7 +159,7 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         assert_eq!(answer(&received), answer(&question), "{question:?}");
         assert_eq!(received.link(), link, "seed {seed}: {question:?}");
         simulated += usize::from(safety.is_ok());
-        mistaken += usize::from(read.is_ok_and(|read| !read.warnings().is_empty()));
+        mistaken += usize::from(config.is_ok_and(|config| !config.warnings().is_empty()));
     }
     assert!(simulated > 100 && mistaken > 50, "{simulated} {mistaken}");
 }
@@ -177,8 +177,11 @@ fn a_link_keeps_every_known_mistake_and_every_setting() {
     for question in examples().into_iter().map(asking).chain(defaults) {
         let received = received(&question);
         assert_eq!(answer(&received), answer(&question), "{question:?}");
-        let read = received.read().expect("it names its system");
-        assert!(read.unknown.is_empty() && read.others.is_empty(), "{read}");
+        let config = received.read().expect("it names its system");
+        assert!(
+            config.unknown.is_empty() && config.others.is_empty(),
+            "{config}"
+        );
     }
 }
 

@@ -37,7 +37,7 @@ fn advice_that_is_pasted_back_is_safe() {
         let pause = [3.0, 7.0, 22.0, 1.0, 2.0][goal];
         let within = [None, None, None, Some(4), Some(15)][goal];
         let given = among([3, 6][pick(2, 2)], pause);
-        let answer = finished(in_haste(&text, given, within)).report();
+        let answer = finished(with_goal(&text, given, within)).report();
         assert_ne!(answer.verdict, Verdict::Unknown, "{text}: {answer:?}");
         if answer.verdict == Verdict::Safe {
             assert_eq!(answer.advice, [], "{text}");
@@ -54,7 +54,7 @@ fn advice_that_is_pasted_back_is_safe() {
             let paste = configuration.paste(&advised.name, advised.amount.clone());
             text = configuration.pasted(&text, &paste);
         }
-        let again = finished(in_haste(&text, given, within)).report();
+        let again = finished(with_goal(&text, given, within)).report();
         assert_eq!(again.verdict, Safe, "{text} {given:?} {within:?}");
         assert_eq!((again.mistakes, again.advice), (vec![], vec![]), "{text}");
         advised += 1;
@@ -72,7 +72,7 @@ fn two_settings_of_a_new_section_come_in_one_block() {
         "\"gossip_lan\": { \"probe_interval\": \"600ms\", \"probe_timeout\": \"360ms\" }, \"bootstrap_expect\"",
     ];
     for (text, expected) in texts.iter().zip(blocks) {
-        let answer = finished(in_haste(text, among(3, 1.0), Some(4))).report();
+        let answer = finished(with_goal(text, among(3, 1.0), Some(4))).report();
         let lines: Vec<&str> = answer.advice.iter().map(|advice| &*advice.line).collect();
         assert_eq!(lines, [expected]);
         assert_eq!(answer.advice[0].pastes().count(), 2);

@@ -14,8 +14,8 @@ fn said(text: &str, options: &str) -> (Verdict, String) {
             _ => panic!("{name} is no option"),
         }
     }
-    let read = Configuration::read(text, Some(system).filter(|it| !it.is_empty())).expect(text);
-    let safety = SafetyCheck::asked(&read, given, within.map(Span::from_secs));
+    let config = Configuration::read(text, Some(system).filter(|it| !it.is_empty())).expect(text);
+    let safety = SafetyCheck::plan(&config, given, within.map(Span::from_secs));
     let safety = finished(safety.expect(text));
     let answer = safety.report();
     let is_advised = !answer.advice.is_empty();
@@ -24,7 +24,7 @@ fn said(text: &str, options: &str) -> (Verdict, String) {
     all.extend(answer.advice.into_iter().map(|it| it.line));
     let cautions = answer.cautions.iter();
     all.extend(cautions.map(|it| format!("Caution: {}", it.sentence)));
-    (answer.verdict, format!("{read}{}", all.join("\n")))
+    (answer.verdict, format!("{config}{}", all.join("\n")))
 }
 
 #[test]

@@ -56,13 +56,13 @@ fn no_text_around_a_setting_hides_it() {
     for (nth, before) in pieces.iter().enumerate() {
         for (gap, after) in ["", "\n", " "].iter().cycle().skip(nth).zip(&pieces) {
             let text = format!("{before}{gap}{SETTING}{gap}{after}");
-            let read = Configuration::read(&text, Some("Redis")).expect("a system");
-            let is_read = read.amount("failure-timeout") == Amount::Time(500.0);
-            let is_comment = ["/*", ";"].contains(before) && !read.document.comments.is_empty();
+            let config = Configuration::read(&text, Some("Redis")).expect("a system");
+            let is_read = config.amount("failure-timeout") == Amount::Time(500.0);
+            let is_comment = ["/*", ";"].contains(before) && !config.document.comments.is_empty();
             let is_other_word = gap.is_empty() && ["a", "é", "*a"].contains(before);
-            let is_hidden = !is_read && read.doubts().is_empty();
+            let is_hidden = !is_read && config.doubts().is_empty();
             assert!(!is_hidden || is_comment || is_other_word, "{text:?}");
-            read.paste("failure-timeout", Amount::Time(1.0));
+            config.paste("failure-timeout", Amount::Time(1.0));
         }
     }
 }
@@ -73,10 +73,10 @@ fn a_file_that_is_cut_anywhere_is_read_and_gets_advice() {
         let system = Configuration::read(text, None).expect("an example").system;
         for (at, _) in text.char_indices().skip(nth % 29).step_by(29) {
             for part in [&text[..at], &text[at..]] {
-                let read = Configuration::read(part, Some(system.name)).expect("a system");
+                let config = Configuration::read(part, Some(system.name)).expect("a system");
                 let key = &system.keys[at % system.keys.len()];
-                read.paste(key.names[0], read.default_amount(key.names[0]));
-                drop((read.doubts(), read.failures()));
+                config.paste(key.names[0], config.default_amount(key.names[0]));
+                drop((config.doubts(), config.failures()));
             }
         }
     }

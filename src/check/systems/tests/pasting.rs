@@ -9,31 +9,32 @@ pub(super) fn faults(text: &str) -> Vec<String> {
     let Ok(first) = Configuration::read(text, None) else {
         return faults;
     };
-    for read in first.pools() {
-        let keys = read.system.keys.iter().filter(|key| key.concept.is_some());
-        let keys = keys.filter(|key| read.system.vendor.spelling(read, key).is_some());
-        let keys = keys.filter(|key| !matches!(read.system.row(key).role, Unmodelled(_)));
+    for config in first.pools() {
+        let keys = config.keys().filter(|key| key.concept.is_some());
+        let keys = keys.filter(|key| config.system.vendor.spelling(config, key).is_some());
+        let keys = keys.filter(|key| !matches!(config.role(key), Unmodelled(_)));
         let names = keys.map(|key| key.names[0]);
-        for name in names.filter(|name| read.is_certain(name)) {
+        for name in names.filter(|name| config.is_certain(name)) {
             for factor in [0.37, 3.0] {
-                let wanted = match read.default_amount(name) {
+                let wanted = match config.default_amount(name) {
                     Amount::Time(millis) => Amount::Time(millis.max(1e3) * factor + 0.4),
                     Amount::Number(number) => Amount::Number(number * factor),
                     Amount::Flag(is_on) => Amount::Flag(!is_on),
                     Amount::Word(_) => Amount::Word("wan".to_owned()),
                 };
-                let paste = read.paste(name, wanted);
-                let changed = read.pasted(text, &paste);
-                let again = super::read(&changed, read.system.name);
+                let paste = config.paste(name, wanted);
+                let changed = config.pasted(text, &paste);
+                let again = super::read(&changed, config.system.name);
                 let is_refused = |it: &Mistake| it.warning.sentence.contains("without a unit");
-                let refusals = |read: &Configuration| read.failures().filter(is_refused).count();
+                let refusals =
+                    |config: &Configuration| config.failures().filter(is_refused).count();
                 let is_other_kept = |it: &Found| {
-                    it.key.names[0] == name || again.amount(it.name) == read.amount(it.name)
+                    it.key.names[0] == name || again.amount(it.name) == config.amount(it.name)
                 };
                 if again.amount(name) != paste.amount
-                    || again.doubts().len() > read.doubts().len()
-                    || refusals(&again) > refusals(read)
-                    || name != "profile" && !read.found.iter().all(is_other_kept)
+                    || again.doubts().len() > config.doubts().len()
+                    || refusals(&again) > refusals(config)
+                    || name != "profile" && !config.found.iter().all(is_other_kept)
                 {
                     faults.push(format!("{name}: {:?}\n{changed}", again.doubts()));
                     break;
@@ -58,14 +59,14 @@ fn pasted_fixes_mend_all_failures() {
     let meshes = (0..81).map(|nth| mesh(nth / 9, nth % 9));
     for mut text in examples().into_iter().map(str::to_owned).chain(meshes) {
         for round in 0.. {
-            let read = Configuration::read(&text, None).expect("an example");
-            let fix = read.pools().find_map(|pool| {
+            let config = Configuration::read(&text, None).expect("an example");
+            let fix = config.pools().find_map(|pool| {
                 let (name, value) = pool.failures().find_map(|it| it.fix)?;
                 Some(pool.paste(name, value))
             });
             let Some(fix) = fix else { break };
             assert!(round < 4, "{text}");
-            text = read.pasted(&text, &fix);
+            text = config.pasted(&text, &fix);
         }
     }
 }
@@ -99,12 +100,12 @@ fn a_change_within_a_line_names_the_text_that_it_replaces() {
     let lan = format!(r#"{{"gossip_lan": {pool}}}"#);
     let both = format!(r#"{{"gossip_wan": {pool}, "gossip_lan": {pool}}}"#);
     for (text, instruction) in [(lan, "replace"), (both, "replace the second")] {
-        let read = Configuration::read(&text, None).expect("Consul");
-        let paste = read.paste("suspicion-mult", Amount::Number(12.0));
+        let config = Configuration::read(&text, None).expect("Consul");
+        let paste = config.paste("suspicion-mult", Amount::Number(12.0));
         assert_eq!(paste.instruction(), format!("in line 1, {instruction}"));
         let (old, _) = paste.replaced().expect("a part");
         assert_eq!(old, "\"probe_interval\"");
-        let changed = read.pasted(&text, &paste);
+        let changed = config.pasted(&text, &paste);
         let expected = r#""gossip_lan": {"suspicion_mult": 12, "probe_interval": "9s"}"#;
         assert!(changed.contains(expected), "{changed}");
     }
