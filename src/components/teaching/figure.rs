@@ -102,7 +102,14 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
         // Towards the middle, where there is room.
         let way = if spot.y > size.1 / 2.0 { -1.0 } else { 1.0 };
         let (tip, base) = (spot.y + way * reach, spot.y + way * (reach + 0.9 * font));
-        let d = format!("M{} {}l{} {}h{}z", px(spot.x), px(tip), px(-0.5 * font), px(base - tip + way), px(font));
+        let d = format!(
+            "M{} {}l{} {}h{}z",
+            px(spot.x),
+            px(tip),
+            px(-0.5 * font),
+            px(base - tip + way),
+            px(font)
+        );
         let centre = Spot::at(spot.x, base + way * NOTE.0 * font / 2.0);
         html! {
             <g class="figure-delivered">

@@ -104,10 +104,13 @@ fn each_question_has_its_truth() {
 
 #[test]
 fn a_newcomer_gets_only_the_messages_of_the_script() {
-    let run = room(
-        SUM,
-        "protocol custom mine over introducer; request ada 7; run 2s; new 1; run 3s",
-    );
+    let script = Command::Script {
+        name: "mine".into(),
+        text: format!("{SUM}\n{GOSSIP}"),
+    };
+    let run = played(&format!(
+        "set gossip 1s\nnew 3\n{script}\nrequest 8001 7; run 2s; new 1; run 4s"
+    ));
     assert_eq!(
         (run.mistakes(), run.judge()),
         (0, Some(Judgement::AllRight))

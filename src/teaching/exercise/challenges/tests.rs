@@ -186,7 +186,7 @@ fn wrong_broadcasts_get_true_hints() {
                 batches,
                 ["now() - sent.at > 500", "false"],
                 2,
-                ["lacks the value", "lost. The sender is not told"],
+                ["lacks the value", "never crossed it"],
             ),
             Wrong(
                 repair,
