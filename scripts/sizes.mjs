@@ -22,8 +22,8 @@ const STAGES = [
   ["the code editor", "visitors who write a protocol", /^editor/, 118_000],
   ["messages to a host page", "visitors of a page that embeds this one", /^embed-/, 1_500],
   ["the service worker", "everyone, after the page has started", /^offline\.js$/, 2_500],
-  ["the manual and the licences", "everyone, in the background", /^(manual|licenses)/, 170_000],
-  ["the manual's pictures", "readers, as they scroll to them", /^picture-/, 900_000],
+  ["the manual and the licences", "everyone, in the background", /^(manual|licenses)/, 156_000],
+  ["the manual's pictures", "readers, as they scroll to them", /^picture-/, 680_000],
   ["the workers", "visitors who start a long computation", /^worker-/, 1_000],
 ];
 
