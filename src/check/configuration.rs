@@ -325,6 +325,14 @@ impl Configuration {
         self.system.row(key).default_in(self.profile())
     }
 
+    /// Returns the same with a time in the unit in which values are shown.
+    pub(crate) fn shown_default(&self, key: &Key) -> String {
+        match Amount::read(self.default_of(key)) {
+            time @ Amount::Time(_) => time.to_string(),
+            _ => self.default_of(key).to_owned(),
+        }
+    }
+
     /// Returns the name of the set of defaults; empty if the system has only one.
     pub(crate) fn profile(&self) -> &str {
         match self.found_as("profile").filter(|it| self.takes(it)) {
@@ -349,7 +357,7 @@ impl fmt::Display for Configuration {
         for pool in self.pools() {
             for found in pool.mentions() {
                 let (line, name, value) = (found.line, found.name, found.understood());
-                let (is, usual) = (found.key.is(), pool.default_of(found.key));
+                let (is, usual) = (found.key.is(), pool.shown_default(found.key));
                 if found.is_understood() {
                     writeln!(f, "  line {line}: {name} {value}: {is}; usually {usual}")?;
                 } else {
@@ -362,7 +370,7 @@ impl fmt::Display for Configuration {
             }
         }
         if !self.others.is_empty() {
-            writeln!(f, "  not about gossip: {}", self.listed_others())?;
+            writeln!(f, "  not checked: {}", self.listed_others())?;
         }
         for mistake in self.pools().flat_map(Self::mistakes) {
             let kind = match mistake.severity {

@@ -257,13 +257,11 @@ impl Model {
 
     /// Returns a sentence about the figures that come from a smaller cluster, if any do.
     pub(crate) fn extrapolated(&self, nodes: u32) -> Option<String> {
-        let most = bus::NODES_MAX;
+        let of_bus = || format!("Times are extrapolated from {} nodes.", bus::NODES_MAX);
         match self {
             Self::Room(room) => room.extrapolated(nodes),
-            Self::Bus(_) if nodes > most => {
-                Some(format!("Times are extrapolated from {most} nodes."))
-            }
-            Self::Bus(_) | Self::Gossiped(_) | Self::Deadline(_) => None,
+            Self::Bus(_) => (nodes > bus::NODES_MAX).then(of_bus),
+            Self::Gossiped(_) | Self::Deadline(_) => None,
         }
     }
 }

@@ -56,7 +56,7 @@ pub(crate) fn check_page(
                 } else {
                     { answer::answer(dispatch, window, report.as_ref(), within, copied) }
                     if let Some(read) = &window.read { { reading::table(read, &rows) } }
-                    { small("note", "The answer holds for the model, not for your load, other versions, or failures \
+                    { small("note", "The answer holds for the model, not for your load, addresses, ports, other versions, or failures \
                         other than crashes, pauses, splits and lost messages.") }
                 }
             </section>

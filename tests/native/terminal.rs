@@ -188,11 +188,11 @@ fn a_check_as_json_names_mistakes_even_if_nothing_can_be_simulated() {
     assert_eq!(answer["evidence"], "mistakes_only");
     assert_eq!(answer["recognised"][0]["name"], "D");
     let warning = answer["warnings"][0]["warning"].as_str();
-    let expected = "D is 100000, more than Dhi 12: the program does not start";
+    let expected = "D 100000 is more than Dhi 12: go-libp2p-pubsub since 0.14.3 does not start";
     assert_eq!(warning, Some(expected));
     // Systems that only spread news are simulated too.
-    write("empty.toml", "");
-    let (status, answer) = check("empty.toml", "Lotus");
+    write("lotus.toml", "[Pubsub]\nBootstrapper = false\n");
+    let (status, answer) = check("lotus.toml", "Lotus");
     assert_eq!((status, &answer["is_safe"]), (Some(0), &json!(true)));
     assert_eq!(answer["messages_missed"]["median"], 0.0);
     assert!(answer["heard_by_all_s"]["median"].as_f64() > Some(0.0));

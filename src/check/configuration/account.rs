@@ -37,6 +37,10 @@ impl Doubt {
         key.names.iter().any(|it| self.name.as_deref() == Some(it))
     }
 
+    pub(crate) fn all_left_out() -> Self {
+        Self::left_out("everything about gossip")
+    }
+
     /// Returns the doubt about a piece of a configuration that leaves out `what`.
     pub(crate) fn left_out(what: &str) -> Self {
         let why = format!("it is only a piece, and its chart or another file may set {what}");
@@ -113,7 +117,7 @@ impl Configuration {
         all.extend(unsettled.filter_map(|it| Some(Doubt::left_out(it.fix?.0))));
         let is_modelled = |found: &Found| self.role(found.key) == Role::Modelled;
         if all.is_empty() && self.has(&PIECE) && !self.found.iter().any(is_modelled) {
-            all.push(Doubt::left_out("everything about gossip"));
+            all.push(Doubt::all_left_out());
         }
         all
     }
@@ -202,7 +206,8 @@ impl Configuration {
         let why = match found.gap().unwrap_or(Gap::Unread) {
             Gap::Variable if let Some(value) = value => {
                 format!(
-                    "is a variable, which can replace {value}; put in the value that it has in production"
+                    "is a variable, which can replace {value}; \
+                put in its value in production"
                 )
             }
             Gap::Variable => "comes from a variable; put in its value".into(),

@@ -134,8 +134,8 @@ impl Configuration {
         let found = self.keys().filter_map(|key| self.value_of(key));
         let of_rules = self.system.info.rules.iter().map(|rule| rule(self));
         let all = found.map(|it| self.bad_value(it)).chain(of_rules).flatten();
-        let all =
-            all.filter(|it| it.severity == Severity::Refusal || self.why_no_cluster().is_none());
+        let has_cluster = self.why_no_cluster().is_none();
+        let all = all.filter(|it| has_cluster || it.severity == Severity::Refusal);
         let weighed = all.map(|mistake| match mistake.fix {
             _ if mistake.severity == Severity::Caution => mistake,
             _ if self.has(&DOUBTFUL_SYSTEM) => mistake.with(Severity::Caution),
@@ -193,9 +193,7 @@ impl Configuration {
         }
         if self.is_malformed(found) {
             let milli = if found.key.unit() == 1.0 { "milli" } else { "" };
-            let cause = format!(
-                "{name} is a whole number of {milli}seconds without a unit, and not {plain}"
-            );
+            let cause = format!("{name} takes whole {milli}seconds without a unit, not {plain}");
             return Some((cause, Some(found.value.clone())));
         }
         let [least, most] = self.system.row(found.key).bounds();

@@ -74,6 +74,7 @@ impl<'a> Values<'a> {
         match (self.changed(name), self.changed("profile").zip(fixed)) {
             (Some(amount), _) => amount.clone(),
             (_, Some((Amount::Word(it), key))) => Amount::read(system.row(key).default_in(it)),
+            _ if let Some(key) = fixed.filter(|_| self.is_default) => Amount::read(key.usual),
             _ if self.is_default => self.config.default_amount(name),
             _ => self.config.amount(name),
         }

@@ -130,6 +130,7 @@ impl System {
             (Flag(false), Time(usual)) if usual == 0.0 || takes_any => Time(0.0),
             (Time(millis), Flag(_) | Number(_)) if takes_any => Time(millis),
             (value, Time(_)) => Time(self.millis(key, &value, written, form)?),
+            (value, Flag(_)) if takes_any => Time(self.millis(key, &value, written, form)?),
             _ => return Err(Gap::Unreadable),
         };
         let plain = match value {

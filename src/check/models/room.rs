@@ -81,10 +81,9 @@ pub(crate) struct Scene {
 impl Room {
     /// Returns a room with rounds of that many milliseconds.
     pub(crate) fn new(protocol: &str, round: f64, probes: Option<Probes>) -> Self {
-        let (protocol, round) = (protocol.to_owned(), round.round() as u64);
         Self {
-            protocol,
-            round,
+            protocol: protocol.to_owned(),
+            round: round.round() as u64,
             probes,
         }
     }
@@ -142,11 +141,9 @@ impl Room {
     }
 
     pub(super) fn extrapolated(&self, nodes: u32) -> Option<String> {
-        let (most, small) = (grouped(ROOM_MAX.into()), SPLIT_ROOM_MAX);
+        let (most, small, news) = (grouped(ROOM_MAX.into()), SPLIT_ROOM_MAX, NEWS_ROOM_MAX);
         Some(match self.probes {
-            None if nodes > NEWS_ROOM_MAX => {
-                format!("All figures are extrapolated from {NEWS_ROOM_MAX} nodes.")
-            }
+            None if nodes > news => format!("All figures are extrapolated from {news} nodes."),
             Some(_) if nodes > ROOM_MAX => format!(
                 "Pauses and crashes are extrapolated from {most} nodes, the rest from {small}."
             ),
@@ -178,14 +175,13 @@ impl Room {
             Fault::Crash | Fault::CutOff | Fault::Outage => 0.0,
         };
         let end = at + millis(lasts);
+        let kill = format!("at {at}ms kill {victims}\n");
         let what = match fault {
-            Fault::Crash => format!("at {at}ms kill {victims}\n"),
+            Fault::Crash => kill,
             Fault::Pause => format!("at {at}ms freeze {victims}\nat {end}ms thaw {victims}\n"),
             Fault::CutOff => format!("at {at}ms isolate {victims}\n"),
             Fault::Split => format!("at {at}ms partition {victims} | {others}\nat {end}ms heal\n"),
-            Fault::Outage => {
-                format!("at {at}ms kill {victims}\nat {at}ms book {others} \"News\"\n")
-            }
+            Fault::Outage => format!("{kill}at {at}ms book {others} \"News\"\n"),
             Fault::Calm => String::new(),
         };
         let (latency, loss) = (given.latency.as_micros(), f64::from(given.loss) / 1e4);

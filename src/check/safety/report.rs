@@ -149,14 +149,12 @@ impl Tried<'_> {
                 0.001.. => number(rate.middle),
                 _ => format!("at most {}", number(rate.high.max(0.001))),
             };
-            notes.push(format!(
-                "Lost messages cause {rate} false deaths for each node and hour."
-            ));
+            let note = format!("Lost messages cause {rate} false deaths for each node and hour.");
+            notes.push(note);
         }
         if let Some(after) = figures.middle(Figure::CutOffGivesUp).map(time) {
-            notes.push(format!(
-                "A node that is cut off gives up on the others after {after}."
-            ));
+            let note = format!("A node that is cut off gives up on the others after {after}.");
+            notes.push(note);
         }
         if let Some(rate) = figures.middle(Figure::MessageRate).map(number) {
             let bytes = figures.middle(Figure::ByteRate);
@@ -281,9 +279,7 @@ impl SafetyCheck {
         let way_out = match self.detect_within {
             _ if self.runs_needed() > self.outcomes.len() as u64 => return None,
             _ if self.advised(plan).is_some() => return None,
-            Some(_) => {
-                "A node that pauses looks like one that has crashed: allow more time, or shorten the pauses"
-            }
+            Some(_) => "A pause looks like a crash: allow more time, or shorten the pauses",
             None if self.is_about_news => "Give each node more peers, or improve the network",
             None => "Shorten the pauses, or improve the network",
         };

@@ -44,9 +44,10 @@ impl SafetyCheck {
                     _ => &*it.why,
                 });
                 let nodes = self.given.nodes;
-                let why =
-                    format!("the size decides: with {SMALL} nodes {few}, and with {nodes} {many}");
-                Unknown.because(why + "; give the number of nodes")
+                let both = format!("with {SMALL} nodes {few}, and with {nodes} {many}");
+                Unknown.because(format!(
+                    "the size decides: {both}; give the number of nodes"
+                ))
             }
             _ => yours,
         }
@@ -81,10 +82,11 @@ impl Tried<'_> {
         let of_split = in_split.iter().filter(|_| !findings.split_in_doubt);
         let certain: Vec<&str> = of_times.chain(of_split).map(String::as_str).collect();
         let failure = in_time.as_ref().or(in_split.as_ref());
+        let is_left_open = failure.is_some() && findings.doubts == [Doubt::all_left_out()];
         match (findings.doubts.first(), failure) {
             _ if !certain.is_empty() => Unsafe.because(certain.join(", and ")),
-            (Some(doubt), _) => Unknown.because(&doubt.sentence),
-            (None, Some(failure)) => {
+            (Some(doubt), _) if !is_left_open => Unknown.because(&doubt.sentence),
+            (_, Some(failure)) => {
                 let but = Doubt::left_out("other values").sentence;
                 Unknown.because(format!("with the defaults {failure}; but {but}"))
             }
@@ -146,9 +148,7 @@ impl Tried<'_> {
             Failing::Pause if harmed == all => format!("{node} is {dead}"),
             Failing::Pause => format!("{node} is {dead} in {harmed} of {all} cases"),
             Failing::FalseDeaths => format!("each living node is {dead} about every {every}"),
-            Failing::Slow => format!(
-                "it takes {most} until nine of ten crashes are noticed, and {within} was asked for"
-            ),
+            Failing::Slow => format!("nine of ten crashes are noticed within {most}, not {within}"),
             Failing::Missed => format!(
                 "right after a tenth of the nodes had crashed, messages did not reach everyone in {harmed} of \
                 {all} runs"

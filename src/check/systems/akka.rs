@@ -30,12 +30,13 @@ const KEYS: &[Row] = &[
         "whether all nodes are downed when the cluster does not calm down", &[TimeOrOff]),
     row(Modelled, "cluster.split-brain-resolver.keep-oldest.down-if-alone", "on", "whether a lone oldest node is downed", &[]),
     row(Judged, "cluster.split-brain-resolver.lease-majority.lease-implementation", "\"\"", "the lease of the resolver", &[]),
-    row(Modelled, "cluster.auto-down-unreachable-after", "0s", "when each side of a split removes the other", &[]),
+    row(Modelled, "cluster.auto-down-unreachable-after", "off", "when each side of a split removes the other", &[TimeOrOff]),
 ];
 
 /// The setting that names the downing provider, and the provider that comes with the library.
 const PROVIDER: &str = "downing-provider-class";
 const RESOLVER: &str = "SplitBrainResolverProvider";
+const AUTO_DOWN: &str = "auto-down-unreachable-after";
 const PEKKO: &str = "org.apache.pekko.";
 /// The least `stable-after` that the manual gives, up to a number of nodes. Above 100 nodes it asks for more than the default.
 const STABLE_AFTER: [(u32, f64); 4] = [(5, 7.0), (10, 10.0), (20, 13.0), (50, 17.0)];
@@ -48,9 +49,10 @@ const RELEASE: Release = Release {
 const CLUSTER: Fact = fact("has-a-cluster", Holds(has_cluster));
 const DOWNING: Fact = fact("has-a-downing-provider", Holds(has_provider));
 const WRONG_PACKAGE: Fact = fact("provider-is-of-the-other", Holds(has_wrong_package));
+const DOWNS_AT_ONCE: Fact = fact("downs-at-once", Holds(downs_at_once));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    CLUSTER, DOWNING, WRONG_PACKAGE,
+    CLUSTER, DOWNING, WRONG_PACKAGE, DOWNS_AT_ONCE,
     fact("is-for-dotnet", NoCluster(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, \
         which has defaults of its own and no model here; test it in a real cluster")),
     fact("does-not-gossip", NoCluster(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
@@ -106,9 +108,10 @@ impl Vendor for Akka {
         let margin = Deadline::phi_margin(threshold, deviation, given);
         let watchers = values.positive("monitored-by-nr-of-members")? as u32;
         let watchers = watchers.clamp(1, given.nodes - 1);
-        let auto_down = Some(values.number("auto-down-unreachable-after")).filter(|it| *it > 0.0);
+        let is_on = |it: &f64| *it > 0.0 || values.config.has(&DOWNS_AT_ONCE);
+        let auto_down = values.amount(AUTO_DOWN).number().filter(is_on);
         let stable = has_resolver(values).then(|| values.number("stable-after"));
-        let wait = stable.or(auto_down);
+        let wait = stable.or(auto_down.map(|millis| millis / 1e3));
         let deadline = Deadline {
             period,
             grace: values.number("acceptable-pause") + margin,
@@ -174,9 +177,11 @@ impl Vendor for Akka {
     }
 
     fn write(&self, config: &Configuration, amount: &Amount) -> Option<String> {
-        let is_resolver = matches!(amount, Amount::Word(word) if word == RESOLVER);
         let package = if is_pekko(config) { PEKKO } else { "akka." };
-        is_resolver.then(|| format!("{package}cluster.sbr.{RESOLVER}"))
+        match amount {
+            Amount::Word(it) if it == RESOLVER => Some(format!("{package}cluster.sbr.{RESOLVER}")),
+            _ => (*amount == Amount::Flag(false)).then(|| "off".to_owned()),
+        }
     }
 }
 
@@ -209,22 +214,20 @@ fn weigh_patience(stable: f64, setup: &mut Setup) {
 
 /// Finds the strategies with which the crash of one node downs all others (`reference.conf`).
 fn weigh_strategy(values: &Values<'_>, setup: &mut Setup) {
-    let [downs_all, keeps_oldest, keeps_majority] =
-        ["down-all", "keep-oldest", "keep-majority"].map(|it| values.is("active-strategy", it));
+    let is = |strategy| values.is("active-strategy", strategy);
     let keeps_lone = values.amount("down-if-alone") == Amount::Flag(false);
-    if downs_all {
+    if is("down-all") {
         let why = "down-all downs both sides, and the whole cluster when one node crashes";
         setup.split = Split::Stays(why.to_owned());
         let why = "Then the larger side goes on. Keep down-all only if you want every failure to restart the whole cluster.";
         setup.cure("active-strategy", Amount::read("keep-majority"), why);
-    } else if keeps_oldest && keeps_lone {
-        let flaw =
-            "with keep-oldest and without down-if-alone, a crash of the oldest node downs all";
+    } else if is("keep-oldest") && keeps_lone {
+        let flaw = "without down-if-alone, a crash of the oldest node downs all";
         setup.flaw = Some(flaw.to_owned());
         let why = "Then the others remove the oldest node when it is alone.";
         setup.cure("down-if-alone", Amount::Flag(true), why);
-    } else if values.given.nodes == 2 && (keeps_majority || keeps_oldest) {
-        let kept = ["lowest address", "oldest node"][usize::from(keeps_oldest)];
+    } else if values.given.nodes == 2 && (is("keep-majority") || is("keep-oldest")) {
+        let kept = ["lowest address", "oldest node"][usize::from(is("keep-oldest"))];
         let flaw =
             format!("of two equal halves the one with the {kept} is kept, also if it has crashed");
         setup.flaw = Some(flaw + "; run three nodes or more");
@@ -237,6 +240,13 @@ fn has_cluster(text: &Text<'_>) -> bool {
 
 fn has_provider(text: &Text<'_>) -> bool {
     text.found(PROVIDER).is_some_and(|it| it.plain != EMPTY)
+}
+
+/// Older links have 0s for `off`, without the section of a library.
+fn downs_at_once(text: &Text<'_>) -> bool {
+    let is_zero = |it: &Entry| Amount::read(&it.value).number() == Some(0.0);
+    let mut all = text.all(AUTO_DOWN);
+    all.any(|it| is_zero(it) && !it.path.starts_with("cluster."))
 }
 
 fn has_wrong_package(text: &Text<'_>) -> bool {
@@ -281,10 +291,12 @@ fn lacks_lease(config: &Configuration) -> Option<Mistake> {
 
 fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
     const MANUAL: &str = "doc.akka.io/libraries/akka-core/current/split-brain-resolver.html";
-    let auto_down = config.effective("auto-down-unreachable-after");
-    if auto_down.filter(|_| !config.has(&DOWNING))?.number > 0.0 {
-        let sentence = "with auto-down-unreachable-after, each side of a split removes the other, and since Akka 2.6 and in Pekko it \
-            removes nobody; use the split brain resolver instead";
+    if config.has(&DOWNING) || !config.is_certain(AUTO_DOWN) {
+        return None;
+    }
+    if config.amount(AUTO_DOWN).number() > Some(0.0) || config.has(&DOWNS_AT_ONCE) {
+        let sentence = "with auto-down-unreachable-after, each side of a split removes the other before Akka 2.6, and later nobody is \
+            removed; replace it with the split brain resolver, which needs Akka 2.6.6 or Pekko";
         // A piece has this mistake whatever the rest is, but the rest may have the resolver.
         let mut mistake = with_resolver(failure(sentence, MANUAL));
         mistake.fix.take_if(|_| config.has(&PIECE));
@@ -292,7 +304,7 @@ fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
     }
     let sentence = format!(
         "without {PROVIDER}, a crashed member is never removed, and keeps others from joining; set the split brain \
-        resolver"
+        resolver, which needs Akka 2.6.6 or Pekko"
     );
     let mistake = with_resolver(failure(sentence, "akka/akka-core#18067"));
     (config.has(&CLUSTER) && config.is_certain(PROVIDER)).then_some(mistake)

@@ -1,6 +1,6 @@
 //! Consul: an agent gossips in a LAN pool, and a server also in a WAN pool.
 
-use super::memberlist;
+use super::memberlist::{self, UDP_CLOSED, closed_port, late_probe};
 use super::prelude::*;
 
 #[rustfmt::skip]
@@ -50,8 +50,8 @@ impl Vendor for Consul {
             measured_against: Some("Serf, not Consul"),
             sections: "gossip_lan. gossip_wan.",
             harmless: "probe_interval probe_timeout suspicion_mult gossip_interval gossip_nodes retransmit_mult",
-            facts: &[CLIENT, SERVER, DEV],
-            rules: &[memberlist::late_probe, forgets, server_is_forgotten],
+            facts: &[CLIENT, SERVER, DEV, UDP_CLOSED],
+            rules: &[late_probe, closed_port, forgets, server_is_forgotten],
             peers: "join",
             files: "consul/config consul.d config-dir config-file",
             reads_environment: true,
@@ -114,9 +114,7 @@ fn forgets(config: &Configuration) -> Option<Mistake> {
         );
         return Some(caution(sentence, MANUAL));
     }
-    let sentence = format!(
-        "{name} is set on a client: each agent forgets by its own clock, so set it on all of them, servers too"
-    );
+    let sentence = format!("each agent forgets by its own {name}, so set it on the servers too");
     let is_client = config.has(&CLIENT);
     is_client.then(|| caution(sentence, "hashicorp/consul#2982"))
 }

@@ -97,9 +97,7 @@ impl Vendor for Foca {
             setup.never_calls("reconnect-time", 65.0, why);
         }
         let lasts = time(suspicion);
-        let note = format!(
-            "For a cluster of {size} nodes, its constructor lets a suspicion last {lasts}."
-        );
+        let note = format!("For {size} nodes, its constructor lets a suspicion last {lasts}.");
         setup.notes.extend((size > 10.0).then_some(note));
         Ok(setup)
     }

@@ -7,7 +7,7 @@ const KEYS: &[Row] = &[
     row(Modelled, "hazelcast.heartbeat.interval.seconds", "5s", "heartbeat-interval", &[Dotted, Bare]),
     row(Modelled, "hazelcast.max.no.heartbeat.seconds", "60s", "failure-timeout", &[Dotted, Bare]),
     row(Modelled, "hazelcast.heartbeat.failuredetector.type", "deadline",
-        "deadline or phi-accrual", &[Dotted, Choices("deadline phi-accrual")]),
+        "the failure detector", &[Dotted, Choices("deadline phi-accrual")]),
     row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.threshold", "10", "the threshold of the detector phi-accrual", &[Dotted]),
     row(Unmodelled("100.."), "hazelcast.heartbeat.phiaccrual.failuredetector.sample.size", "200", "phi-window", &[Dotted]),
     row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.min.std.dev.millis", "100ms", "min-std", &[Dotted, Bare, Lazy]),
@@ -116,8 +116,7 @@ fn has_no_peer(text: &Text<'_>) -> bool {
 fn one_heartbeat(config: &Configuration) -> Option<Mistake> {
     let interval = config.effective("heartbeat-interval")?;
     let timeout = config.effective("failure-timeout")?;
-    let sentence =
-        format!("with {timeout} and {interval}, one late heartbeat is enough to remove a member");
+    let sentence = format!("with {timeout} and {interval}, one late heartbeat removes a member");
     let mistake = failure(sentence, "apereo/cas#1818")
         .fixed_by(timeout.name, Amount::Time(4.0 * interval.number));
     // The other detector adds the timeout to the interval.

@@ -23,10 +23,10 @@ const KEYS: &[Row] = &[
     row(Harmless, "memberlist.cluster_label", "\"\"", "keeps clusters apart", &[]),
     row(Harmless, "memberlist.cluster_label_verification_disabled", "false", "whether messages of other clusters are accepted", &[]),
     row(Harmless, "memberlist.obsolete_entries_timeout", "30s", "how long deleted entries are kept", &[]),
-    row(Unmodelled("500ms.."), "memberlist.packet_dial_timeout", "2s", "gossip goes over TCP here", &[]),
-    row(Unmodelled("500ms.."), "memberlist.packet_write_timeout", "5s", "gossip goes over TCP here", &[]),
-    row(Unmodelled("3.."), "memberlist.max_concurrent_writes", "3", "packets that wait longer are dropped", &[]),
-    row(Unmodelled("250ms.."), "memberlist.acquire_writer_timeout", "250ms", "packets that wait longer are dropped", &[]),
+    row(Unmodelled("500ms.."), "memberlist.packet_dial_timeout", "2s", "the longest wait for a connection for gossip", &[]),
+    row(Unmodelled("500ms.."), "memberlist.packet_write_timeout", "5s", "the longest time to send a packet", &[]),
+    row(Unmodelled("3.."), "memberlist.max_concurrent_writes", "3", "the packets that are sent at once", &[]),
+    row(Unmodelled("250ms.."), "memberlist.acquire_writer_timeout", "250ms", "how long a packet may wait to be sent", &[]),
     row(Unmodelled(""), "memberlist.zone_aware_routing.enabled", "false", "gossip prefers the own zone", &[Dotted]),
     row(Modelled, "heartbeat_period", "5s", "ring-heartbeat", &[In("mimir", "15s"), In("common.ring", "15s")]),
     row(Modelled, "heartbeat_timeout", "1m", "ring-timeout", &[In("tempo", "5m")]),
@@ -49,9 +49,10 @@ const MIMIR: Fact = fact("is-mimir", Holds(|text| product(text) == "mimir"));
 const TEMPO: Fact = fact("is-tempo", Holds(|text| product(text) == "tempo"));
 const LIVE_STORE: Fact = fact("has-a-live-store", Holds(has_live_store));
 const COMMON_RING: Fact = fact("has-a-common-ring", Holds(has_common_ring));
+const SHORTEST_TIMEOUT: Fact = fact("ring-timeout", Number(&["ring.heartbeat_timeout"]));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    MIMIR, TEMPO, LIVE_STORE, COMMON_RING,
+    MIMIR, TEMPO, LIVE_STORE, COMMON_RING, SHORTEST_TIMEOUT,
     fact("does-not-gossip", NoCluster(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not \
         gossip; check a configuration with the store memberlist")),
     fact("has-no-peer", NoCluster(has_no_peer, "without join_members no instance has a peer to join or to join again; \
@@ -109,7 +110,9 @@ impl Vendor for Loki {
         };
         let model = Model::Deadline(deadline);
         let mut setup = Setup::new(values, model, "marked unhealthy in the ring");
-        let why = "without rejoin_interval, no instance calls one that it has declared dead; the charts of Loki and Mimir now set it";
+        setup.flaw = paused_in_other_ring(values);
+        let why = "without a rejoin_interval above 0, no instance calls one that it has declared dead (the default configurations in the \
+            charts of Loki and Mimir now set it)";
         match values.number("reconnect-interval") {
             0.0 => setup.never_calls("reconnect-interval", 60.0, why),
             rejoin => setup.split = Split::Heals(Some(rejoin)),
@@ -117,7 +120,7 @@ impl Vendor for Loki {
         if values.config.profile() == "tempo" && !values.is_set("ring-timeout") {
             setup = setup.noting("These are the defaults of Tempo 2. Tempo 3 has no ingester, and its rings time out after 60 s.");
         }
-        Ok(setup)
+        Ok(setup.noting("The figures are those of the ring that takes the writes."))
     }
 
     fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
@@ -167,6 +170,15 @@ impl Vendor for Loki {
             (whole, _) => whole.to_owned(),
         }
     }
+}
+
+/// Returns the failure of another ring whose timeout is shorter than the pause.
+fn paused_in_other_ring(values: &Values<'_>) -> Option<String> {
+    let timeout = values.config.number_of(&SHORTEST_TIMEOUT)?;
+    let is_other = timeout < values.config.amount("ring-timeout").number()?;
+    let is_short = timeout > 0.0 && timeout < values.given.pause.as_secs_f64() * 1e3;
+    let flaw = "the heartbeat_timeout of another ring is shorter than the pause, so a paused instance is unhealthy there";
+    (is_other && is_short).then(|| flaw.to_owned())
 }
 
 fn product(text: &Text<'_>) -> &'static str {

@@ -117,8 +117,6 @@ fn has_no_peer(text: &Text<'_>) -> bool {
 fn unknown_key(config: &Configuration) -> Option<Mistake> {
     let mut understood = config.found.iter().filter(|it| it.is_understood());
     let name = understood.find(|it| it.name != IN_FILE)?.name;
-    let cause = format!(
-        "of these settings Quickwit's file has only {IN_FILE}, and {name} is an unknown key"
-    );
+    let cause = format!("{name} is an unknown key in Quickwit's file, which has only {IN_FILE}");
     (!config.has(&PROGRAM)).then(|| RELEASE.refuses(&cause))
 }

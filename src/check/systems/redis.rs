@@ -13,6 +13,8 @@ const KEYS: &[Row] = &[
     row(Unmodelled(""), "cluster-replica-no-failover, cluster-slave-no-failover", "no", "whether a replica never takes over", &[]),
 ];
 
+/// The images and charts that turn the cluster on themselves.
+const CLUSTER_IMAGES: [&str; 2] = ["redis-cluster", "valkey-cluster"];
 /// The longest time of a script, under its two names.
 const LUA_LIMIT: Fact = fact("lua-time-limit", Number(&["lua-time-limit"]));
 const BUSY_LIMIT: Fact = fact("busy-reply-threshold", Number(&["busy-reply-threshold"]));
@@ -88,11 +90,9 @@ fn lacks_cluster(text: &Text<'_>) -> bool {
     if let Some(enabled) = text.all(SWITCH).last() {
         return Amount::read(&enabled.value) != Amount::Flag(true);
     }
-    // The images and charts with these names turn it on themselves.
     let images = ["image", "repository", "chart"].map(|name| text.all(name));
     let mut images = images.into_iter().flatten();
-    let is_on =
-        images.any(|it| it.value.contains("redis-cluster") || it.value.contains("valkey-cluster"));
+    let is_on = images.any(|it| CLUSTER_IMAGES.iter().any(|name| it.value.contains(name)));
     let is_about_cluster = |entry: &Entry| {
         let name = entry.name.to_lowercase();
         // `CONFIG SET` changes one setting of a running node.

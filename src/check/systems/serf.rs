@@ -30,6 +30,8 @@ impl Vendor for Serf {
                 \"profile\": \"lan\", \"profile\": \"wan\", \"profile\": \"local\", \"profile\":\"lan\", \"profile\":\"wan\", \
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
+            facts: &[memberlist::UDP_CLOSED],
+            rules: &[memberlist::closed_port],
             peers: "join discover",
             files: "config-dir config-file",
             form: Form::Json,

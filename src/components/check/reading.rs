@@ -56,7 +56,7 @@ pub(super) fn rows(read: &Configuration) -> Vec<Row> {
                 },
                 name: found.name.to_owned(),
                 value,
-                default: pool.default_of(found.key).to_owned(),
+                default: pool.shown_default(found.key),
                 meaning: found.key.is(),
             }
         }));
@@ -130,7 +130,7 @@ pub(super) fn table(read: &Configuration, rows: &[Row]) -> Html {
             if rows.len() > ROWS_MAX {
                 { small("note", format!("{} more are not shown.", rows.len() - ROWS_MAX)) }
             }
-            if !others.is_empty() { { small("note", format!("Not about gossip: {others}.")) } }
+            if !others.is_empty() { { small("note", format!("Not checked: {others}.")) } }
         </div>
     }
 }
