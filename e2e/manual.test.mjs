@@ -38,8 +38,12 @@ test("manual: the search finds sections, and released addresses lead to theirs",
 
   await find(page, "fingerpr", "Glossary › Fingerprint");
   assert.deepEqual((await axe(page)).violations, []);
-  await page.getByRole("searchbox").fill("fingerprint zebra(");
-  await becomes(() => page.getByRole("status").innerText(), "No section has all of these words.");
+  await page.getByRole("searchbox").fill("zebra(");
+  await becomes(() => page.getByRole("status").innerText(), /^Nothing found/);
+  await find(page, "favorite", "Glossary › Favourite");
+  await find(page, "partiton", "Glossary › Partition");
+  await find(page, "how do I share a run?", "The page › Share a run");
+  await find(page, "--shard slurm", "Terminal › On many machines");
   await find(page, "SLURM", "Terminal › On many machines");
   await page.keyboard.press("Enter");
   await page.waitForURL(`${site.url}manual-terminal.html#on-many-machines*`);

@@ -7,6 +7,10 @@
 const RESULTS_MAX = 20;
 /** The length of a result's excerpt, in characters. */
 const EXCERPT = 160;
+/** Words of a question that say nothing about its subject. */
+const FILLERS = new Set("a an and are can do does how i in is it my of on or the to what where why with".split(" "));
+/** The fewest letters of a word in which a typing error is looked for. */
+const TYPO_LETTERS_MIN = 5;
 
 /** Applies what the visitor has chosen under Display in the app. */
 function applyDisplay() {
@@ -32,7 +36,10 @@ function forward() {
 const textOf = (element) => element.textContent.replace(/\s+/g, " ").trim();
 
 /** Returns the sections of a page: title, address, and the paragraphs, items, rows and blocks of code. */
-async function sectionsOf({ href, textContent: label }) {
+async function sectionsOf(link) {
+  const { href, textContent: label } = link;
+  // The last list of the contents is for contributors, whose pages seldom answer a user's question.
+  const rank = link.matches("ul:last-child a") ? 0.5 : 1;
   const response = await fetch(href);
   if (!response.ok) throw new Error(`${response.status} for ${href}`);
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
@@ -42,9 +49,10 @@ async function sectionsOf({ href, textContent: label }) {
     if (element.id) {
       const heading = textOf(element);
       const title = element.matches("h1") ? label : `${label} › ${heading}`;
-      sections.push({ heading, title, href: `${href}#${element.id}`, blocks: [] });
+      sections.push({ heading, title, href: `${href}#${element.id}`, rank, blocks: [] });
     } else {
-      sections.at(-1).blocks.push({ text: textOf(element), start: textOf(element.cells?.[0] ?? element) });
+      const parts = Array.from(element.cells ?? [element], textOf);
+      sections.at(-1).blocks.push({ text: parts.filter(Boolean).join(" · "), start: parts[0] });
     }
   }
   return sections;
@@ -60,24 +68,54 @@ function allSections() {
   return loaded.then((pages) => pages.flat());
 }
 
-/** Returns the sections that have all words, best first, each with its best block. A word matches the beginning of one in the text. */
+/** Returns the words of a query that matter. An option keeps its dashes. */
+function wordsOf(query) {
+  const all = query.toLowerCase().match(/(?:--)?[\p{L}\p{N}_]+/gu) ?? [];
+  const telling = all.filter((word) => !FILLERS.has(word));
+  return telling.length > 0 ? telling : all;
+}
+
+/** Returns patterns for a word with one letter missing, added or wrong, or with two letters swapped. */
+const typos = (word) =>
+  Array.from(word).flatMap((letter, at, letters) => {
+    const [before, next, after] = [
+      letters.slice(0, at).join(""),
+      letters[at + 1] ?? "",
+      letters.slice(at + 2).join(""),
+    ];
+    return [
+      `${before}\\p{L}?${next}${after}`,
+      `${before}\\p{L}${letter}${next}${after}`,
+      before + next + letter + after,
+    ];
+  });
+
+/** Returns a pattern for the words that begin with this one, in British or American spelling; if the manual has none, for similar ones. */
+function patternOf(word, sections) {
+  const beginning = (source) => new RegExp(`(?<![\\p{L}\\p{N}])(?:${source})`, "iu");
+  const exact = beginning(word.replace(/(?<=\p{L}{3})ou?r/u, "ou?r"));
+  const isTypo = word.length >= TYPO_LETTERS_MIN && !sections.some((section) => has(section, exact));
+  return isTypo ? beginning(typos(word).join("|")) : exact;
+}
+
+const has = ({ title, blocks }, word) => word.test(title) || blocks.some(({ text }) => word.test(text));
+
+/** Returns the sections that have any of the words, best first, each with its best block. */
 function search(sections, words) {
   const count = (text) => words.filter((word) => word.test(text)).length;
   const begins = (text) => words.some((word) => text.search(word) === 0);
   const weight = ({ text }) => 2 * count(text) + (begins(text) ? 1 : 0);
-  const results = sections
-    .filter(({ title, blocks }) =>
-      words.every((word) => word.test(title) || blocks.some(({ text }) => word.test(text))),
-    )
-    .map((section) => {
-      const hits = section.blocks.filter(({ text }) => count(text) > 0).sort((a, b) => weight(b) - weight(a));
-      const inHeading = count(section.heading);
-      // A heading that is nothing but the words comes first: a term of the glossary, or a protocol.
-      const heading = inHeading * (4 + 4 / section.heading.split(" ").length);
-      const score = heading + (hits[0] ? 2 * weight(hits[0]) : 0) + Math.min(hits.length, 4) / 4;
-      return { ...section, block: hits[0] ?? section.blocks[0], isHeading: inHeading === words.length, score };
-    });
-  return results.sort((a, b) => b.score - a.score);
+  const results = sections.map((section) => {
+    const found = words.filter((word) => has(section, word)).length;
+    const hits = section.blocks.filter(({ text }) => count(text) > 0).sort((a, b) => weight(b) - weight(a));
+    const inHeading = count(section.heading);
+    // A heading that is nothing but the words comes first: a term of the glossary, or a protocol.
+    const heading = inHeading * (6 + 4 / section.heading.split(" ").length);
+    const score = 4 * found + heading + (hits[0] ? 2 * weight(hits[0]) : 0) + Math.min(hits.length, 4) / 4;
+    const block = hits[0] ?? section.blocks[0];
+    return { ...section, block, isHeading: inHeading === words.length, score: found && score * section.rank };
+  });
+  return results.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
 }
 
 function element(name, properties, ...children) {
@@ -102,7 +140,7 @@ function item({ title, href, block, isHeading }, words) {
 }
 
 function summary(count) {
-  if (count === 0) return "No section has all of these words.";
+  if (count === 0) return "Nothing found. Try another word, or look through the glossary.";
   if (count > RESULTS_MAX) return `The best ${RESULTS_MAX} of ${count} sections`;
   return count === 1 ? "1 section" : `${count} sections`;
 }
@@ -110,13 +148,13 @@ function summary(count) {
 /** Shows the results for the text in the field. */
 async function showResults(field, found) {
   const [query, status] = [field.value, found.querySelector("[role=status]")];
-  const typed = query.match(/[\p{L}\p{N}_]+/gu) ?? [];
+  const typed = wordsOf(query);
   found.hidden = typed.length === 0;
   if (found.hidden) return;
   if (!loaded) status.textContent = "Searching…";
   const sections = await allSections().catch(() => undefined);
   if (query !== field.value) return;
-  const words = typed.map((word) => new RegExp(`(?<![\\p{L}\\p{N}])${word}`, "iu"));
+  const words = typed.map((word) => patternOf(word, sections ?? []));
   const results = search(sections ?? [], words);
   status.textContent = sections ? summary(results.length) : "The manual could not be loaded. Check your connection.";
   found.querySelector("ul").replaceChildren(...results.slice(0, RESULTS_MAX).map((result) => item(result, words)));
