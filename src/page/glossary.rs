@@ -280,6 +280,21 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
         meaning: "A sweep runs one scenario with many settings and seeds. It shows whether a result is the rule or luck.",
         slug: None,
     },
+    GlossaryEntry {
+        word: "Port",
+        meaning: "A port, such as 8001, is a node's address. Messages and scripts name nodes by their ports.",
+        slug: None,
+    },
+    GlossaryEntry {
+        word: "Meter",
+        meaning: "The meter at the bottom right says how far the room has come, such as \"72% known\". It follows the room's question.",
+        slug: None,
+    },
+    GlossaryEntry {
+        word: "Strip",
+        meaning: "The strip at the bottom of the page is the run from its start to now. Drag its handle to go back in time.",
+        slug: None,
+    },
 ];
 
 #[cfg(test)]
