@@ -44,7 +44,7 @@ impl SafetyCheck {
                     _ => &*it.why,
                 });
                 let nodes = self.given.nodes;
-                let both = format!("with {SMALL} nodes {few}, and with {nodes} {many}");
+                let both = format!("with {SMALL} nodes {few}, and with {nodes} nodes {many}");
                 Unknown.because(format!(
                     "the size decides: {both}; give the number of nodes"
                 ))
