@@ -10,6 +10,8 @@ use crate::simulation::Simulation;
 
 /// The most messages in flight that have titles.
 const TITLES_MAX: usize = 48;
+/// The most messages in flight among which those that move are looked for, in every frame.
+const IN_FLIGHT_MAX: usize = 2_000;
 /// The most characters of a title.
 const LETTERS_MAX: usize = 16;
 
@@ -20,7 +22,10 @@ pub(crate) type Titles = Vec<(u64, String)>;
 ///
 /// If the picture is `about` one node, the rumors of other nodes have no titles.
 pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
-    if run.network().in_flight() > TITLES_MAX {
+    let network = run.network();
+    // Messages pile up before a frozen node, and would take the room of those that move.
+    let moving = || network.flights_unsorted().filter(|flight| !flight.waits());
+    if network.in_flight() > IN_FLIGHT_MAX || moving().nth(TITLES_MAX).is_some() {
         return Titles::new();
     }
     let title = |flight: &Flight| {
@@ -37,8 +42,7 @@ pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
             .zip(about)
             .is_none_or(|(origin, about)| origin == about)
     };
-    let flights = run.network().flights_unsorted().filter(matters);
-    let mut titles: Titles = flights.map(title).collect();
+    let mut titles: Titles = moving().filter(matters).map(title).collect();
     sort::sort_by_key(&mut titles, |(number, _)| *number);
     titles
 }
@@ -77,6 +81,12 @@ mod tests {
         );
         let titles = titles(&run, Some(NodeId(2))).into_iter();
         assert_eq!(titles.map(|(_, title)| title).collect::<Vec<_>>(), ["Emma"]);
+    }
+
+    #[test]
+    fn messages_that_wait_for_a_frozen_node_take_no_room() {
+        let frozen = "protocol mail\nset gossip off\nnew ada\nnew tod\nlink ada tod\nfreeze tod";
+        assert_eq!(words(&format!("{frozen}\nbook ada Kim\nrun 9s\nbook ada Emma")), ["Emma"]);
     }
 
     #[test]
