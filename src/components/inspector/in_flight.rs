@@ -133,6 +133,9 @@ fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html 
                 { for verbs }
                 { for edit }
                 { button(dispatch, "small", "Redirect…", fill("to ".to_owned())) }
+                if json.is_some() {
+                    { button(dispatch, "small", "Follow its book", Action::Room(RoomAction::FollowMessage(number))) }
+                }
             </p>
         </section>
     }

@@ -12,7 +12,7 @@ use crate::components::widgets::handlers::{has_modifier, menu_at_pointer};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
 use crate::page::drawing::{DrawingArea, Stroke, Tool};
 
 /// The distance that turns a click into a drag, in CSS pixels.
@@ -211,13 +211,6 @@ impl Board {
             }
             _ => None,
         };
-        if let Some(Action::Catch(Some(number))) = action
-            && ctx.props().focus.is_interactive
-        {
-            picture
-                .dispatch
-                .emit(Action::Room(RoomAction::FollowMessage(number)));
-        }
         if let Some(action) = action {
             picture.dispatch.emit(action);
         }
