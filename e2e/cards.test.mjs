@@ -115,7 +115,7 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   await run(page, "30s");
   // Ada does not watch herself, nor Barbara, whom she has never met.
   assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["", "alive", "dead", "", "alive"]);
-  assert.match(await caption(page), /Edsger is dead. All 4 others have declared Edsger dead/);
+  assert.match(await caption(page), /Edsger has crashed. All 4 others have declared Edsger dead/);
 });
 
 test("cards: a person has one colour, and a rumor carries its title in it", async ({ newPage }) => {

@@ -27,8 +27,11 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   const page = await open(newPage);
   await must(page, "new 1000");
   await view(page, "Cards");
-  await becomes(() => page.locator(".cards .card:not(.full)").count(), 300);
-  await becomes(() => page.locator(".cards-room .unlisted").innerText(), /^and 705 more/);
+  // Only the tiles near the visible ones are on the page, and scrolling brings the others.
+  const tiles = page.locator(".mixed > .cards");
+  await tiles.evaluate((list) => list.scrollTo(0, list.scrollHeight));
+  await becomes(() => tiles.locator(".card-name").last().getAttribute("title"), / :9005,/);
+  assert.ok((await tiles.locator(".card").count()) <= 400);
   await button(page, "Start").click();
   // Frames are drawn while time passes: the clock shows several times, however long that takes.
   await page.waitForFunction(

@@ -15,6 +15,8 @@ pub(crate) mod excerpt;
 pub(crate) mod following;
 pub(crate) mod geometry;
 pub(crate) mod highlight;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod implied_links;
 pub(crate) mod infection_tree;
 pub(crate) mod lanes;
 pub(crate) mod layout;

@@ -244,6 +244,11 @@ pub struct Mass {
     pub weight: i64,
 }
 
+impl Mass {
+    /// The number 1 in its units.
+    pub(crate) const ONE: i64 = 1 << 40;
+}
+
 impl Packet {
     /// Returns its kind.
     #[inline]

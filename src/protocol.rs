@@ -272,6 +272,17 @@ pub trait Protocol: Clone + fmt::Debug + Default {
         None
     }
 
+    /// Returns the figure by which the node judges whether `about` is alive, in a few characters, if it has one.
+    fn evidence(
+        &self,
+        _about: NodeId,
+        _now: SimTime,
+        _: &ProtocolConfig,
+        _round: Span,
+    ) -> Option<String> {
+        None
+    }
+
     /// Returns all records that it keeps of each origin, if it keeps more than the newest favourite.
     fn records(&self) -> Option<&Records> {
         None
@@ -448,6 +459,12 @@ macro_rules! protocols {
                 #[must_use]
                 pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<SuspicionHistory> {
                     match self { $(Self::$name(state) => state.doubt(about, now, choice, round)),+ }
+                }
+
+                /// Returns the figure by which the node judges whether `about` is alive, in a few characters, if it has one.
+                #[must_use]
+                pub fn evidence(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<String> {
+                    match self { $(Self::$name(state) => state.evidence(about, now, choice, round)),+ }
                 }
 
                 /// Returns whether the node will still send favourites even if nothing new arrives.

@@ -8,6 +8,7 @@ use crate::display::following::Choice;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::pane::open_cards;
 use crate::display::highlight::Pointed;
+use crate::display::implied_links::implied_links;
 use crate::display::news::News;
 use crate::display::snapshot::keep_if_equal;
 use crate::display::suspicions::suspicions;
@@ -196,6 +197,7 @@ impl App {
         room.choice = teller.choice();
         let lines = room.is_interactive.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
+        keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
         room.timing = Some(Timing::of(self.session.run()));
     }
 

@@ -7,13 +7,12 @@ use yew::prelude::*;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{heads, press};
 use crate::components::widgets::size::use_size;
-use crate::display::geometry::px;
+use crate::display::geometry::{px, segment};
 use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{Plot, Trace};
 use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
 use crate::display::snapshot::cards::{CardViews, Seems};
-use crate::message::Liveness;
 use crate::page::action::Action;
 use crate::protocol::Question;
 
@@ -121,26 +120,28 @@ pub(crate) fn RequestButton(RequestProps { dispatch, name }: &RequestProps) -> H
 
 /// The cell that says how a node seems to a failure detector.
 #[inline(never)]
-pub(crate) fn seems(seems: Option<Seems>) -> Html {
+pub(crate) fn seems(seems: Option<&Seems>) -> Html {
     let Some(Seems {
         is,
-        is_right,
+        is_mistaken,
+        evidence,
         suspected_for,
     }) = seems
     else {
         return html! { <td class="seems" /> };
     };
-    let time = suspected_for.map(|seconds| format!(" {seconds} s"));
-    // A suspicion is only a doubt, so it is never marked as an error.
-    let is_wrong = !is_right && is != Liveness::Suspect;
+    let time = suspected_for
+        .filter(|seconds| *seconds > 0)
+        .map(|seconds| format!(" {seconds} s"));
     html! {
         <td
-            class={classes!("seems", format!("seems-{}", is.word()), is_wrong.then_some("seems-wrong"))}
-            title={is_wrong.then_some("That is wrong")}
+            class={classes!("seems", format!("seems-{}", is.word()), is_mistaken.then_some("seems-wrong"))}
+            title={is_mistaken.then_some("That is wrong")}
         >
+            if let Some(evidence) = evidence { <span class="evidence">{ evidence }{ " " }</span> }
             { is.word() }
             { for time }
-            if is_wrong { { "!" } }
+            if *is_mistaken { { "!" } }
         </td>
     }
 }
@@ -268,11 +269,13 @@ fn drawing(
             <path class="answer-band" d={plot.band.clone()} />
             { for plot.traces.iter().map(trace) }
             <path class="answer-truth" d={plot.truth.path.clone()} />
-            <text class="answer-label" x={px(right)} y={px(plot.truth.last.1 - 12.0)} text-anchor="end">
-                { &answers.truth }
-            </text>
+            // Above the plot, where no line runs.
+            <path class="answer-truth" d={segment((left, 10.0), (left + 20.0, 10.0))} />
+            <text class="answer-label" x={px(left + 26.0)} y="14">{ &answers.truth }</text>
             <text x={px(left)} y={px(height - 4.0)} text-anchor="middle">{ tenths(plot.from) }</text>
-            <text x={px(right)} y={px(height - 4.0)} text-anchor="end">{ tenths(plot.until) }</text>
+            if plot.until > plot.from {
+                <text x={px(right)} y={px(height - 4.0)} text-anchor="end">{ tenths(plot.until) }</text>
+            }
         </svg>
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::base::english::{capital, counted, grouped, listed};
 use crate::base::text::printable;
-use crate::message::{BookId, Liveness, NodeId};
+use crate::message::{BookId, Liveness, Mass, NodeId};
 use crate::protocol::script::values::brief;
 use crate::protocol::{Answer, Dissemination, Question};
 use crate::simulation::question::history::Sample;
@@ -158,7 +158,7 @@ impl QuestionView {
         let state = match doubt.status {
             Some(Status::Up) => "is alive, but seems dead",
             Some(Status::Frozen) => "is only frozen, but seems dead",
-            Some(Status::Dead) => "is dead",
+            Some(Status::Dead) => "has crashed",
             None => "has left",
         };
         Some(Self {
@@ -401,7 +401,16 @@ impl AnswerView {
                 let read = Dissemination::truth(&[member.node.dissemination()])
                     .and_then(|alone| alone.number());
                 let read = read.map(|read| format!("Has read {}", counted(read as u64, "book")));
-                ("Guesses that the average is", read.unwrap_or_default())
+                let mass = member.node.dissemination().mass();
+                let held = mass.filter(|mass| mass.weight != Mass::ONE).map(|mass| {
+                    let [sum, weight] =
+                        [mass.sum, mass.weight].map(|units| units as f64 / Mass::ONE as f64);
+                    format!(", holds {sum:.1} ÷ {weight:.2}")
+                });
+                (
+                    "Guesses that the average is",
+                    read.into_iter().chain(held).collect(),
+                )
             }
             Answer::Count(_) => (
                 "Its counter is at",

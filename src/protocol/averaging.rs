@@ -29,7 +29,7 @@ names! { draws: READ, SHUFFLE }
 
 /// The maximum number of books that a reader has read.
 const READ_MAX: u32 = 40;
-const ONE: i64 = 1 << 40;
+const ONE: i64 = Mass::ONE;
 
 /// The number of rounds after which an answer is considered lost, unless one has ever taken longer.
 const PATIENCE: u32 = 4;

@@ -18,10 +18,10 @@ use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
-    Context, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Reason,
-    Report,
+    Context, MemberView, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Reason, Report,
 };
-use crate::base::time::Span;
+use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
 
 names! { kinds: LIST }
@@ -157,6 +157,10 @@ impl Protocol for State {
 
     fn members(&self) -> Option<&MemberView> {
         Some(&self.members)
+    }
+
+    fn evidence(&self, about: NodeId, _: SimTime, _: &ProtocolConfig, _: Span) -> Option<String> {
+        Some(format!("#{}", self.members.get(about)?.said.number))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

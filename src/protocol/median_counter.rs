@@ -128,7 +128,12 @@ impl Protocol for State {
             0 => "nothing".to_owned(),
             count => counted(count as u64, "rumor"),
         };
-        vec![("still tells", count)]
+        let lowest = self.spreading.iter().map(|rumor| rumor.counter).min();
+        let counter = lowest.map(|counter| ("lowest counter", counter.to_string()));
+        [("still tells", count)]
+            .into_iter()
+            .chain(counter)
+            .collect()
     }
 
     fn heap_bytes(&self) -> usize {

@@ -202,6 +202,26 @@ impl Protocol for State {
         Some(heard.doubt(now, Options::new(choice, round)))
     }
 
+    fn evidence(
+        &self,
+        about: NodeId,
+        now: SimTime,
+        choice: &ProtocolConfig,
+        round: Span,
+    ) -> Option<String> {
+        let heard = &self.heard[self.place(about).ok()?];
+        let distribution = heard
+            .window
+            .sums()
+            .distribution(Options::new(choice, round));
+        Some(match distribution.phi(now.since(heard.last)) {
+            ..0.05 => "φ 0.0".to_owned(),
+            phi @ ..9.95 => format!("φ {phi:.1}"),
+            phi @ ..99.5 => format!("φ {phi:.0}"),
+            _ => "φ 99+".to_owned(),
+        })
+    }
+
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         self.members.facts()
     }
@@ -435,7 +455,7 @@ impl Distribution {
         Span::from_micros(self.mean + deviation.saturating_mul(deviations) / 1_000_000)
     }
 
-    /// Returns phi after that length of silence, in floating point. Only for charts.
+    /// Returns phi after that length of silence, in floating point. Only for charts and cards.
     fn phi(&self, silence: Span) -> f64 {
         /// The maximum phi. Smaller probabilities are 0 in floating point.
         const MOST: f64 = 300.0;

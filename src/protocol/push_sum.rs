@@ -25,7 +25,7 @@ names! { draws: READ, TARGET }
 
 /// The maximum number of books that a reader has read. It keeps the total of a hundred thousand readers below 2^22.
 const READ_MAX: u32 = 40;
-const ONE: i64 = 1 << 40;
+const ONE: i64 = Mass::ONE;
 
 /// The maximum weight of a node, in units. Duplicated messages increase the total without limit.
 const MOST: i64 = 1 << 56;

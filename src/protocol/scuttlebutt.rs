@@ -131,7 +131,7 @@ impl Protocol for State {
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
         vec![(
             "keeps",
-            counted(self.slots.iter().count() as u64, "favourite"),
+            counted(self.slots.iter().count() as u64, "version"),
         )]
     }
 

@@ -197,11 +197,6 @@ impl Simulation {
         Dissemination::truth(&nodes.collect::<Vec<_>>())
     }
 
-    /// Returns whether a belief is right. From outside, a frozen node looks like a dead one, and a suspicion of either is right.
-    pub(crate) fn is_right_belief(&self, about: NodeId, is: Liveness) -> bool {
-        (is == Liveness::Alive) == (self.status(about) == Some(Status::Up))
-    }
-
     /// Returns the node that matters most to a failure detector: the latest failure that is still being detected, or else the running
     /// node that is doubted most, or else the latest failure. `None` without a detector, or if nobody is down or suspected.
     pub(crate) fn doubt(&self) -> Option<Doubt> {

@@ -8,7 +8,7 @@ use crate::base::time::SimTime;
 use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
-use crate::page::action::{Action, BarAction, Tab};
+use crate::page::action::{Action, BarAction, RoomAction, Tab};
 
 /// The button that switches between the log and the messages in flight.
 pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, is_on: bool) -> Html {

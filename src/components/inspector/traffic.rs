@@ -61,10 +61,10 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
     match *by {
         Grouping::Name => sort::sort_by(&mut nodes, |a, b| a.name.cmp(&b.name)),
         Grouping::Out => {
-            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.out.sent.bytes))
+            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.out.sent.bytes));
         }
         Grouping::In => {
-            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes))
+            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes));
         }
         Grouping::Gone => sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(gone(node))),
     }

@@ -26,6 +26,8 @@ pub(crate) struct RoomContext {
     pub named: Rc<Vec<NodeId>>,
     /// Who doubts the node that is down or suspected.
     pub suspicions: Rc<Vec<Suspicion>>,
+    /// The pairs that can talk, by index, in a small room in which all know all.
+    pub implied_links: Rc<Vec<(usize, usize)>>,
     /// The timing of the room, which may not suit another protocol.
     pub timing: Option<Timing>,
     /// The verdict on each node's answer; empty unless the answers are single values.

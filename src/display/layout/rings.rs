@@ -11,6 +11,11 @@ const STRETCH: f64 = 1.7;
 /// The extra width of the gap between two rings, relative to the distance between the lanes of one.
 const GAP: f64 = 0.4;
 
+/// The most nodes that all have their names.
+const NAMED_MAX: usize = 24;
+/// The part of each ring that two bent branches take.
+const BENT_SHARE: f64 = 0.8;
+
 /// The nodes by their distance in links from an origin. Nodes are given by index.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Rings {
@@ -93,7 +98,7 @@ impl Rings {
     pub(crate) fn seated(&self, (width, height): Size, text: f64) -> RingSeating {
         let count: usize = self.rings.iter().map(Vec::len).sum();
         // Room for half a name at the sides, and for a disc and its name below.
-        let margin = if count <= 24 { 38.0 } else { 22.0 } * text;
+        let margin = if count <= NAMED_MAX { 38.0 } else { 22.0 } * text;
         let half = |length: f64| (length / 2.0 - margin).max(1.0);
         let (wide, high) = (
             half(width).min(half(height) * STRETCH),
@@ -122,7 +127,10 @@ impl Rings {
             .flatten()
             .nth(1)
             .map_or(0.0, |(_, turn)| *turn);
-        let rotation = 0.25 - first_turn;
+        // Two branches of a small room form a V: in one line, a link between them would run through the origin.
+        let is_bent = count <= NAMED_MAX && self.rings.get(1).is_some_and(|ring| ring.len() == 2);
+        let share = if is_bent { BENT_SHARE } else { 1.0 };
+        let direction = |turn: f64| 0.5 + (turn - first_turn - 0.25) * share;
         for (ring, band) in self.rings[1..].iter().zip(&bands) {
             // Several lanes are filled evenly.
             let least_turn = if band.lanes > 1 {
@@ -140,7 +148,7 @@ impl Rings {
                 .enumerate()
             {
                 let (x, y) = on_circle(
-                    turn + rotation,
+                    direction(turn),
                     (band.inner + (nth % band.lanes) as f64) * lane / radius,
                 );
                 seats[node].place = Spot::at(centre.x + x * wide, centre.y + y * high);
@@ -272,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn two_branches_lie_side_by_side_with_room_for_names() {
+    fn two_branches_form_a_flat_v_with_room_for_names() {
         let line = Vec::from_iter((1..11).map(|node| (node - 1, node, true)));
         let seating = Rings::around(5, 11, &line)
             .seated((540.0, 340.0), 1.0)
@@ -281,7 +289,7 @@ mod tests {
             seating
                 .seats
                 .iter()
-                .all(|seat| seat.place.y.round() == 170.0)
+                .all(|seat| (170.0..220.0).contains(&seat.place.y))
         );
         assert_eq!(
             seating.names_below(&[30.0; 11], 15.0, (540.0, 340.0), &[]),

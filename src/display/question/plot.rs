@@ -8,7 +8,7 @@ use crate::message::NodeId;
 use crate::simulation::question::history::Sample;
 
 /// The space around the plot, in CSS pixels: left, top, right, bottom.
-const MARGINS: [f64; 4] = [52.0, 24.0, 16.0, 26.0];
+const MARGINS: [f64; 4] = [52.0, 34.0, 16.0, 26.0];
 /// The most lines of the grid.
 const GRID_MAX: f64 = 5.0;
 
@@ -88,6 +88,13 @@ impl Plot {
                     .map(|(_, number)| f64::from(*number))
             })
         };
+        // A node that has died keeps its line.
+        let mut nodes = Vec::new();
+        for (node, _) in samples.iter().flat_map(|sample| &*sample.numbers) {
+            if !nodes.contains(node) {
+                nodes.push(*node);
+            }
+        }
         let mut band = points(&|sample| Some(sample.range?[0]));
         band.extend(points(&|sample| Some(sample.range?[1])).into_iter().rev());
         Some(Self {
@@ -96,11 +103,9 @@ impl Plot {
                 .map(|line| (line * step, y((line * step) as f64)))
                 .collect(),
             band: path(&band),
-            traces: samples
-                .last()?
-                .numbers
-                .iter()
-                .filter_map(|(node, _)| trace(*node, of_node(*node)))
+            traces: nodes
+                .into_iter()
+                .filter_map(|node| trace(node, of_node(node)))
                 .collect(),
             truth: trace(NodeId::default(), points(&|sample| sample.truth))?,
             from,
@@ -110,11 +115,9 @@ impl Plot {
 }
 
 fn path(points: &[At]) -> String {
-    let points: Vec<String> = points
-        .iter()
-        .map(|(x, y)| format!("{} {}", px(*x), px(*y)))
-        .collect();
-    format!("M{}", points.join("L"))
+    let verbs = std::iter::once('M').chain(std::iter::repeat('L'));
+    let step = |(verb, (x, y)): (char, &At)| format!("{verb}{} {}", px(*x), px(*y));
+    verbs.zip(points).map(step).collect()
 }
 
 #[cfg(test)]
@@ -133,6 +136,13 @@ mod tests {
             plot.traces
                 .iter()
                 .all(|trace| off(trace.last) < 1.0 && trace.last.0 == plot.edges[1])
+        );
+        let run = played("protocol push-sum over everyone\nnew 5\nrun 30s\nkill 8002\nrun 30s");
+        let plot = Plot::of(run.answer_history(), (400.0, 300.0)).expect("a chart");
+        assert!(plot.traces.len() == 5 && plot.traces[1].last.0 < plot.edges[1]);
+        assert_eq!(
+            [path(&[]), path(&[(1.0, 2.0), (3.0, 4.0)])],
+            ["", "M1.0 2.0L3.0 4.0"]
         );
         assert_eq!(Plot::of(&[], (400.0, 300.0)), None);
     }

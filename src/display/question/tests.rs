@@ -51,10 +51,10 @@ fn a_failure_is_told_from_silence_to_agreement() {
         ]
         .map(after),
         [
-            "0 of 4 suspect Edsger | Edsger is dead. Nobody is told: the others have to find out. | false",
-            "2 of 4 suspect Edsger | Edsger is dead. Leslie got no answer, and suspects Edsger. Grace has heard the suspicion. \
+            "0 of 4 suspect Edsger | Edsger has crashed. Nobody is told: the others have to find out. | false",
+            "2 of 4 suspect Edsger | Edsger has crashed. Leslie got no answer, and suspects Edsger. Grace has heard the suspicion. \
              Ada and Barbara have not noticed. | false",
-            "4 of 4 think Edsger is dead | Edsger is dead. All 4 others have declared Edsger dead. | true",
+            "4 of 4 think Edsger is dead | Edsger has crashed. All 4 others have declared Edsger dead. | true",
             "4 of 4 think Edsger is dead | Edsger is alive, but seems dead. All 4 others have declared Edsger dead. | false"
         ]
     );
@@ -76,8 +76,8 @@ fn guesses_are_told_with_their_error() {
         runs.each_ref().map(|run| answer(run, 8002)),
         [
             "Guesses that the average is 18.0 | 6% too high | Has read 18 books",
-            "Guesses that the average is 17.0 | right | Has read 18 books",
-            "Guesses that the average is 17.0 | 16% too low | Has read 18 books"
+            "Guesses that the average is 17.0 | right | Has read 18 books, holds 43.3 ÷ 2.55",
+            "Guesses that the average is 17.0 | 16% too low | Has read 18 books, holds 43.3 ÷ 2.55"
         ]
     );
 }

@@ -11,8 +11,8 @@ use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
 use crate::protocol::MemberView;
-use crate::simulation::Simulation;
 use crate::simulation::question::Poll;
+use crate::simulation::{Simulation, Status};
 
 pub(crate) use log::LogLine;
 
@@ -90,21 +90,35 @@ pub(crate) struct TableRow {
 }
 
 /// How another node seems to a failure detector.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Seems {
     pub is: Liveness,
-    pub is_right: bool,
+    /// A node that runs takes a dead one for alive, or one that is not dead for dead. A suspicion is only a doubt.
+    pub is_mistaken: bool,
+    /// The figure by which the detector judges, such as a count of heartbeats.
+    pub evidence: Option<String>,
     /// The whole seconds for which it has been suspected.
     pub suspected_for: Option<u64>,
 }
 
 impl Seems {
-    fn of(run: &Simulation, beliefs: &MemberView, about: NodeId) -> Option<Self> {
-        let belief = beliefs.get(about)?;
+    fn of(run: &Simulation, holder: &Node, about: NodeId) -> Option<Self> {
+        let detector = holder.membership();
+        let belief = detector.members()?.get(about)?;
         let is = belief.said.is;
+        let status = |id| {
+            run.members()
+                .get(id)
+                .map_or(Status::Dead, |member| member.status)
+        };
+        let is_watching = status(holder.id()) == Status::Up;
+        let is_wrong =
+            is != Liveness::Suspect && (is == Liveness::Dead) != (status(about) == Status::Dead);
+        let evidence = || detector.evidence(about, run.now(), run.choice(), run.round());
         Some(Self {
             is,
-            is_right: run.is_right_belief(about, is),
+            is_mistaken: is_watching && is_wrong,
+            evidence: is_watching.then(evidence).flatten(),
             suspected_for: (is == Liveness::Suspect)
                 .then(|| run.now().since(belief.since).as_micros() / 1_000_000),
         })
@@ -175,7 +189,7 @@ impl CardView {
     fn complete(&mut self, run: &Simulation, node: &Node, room: &[Person], poll: Option<&Poll>) {
         let beliefs = node.membership().members();
         for row in Rc::make_mut(&mut self.table) {
-            row.seems = beliefs.and_then(|beliefs| Seems::of(run, beliefs, row.person.id));
+            row.seems = Seems::of(run, node, row.person.id);
         }
         self.has_books = run.tells_favourites();
         self.keeps_watch = beliefs.is_some();
@@ -221,7 +235,7 @@ impl CardView {
             let rows = self
                 .table
                 .iter()
-                .filter(|row| row.seems.is_some_and(|seems| seems.is == is));
+                .filter(|row| row.seems.as_ref().is_some_and(|seems| seems.is == is));
             let people: Vec<Person> = rows
                 .clone()
                 .take(PEERS_MAX)

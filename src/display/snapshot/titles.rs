@@ -86,7 +86,10 @@ mod tests {
     #[test]
     fn messages_that_wait_for_a_frozen_node_take_no_room() {
         let frozen = "protocol mail\nset gossip off\nnew ada\nnew tod\nlink ada tod\nfreeze tod";
-        assert_eq!(words(&format!("{frozen}\nbook ada Kim\nrun 9s\nbook ada Emma")), ["Emma"]);
+        assert_eq!(
+            words(&format!("{frozen}\nbook ada Kim\nrun 9s\nbook ada Emma")),
+            ["Emma"]
+        );
     }
 
     #[test]

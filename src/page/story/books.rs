@@ -55,10 +55,7 @@ fn of_everything(situation: Situation<'_>) -> Story {
     };
     let mut story = Story {
         lead: deed.clone().unwrap_or_else(|| activity.to_owned()),
-        progress: format!(
-            "So far they know {} of all favourites.",
-            percent(summary.coverage)
-        ),
+        progress: format!("They know {} of all favourites.", percent(summary.coverage)),
         named: stopped.all(),
         ..Story::default()
     };

@@ -115,7 +115,7 @@ fn the_first_room_says_that_it_worked_and_then_keeps_still() {
     let mut visit = Visit::first_rumor();
     assert_eq!(
         visit.caption(),
-        "Everyone passes on what they hear. So far they know 20% of all favourites."
+        "Everyone passes on what they hear. They know 20% of all favourites."
     );
     assert_eq!(
         visit.wait(40),

@@ -98,7 +98,7 @@ fn book(table: &BooksTableProps, row: &TableRow) -> Html {
             <td class="port">{ for person.port }</td>
             <td class={classes!("title", kind)} title={format!("{title}{hint}")} {onclick}>{ title }</td>
             if table.keeps_watch {
-                { seems(row.seems) }
+                { seems(row.seems.as_ref()) }
             } else {
                 <td class="version" title={version.clone()}>{ version }</td>
             }

@@ -84,7 +84,7 @@ pub(super) fn legend(
             .iter()
             .find(|mark| is_so(mark))
             .and_then(LinkMark::role)
-            .filter(|_| !is_large || audience.is_none())
+            .filter(|_| audience.is_none())
     };
     let states = [
         ("key-of-use", role(LinkMark::is_of_use)),

@@ -116,12 +116,28 @@ pub(super) fn Room(props: &RoomProps) -> Html {
             aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
         >
             { clusters(seating) }
+            if links.is_empty() && !focus.implied_links.is_empty() { { implied_links(&focus.implied_links, seating) } }
             <Links {links} {marks} {seating} {selected_at} {ids} {dead} lit={Rc::clone(lit)} />
             if !focus.suspicions.is_empty() { { suspicions(&focus.suspicions, seating) } }
             if let Some(audience) = audience { { ways(audience, seating) } }
             { for discs }
         </svg>
     }
+}
+
+/// A faint line for each pair of nodes.
+#[inline(never)]
+fn implied_links(pairs: &[(usize, usize)], seating: &Seating) -> Html {
+    let place = |at: usize| {
+        seating
+            .seats
+            .get(at)
+            .map(|seat| (seat.place.x, seat.place.y))
+    };
+    let lines = pairs
+        .iter()
+        .filter_map(|&(a, b)| Some(segment(place(a)?, place(b)?)));
+    html! { <path class="implied-links" d={lines.collect::<String>()} /> }
 }
 
 /// A line from each node that doubts another to that one, with a sign: a question mark while it only suspects.

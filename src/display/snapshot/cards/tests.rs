@@ -107,12 +107,13 @@ fn a_failure_detector_says_how_the_others_seem() {
     let seems = |then| {
         let card = card(&format!("{room}\n{then}"), 8001);
         assert_eq!(
-            (card.keeps_watch, &card.facts[..], card.table[0].seems),
-            (true, &[][..], None)
+            (card.keeps_watch, &card.facts[..], &card.table[0].seems),
+            (true, &[][..], &None)
         );
         card.table[3]
             .seems
-            .map(|seems| (seems.is, seems.is_right, seems.suspected_for))
+            .as_ref()
+            .map(|seems| (seems.is, !seems.is_mistaken, seems.suspected_for))
     };
     assert_eq!(seems(""), Some((Liveness::Alive, true, None)));
     assert_eq!(seems("kill 8004"), Some((Liveness::Alive, false, None)));
@@ -128,6 +129,27 @@ fn a_failure_detector_says_how_the_others_seem() {
         seems("isolate 8004\nrun 20s"),
         Some((Liveness::Dead, false, None))
     );
+    assert_eq!(seems("freeze 8004"), Some((Liveness::Alive, true, None)));
+    assert_eq!(
+        seems("freeze 8004\nrun 20s"),
+        Some((Liveness::Dead, false, None))
+    );
+}
+
+#[test]
+fn a_row_shows_the_figure_by_which_the_detector_judges() {
+    let evidence = |detector: &str, then: &str| {
+        let room = format!(
+            "latency 50ms\nset gossip 1s\nset topology complete\nprotocol mail over {detector}\nnew 3\nrun 9s\n{then}"
+        );
+        card(&room, 8001).table[2].seems.clone()?.evidence
+    };
+    let count = |then| evidence("heartbeat", then).expect("a count");
+    assert_ne!(count(""), count("run 4s"));
+    assert_eq!(count("kill 8003\nrun 2s"), count("kill 8003\nrun 4s"));
+    assert!(evidence("phi", "").is_some_and(|phi| phi.starts_with("φ 0.")));
+    assert!(evidence("phi", "kill 8003\nrun 5s").is_some_and(|phi| !phi.starts_with("φ 0.")));
+    assert_eq!(evidence("swim", ""), None);
 }
 
 #[test]
