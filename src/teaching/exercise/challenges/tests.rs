@@ -15,6 +15,14 @@ const COUNTERS: [&str; 3] = solutions!("counter": "counts" "log" "pull");
 const BROADCASTS: [&str; 3] = solutions!("broadcast": "batches" "cursors" "repair");
 const DETECTORS: [&str; 3] = solutions!("alive": "heartbeats" "all-to-all" "probes");
 
+/// A wrong counter: it takes the highest sum for the total.
+const ONE_SUM: &str = r#"const QUESTION = "sum";
+fn on_start(book) { this.sum = 0; }
+fn on_request(request) { this.sum += request.value; this.on_timer(); }
+fn on_timer() { for peer in this.peers { send(peer, #{ sum: this.sum }); } }
+fn on_message(m, from) { this.sum = max(this.sum, m.sum); }
+fn answer() { this.sum }"#;
+
 /// Returns a challenge with one seed for each room, and with a fifth of the requests in the grid. The benchmark grades it whole.
 fn small(name: &str) -> Exercise {
     let text = Challenge::named(name)
@@ -131,6 +139,27 @@ fn wrong_counters_get_true_hints() {
             ),
             Wrong(
                 counts,
+                ["+ request.value", "+ 1"],
+                1,
+                ["answers 10, but the sum is", "itself. Does on_request keep"],
+            ),
+            Wrong(
+                ONE_SUM,
+                ["", ""],
+                2,
+                ["but the sum is", "higher of two sums"],
+            ),
+            Wrong(
+                counts,
+                [
+                    "max(this.counts[port] ?? 0, m.counts[port])",
+                    "m.counts[port]",
+                ],
+                2,
+                ["its answer fell from", "an old message overwrite"],
+            ),
+            Wrong(
+                counts,
                 ["random_peers(1)", "[]"],
                 2,
                 ["but the sum is", "Nobody sent any message"],
@@ -217,6 +246,12 @@ fn wrong_detectors_get_true_hints() {
                 ["for port in m.known { this.meet(port); }", ""],
                 1,
                 ["does not list", "whom its sender knows"],
+            ),
+            Wrong(
+                heartbeats,
+                ["12000", "12"],
+                1,
+                ["does not list", "now() counts milliseconds"],
             ),
             Wrong(
                 heartbeats,
