@@ -48,7 +48,9 @@ test("writing: a challenge leads from Learn to a wrong answer, its hint and the 
     counter.replace("max(this.counts[port] ?? 0, m.counts[port])", "(this.counts[port] ?? 0) + m.counts[port]"),
   );
   await button(page, "Find a bug").click();
-  await panel.locator(".verdict", { hasText: "A node answers with more than was requested" }).waitFor({ timeout: LONG });
+  await panel
+    .locator(".verdict", { hasText: "A node answers with more than was requested" })
+    .waitFor({ timeout: LONG });
   await panel.getByRole("button", { name: /because of line 15/ }).waitFor();
   assert.equal(await panel.getByRole("checkbox", { name: "Restart" }).isChecked(), false);
   assert.deepEqual((await axe(page)).violations, []);

@@ -155,7 +155,7 @@ fn wrong_counters_get_true_hints() {
                     "max(this.counts[port] ?? 0, m.counts[port])",
                     "m.counts[port]",
                 ],
-                2,
+                3,
                 ["its answer fell from", "an old message overwrite"],
             ),
             Wrong(
