@@ -25,8 +25,11 @@ const isMounted = (page) =>
     true,
   );
 
+const shortcut = (page, key) =>
+  page.evaluate((key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true })), key);
+
 async function fingerprint(page) {
-  if ((await page.text("#panel")) === undefined) await page.press("Inspector");
+  if ((await page.text("#panel")) === undefined) await shortcut(page, "i");
   await page.press("Run");
   await becomes(() => page.text("#fingerprint"), /^[0-9a-f]/);
   return page.text("#fingerprint");
@@ -59,12 +62,10 @@ async function walk(firefox, site) {
   await page.shot(`${OUT}firefox-frozen.png`);
 
   // Going back to the start, and returning.
-  const shortcut = (key) =>
-    page.evaluate((key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true })), key);
-  await shortcut("Home");
+  await shortcut(page, "Home");
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "0.000 s"]);
   await becomes(() => page.evaluate(() => document.querySelectorAll(".card.frozen").length), 0);
-  await shortcut("End");
+  await shortcut(page, "End");
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
   assert.equal(await fingerprint(page), print);
 
