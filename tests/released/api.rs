@@ -117,3 +117,7 @@ mod c190ec9;
 #[rustfmt::skip]
 #[path = "api/f4a7194.rs"]
 mod v0_3_0;
+
+#[rustfmt::skip]
+#[path = "api/5310be9.rs"]
+mod v0_4_0;

@@ -144,16 +144,20 @@ fn an_interrupted_sweep_is_continued_with_the_same_rows() {
 
 #[test]
 fn a_saved_case_of_a_bug_still_shows_it() {
-    let case = folder("f4a7194").join("case.txt");
-    let output = std::process::Command::new(COMMAND)
-        .arg("run")
-        .arg(case)
-        .output()
-        .expect("the command runs");
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        said.contains("this run shows a bug. The script makes a mistake"),
-        "{said}"
-    );
-    assert_eq!(output.status.code(), Some(1));
+    for (release, title) in [
+        ("f4a7194", "The script makes a mistake"),
+        ("5310be9", "The nodes take too long"),
+    ] {
+        let output = std::process::Command::new(COMMAND)
+            .arg("run")
+            .arg(folder(release).join("case.txt"))
+            .output()
+            .expect("the command runs");
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            said.contains(&format!("this run shows a bug. {title}")),
+            "{said}"
+        );
+        assert_eq!(output.status.code(), Some(1));
+    }
 }

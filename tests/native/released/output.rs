@@ -127,6 +127,11 @@ fn the_fields_and_columns_of_f4a7194_are_kept() {
 }
 
 #[test]
+fn the_fields_and_columns_of_5310be9_are_kept() {
+    check("5310be9");
+}
+
+#[test]
 fn only_additions_are_compatible() {
     let missed = |released: &str, today: &str| missing(&shape(released), &shape(today));
     let json = r#"{"a":1,"b":[{"c":"x"}],"d":null}"#;
