@@ -480,6 +480,18 @@ impl Replay {
         })
     }
 
+    /// Returns the last step in which a crash, a freeze, a partition or a cut begins.
+    pub(super) fn last_outage_step(&self) -> Option<usize> {
+        self.steps.iter().rposition(|step| {
+            matches!(
+                step.command,
+                Some(
+                    Command::Kill(_) | Command::Freeze(_) | Command::Partition(_) | Command::Cut(_)
+                )
+            )
+        })
+    }
+
     /// Returns the nodes that a command names.
     pub(super) fn nodes_of(&self, command: &Command) -> Vec<NodeId> {
         self.find_nodes(&command.nodes())

@@ -171,6 +171,8 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the first change in these steps, of one of the script's own fields by a message, that keeps the run from a goal.
+    ///
+    /// Changes before the last outage do not count. Without them a node may just fail to notice that outage, which is no cure.
     pub(super) fn harmful_change(
         &self,
         steps: impl Iterator<Item = usize>,
@@ -188,7 +190,9 @@ impl<'a> WhatIf<'a> {
                 field: field.to_owned(),
             })))
         };
+        let last_outage = self.replay.last_outage_step();
         let changes: Vec<HarmfulChange> = steps
+            .filter(|step| Some(*step) > last_outage)
             .filter_map(changes_in)
             .flatten()
             .take(UNDONE_MAX)

@@ -332,6 +332,27 @@ fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it
 }
 
 #[test]
+fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
+    let never_forgives = r#"fn on_start(book) { this.heard = #{}; }
+        fn on_timer() { for peer in this.peers { send(peer, #{ kind: "table", books: this.books }); } }
+        fn on_message(m, from) {
+            if from in this.heard && now() - this.heard[from] > 8000 { return; }
+            this.heard[from] = now();
+            this.books[from] = m.books[from];
+        }"#;
+    for outage in [
+        "kill 8001; at 20s restart 8001",
+        "freeze 8001; at 20s thaw 8001",
+    ] {
+        let bug = bug(
+            never_forgives,
+            &format!("new 2; at 1.9s book 8001 \"Emma\"; at 2s {outage}"),
+        );
+        assert_eq!(bug.line, Some(4), "{bug}");
+    }
+}
+
+#[test]
 fn an_outage_is_told_with_its_duration() {
     let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
         fn on_message(m, from) { this.books[from] = m.books[from]; }";
