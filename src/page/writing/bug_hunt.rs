@@ -204,8 +204,11 @@ impl BugHunt {
     /// Ends the search, and says how far it has come.
     pub(crate) fn cancel(&mut self) {
         let Some(job) = self.job.take() else { return };
-        if self.replayed.is_some() || job.work.is_shrinking() {
+        if self.replayed.is_some() {
             self.subject = None;
+        } else if job.work.is_shrinking() {
+            // The next search has the same seed, and so finds that bug again.
+            self.searches -= 1;
         }
         let said = match &job.work {
             _ if self.replayed.is_some() => Vec::new(),

@@ -62,6 +62,19 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
 }
 
 #[test]
+fn a_search_that_is_cancelled_while_it_shrinks_is_repeated_with_the_same_rooms() {
+    let mut hunt = BugHunt::default();
+    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.cancel();
+    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.work(|job| job.go_on(&|| false));
+    assert!(hunt.job.as_ref().is_some_and(|job| job.work.is_shrinking()));
+    hunt.cancel();
+    hunt.search(Subject::Script(FAILS.to_owned()));
+    assert_eq!(hunt.searches, 2);
+}
+
+#[test]
 fn a_pass_holds_only_for_its_code_and_its_faults() {
     let mut hunt = BugHunt {
         answer: Some(Ending::NoBug.with(Vec::new())),
