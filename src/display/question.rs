@@ -190,7 +190,7 @@ impl QuestionView {
         // Empty answers are right about nothing, which proves nothing.
         let is_blank =
             |reply: &Reply| reply.is_right || reply.answer.is_none() && reply.mistake.is_none();
-        let is_untried = takes_requests
+        let is_untried = (takes_requests || matches!(poll.question, Question::Set | Question::Sum))
             && run.requests().taken().is_empty()
             && poll.replies.iter().all(is_blank);
         let meter = if is_untried {

@@ -24,6 +24,8 @@ use verdict::Verdict;
 
 pub(crate) use expectation::Expectation;
 pub use faults::Faults;
+#[cfg(any(test, not(target_arch = "wasm32")))]
+pub(crate) use report::Vacuity;
 pub use report::{Bug, BugKind, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
@@ -356,7 +358,9 @@ impl Search {
         } else {
             Err(format!(
                 "cannot tell: {}",
-                done.tried.why_vacuous().unwrap_or(report::UNCLEAR)
+                done.tried
+                    .vacuity()
+                    .map_or(report::UNCLEAR, Vacuity::explanation)
             ))
         }
     }

@@ -12,7 +12,7 @@ use super::parallel;
 use super::progress::Progress;
 use crate::base::english::{counted, grouped};
 use crate::base::text::printable;
-use crate::experiments::bugs::{Bug, Expectation, Faults, SCRIPT_NAME, Search};
+use crate::experiments::bugs::{Bug, Expectation, Faults, SCRIPT_NAME, Search, Tried, Vacuity};
 use crate::experiments::job::JobSpec as _;
 use crate::scenario::loader::{Content, LoadedRun};
 use crate::simulation::Simulation;
@@ -62,24 +62,30 @@ pub(super) fn find_bug(
         print(&format!("{result}.\n{}\n", search.tried));
     }
     if search.bug.is_none() && !search.tried.is_telling() {
-        return Err(of_source(
-            match search.tried.limit.as_ref().map(|limit| limit.nodes) {
-                Some(nodes) => format!(
-                    "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
-                    nodes - 1
-                ),
-                None if search.tried.unrepeated.is_some() => {
-                    "a run failed only once; please report this as a bug of Watercooler".to_owned()
-                }
-                None if search.tried.why_vacuous().is_some() => {
-                    "it cannot be judged; give it a QUESTION, and let its nodes send messages"
-                        .to_owned()
-                }
-                None => "most runs could not be judged; try fewer kinds of faults".to_owned(),
-            },
-        ));
+        return Err(of_source(why_cannot_tell(&search.tried)));
     }
     Ok(search.bug.is_none())
+}
+
+/// Returns why a search that has found nothing cannot tell, and what to try.
+fn why_cannot_tell(tried: &Tried) -> String {
+    if let Some(nodes) = tried.limit.as_ref().map(|limit| limit.nodes) {
+        return format!(
+            "rooms of {nodes} nodes are too large for this script; make it remember or send less, or give --nodes {}",
+            nodes - 1
+        );
+    }
+    let sentence = match tried.vacuity() {
+        _ if tried.unrepeated.is_some() => {
+            "a run failed only once; please report this as a bug of Watercooler"
+        }
+        Some(Vacuity::NoCriterion | Vacuity::NoMessages) => {
+            "it cannot be judged; give it a QUESTION, and let its nodes send messages"
+        }
+        Some(Vacuity::ConstantAnswers) => "it cannot be judged; write fn on_request(request)",
+        None => "most runs could not be judged; try fewer kinds of faults",
+    };
+    sentence.to_owned()
 }
 
 fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, String> {

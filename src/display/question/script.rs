@@ -191,6 +191,9 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
             (state, "Give a node a request.".to_owned())
         }
         Judgement::AllRight if poll.question == Question::Same => (state, String::new()),
+        Judgement::AllRight if is_untried && poll.question != Question::Members => {
+            (state, "The script needs fn on_request(request).".to_owned())
+        }
         Judgement::AllRight => (state, "Every node is right.".to_owned()),
     };
     Some(Phrase { strong, rest })

@@ -152,3 +152,18 @@ fn nobody_is_called_right_before_the_first_request() {
     assert_eq!(seen(""), ("No request yet".to_owned(), 0));
     assert_eq!(seen("request ada"), ("1 of 5 is right".to_owned(), 5));
 }
+
+#[test]
+fn a_set_that_cannot_get_requests_is_not_called_right() {
+    let script = crate::command::Command::Script {
+        name: "mine".into(),
+        text: "const QUESTION = \"set\"; fn on_timer() {} fn answer() { [] }".to_owned(),
+    };
+    let view =
+        QuestionView::of(&room("flooding", &format!("{script}\nrun 2s"))).expect("a question");
+    assert_eq!(view.meter.to_string(), "No request yet");
+    assert_eq!(
+        view.caption.rest,
+        "The script needs fn on_request(request)."
+    );
+}

@@ -21,10 +21,34 @@ pub(super) const UNCLEAR: &str = "the running nodes were not connected in the en
 pub(super) const UNREPEATABLE: &str = "The protocol does not give the same run twice: \
     look for a HashMap or HashSet, a clock, random numbers of its own, or state that nodes share.";
 
-const NOTHING_TO_JUDGE: &str = "The script has no books, no question and no invariant to be judged by. Name its question, as in \
-    const QUESTION = \"members\"; (or \"set\", \"sum\", \"same\"), and write fn answer().";
-const NOTHING_SENT: &str = "No node has sent any message, so passing says nothing. Let the nodes talk, and name what they have to find \
-    out, as in const QUESTION = \"sum\"; with fn answer() and fn on_request(request).";
+/// Why it says nothing about a script that its runs have passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Vacuity {
+    NoCriterion,
+    NoMessages,
+    /// It takes no requests, and all nodes have kept their first answers.
+    ConstantAnswers,
+}
+
+impl Vacuity {
+    /// Returns the reason and the remedy, in full sentences.
+    pub(super) fn explanation(self) -> &'static str {
+        match self {
+            Self::NoCriterion => {
+                "The script has no books, no question and no invariant to be judged by. Name its question, as in \
+                 const QUESTION = \"members\"; (or \"set\", \"sum\", \"same\"), and write fn answer()."
+            }
+            Self::NoMessages => {
+                "No node has sent any message, so passing says nothing. Let the nodes talk, and name what they have to find \
+                 out, as in const QUESTION = \"sum\"; with fn answer() and fn on_request(request)."
+            }
+            Self::ConstantAnswers => {
+                "No node has changed its answer, so passing says nothing. Write fn on_request(request), so that the search can \
+                 give the nodes requests."
+            }
+        }
+    }
+}
 
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -160,6 +184,9 @@ pub struct Tried {
     pub(crate) favourites: u64,
     #[serde(default)]
     pub(crate) requests: u64,
+    /// Whether some node has ended a run with another answer to the question `"same"` than it began with.
+    #[serde(default)]
+    pub(crate) has_changed_answer: bool,
     /// The faults that took effect, in the order of [`Faults::NAMES`](super::Faults::NAMES).
     pub(crate) faults: Vec<u64>,
     #[serde(default)]
@@ -171,6 +198,8 @@ pub struct Tried {
 pub(crate) enum Criterion {
     Books,
     Question,
+    /// A question that is made for requests, in a script that takes none.
+    QuestionWithoutRequests,
     Invariant,
     /// It has none of these, so only its mistakes can show.
     Missing,
@@ -205,6 +234,7 @@ impl Tried {
         self.messages += more.messages;
         self.favourites += more.favourites;
         self.requests += more.requests;
+        self.has_changed_answer |= more.has_changed_answer;
         self.criterion = self.criterion.or(more.criterion);
         self.faults.resize(Fault::ALL.len(), 0);
         for (count, more) in self.faults.iter_mut().zip(&more.faults) {
@@ -213,27 +243,31 @@ impl Tried {
     }
 
     /// Returns why passing says nothing about a script, if that is so.
-    pub(crate) fn why_vacuous(&self) -> Option<&'static str> {
+    pub(crate) fn vacuity(&self) -> Option<Vacuity> {
         match self.criterion? {
-            Criterion::Missing => Some(NOTHING_TO_JUDGE),
-            _ => (self.messages == 0).then_some(NOTHING_SENT),
+            Criterion::Missing => Some(Vacuity::NoCriterion),
+            _ if self.messages == 0 => Some(Vacuity::NoMessages),
+            Criterion::QuestionWithoutRequests if !self.has_changed_answer => {
+                Some(Vacuity::ConstantAnswers)
+            }
+            _ => None,
         }
     }
 
     /// Returns whether most runs could be judged, none has ended at a limit, none has failed without failing again, and a script has
-    /// sent messages and has something to be judged by.
+    /// really been put to the test.
     #[must_use]
     pub fn is_telling(&self) -> bool {
         self.unclear * 2 < self.runs
             && self.limit.is_none()
             && self.unrepeated.is_none()
-            && self.why_vacuous().is_none()
+            && self.vacuity().is_none()
     }
 
     /// Returns it in sentences, for a search that has found nothing.
     pub(crate) fn sentences(&self) -> Vec<String> {
         let news = match self.criterion {
-            Some(Criterion::Question) => {
+            Some(Criterion::Question | Criterion::QuestionWithoutRequests) => {
                 (self.requests > 0).then(|| counted(self.requests, "request"))
             }
             _ => Some(counted(self.favourites, "new favourite")),
@@ -280,8 +314,8 @@ impl Tried {
                 "{found} But in {runs} with more, the script reached a limit, at {mistake}"
             );
             sentences.insert(0, whole(&limit));
-        } else if let Some(why) = self.why_vacuous() {
-            return vec![why.to_owned(), sentences.remove(0)];
+        } else if let Some(vacuity) = self.vacuity() {
+            return vec![vacuity.explanation().to_owned(), sentences.remove(0)];
         }
         if let Some(kind) = self.unrepeated {
             let failed = format!(

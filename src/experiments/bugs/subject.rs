@@ -178,8 +178,10 @@ impl Subject {
 
     fn take_script(&mut self, script: &Program) {
         (self.question, self.takes_requests) = (script.question(), script.takes_requests());
-        let criterion = if self.question.is_some() {
+        let criterion = if self.takes_requests || self.is_about_members() {
             Criterion::Question
+        } else if self.question.is_some() {
+            Criterion::QuestionWithoutRequests
         } else if Source::of(script).mentions("books") {
             Criterion::Books
         } else if script.has_invariant() {

@@ -212,6 +212,27 @@ fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
 }
 
 #[test]
+fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
+    let chatty = "fn on_timer() { send(this.peers[0], #{ kind: \"hi\" }); }";
+    for (question, answer) in [("set", "[]"), ("sum", "0"), ("same", "1")] {
+        let code = format!("const QUESTION = \"{question}\"; fn answer() {{ {answer} }} {chatty}");
+        let Search { bug, tried, .. } = searched(&code, Faults::default(), 5);
+        assert!(bug.is_none() && !tried.is_telling(), "{code}");
+        assert!(
+            tried.sentences()[0].contains("fn on_request(request)"),
+            "{tried}"
+        );
+    }
+    let election = r#"const QUESTION = "same";
+        fn on_start(book) { this.leader = this.port; }
+        fn on_timer() { for peer in this.peers { send(peer, #{ kind: "leader", leader: this.leader }); } }
+        fn on_message(m, from) { if m.leader < this.leader { this.leader = m.leader; } }
+        fn answer() { this.leader }"#;
+    let Search { bug, tried, .. } = searched(election, Faults::default(), 5);
+    assert!(bug.is_none() && tried.is_telling(), "{tried}");
+}
+
+#[test]
 fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
     let lines = "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
     let flood = include_str!("../../../../tests/scripts/solution.rhai");

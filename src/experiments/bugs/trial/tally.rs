@@ -32,6 +32,7 @@ impl Trial {
             messages: tally.sent,
             favourites: self.favourites.len() as u64,
             requests: self.room.requests().taken().len() as u64,
+            has_changed_answer: self.has_changed_answer(),
             faults: vec![0; Fault::ALL.len()],
             criterion: self.subject.criterion,
             unrepeated: None,
@@ -48,6 +49,18 @@ impl Trial {
             tried.faults[Fault::Crash as usize] = nodes - living_nodes(&self.room).len() as u64;
         }
         tried
+    }
+
+    fn has_changed_answer(&self) -> bool {
+        self.room.members().iter().any(|(node, member)| {
+            let script = member.node.dissemination().script();
+            let initial = script.and_then(|script| script.initial_answer());
+            initial.is_some_and(|initial| {
+                self.room
+                    .answer(node)
+                    .is_some_and(|answer| answer != *initial)
+            })
+        })
     }
 
     /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.
