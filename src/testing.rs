@@ -74,7 +74,7 @@ impl BugSearch {
         let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
         let mut subject = Subject::default();
         subject.rust_protocol = Some(Rc::new(new_run));
-        subject.place_of_panic = Some(|| PANICKED_AT.take());
+        subject.panic_location = Some(|| PANICKED_AT.take());
         Self {
             subject,
             lines: Command::Protocol(choice).to_string(),
@@ -155,7 +155,7 @@ impl BugSearch {
                 Search::of_subject(subject, &self.lines, self.faults, self.runs, self.seed)?;
             match (search.note(), self.nodes) {
                 (Some(note), _) => Err(format!("it cannot use all of these lines: {note}")),
-                (None, Some(nodes)) => search.among(nodes),
+                (None, Some(nodes)) => search.with_nodes_max(nodes),
                 (None, None) => Ok(search),
             }
         })
@@ -171,7 +171,7 @@ impl BugSearch {
     /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
-        self.finish(|subject| Search::of_case_of(subject, &self.lines, scenario))
+        self.finish(|subject| Search::of_case_with_subject(subject, &self.lines, scenario))
     }
 
     /// Searches, and fails a test if it finds a bug.

@@ -18,7 +18,7 @@ use crate::scenario::scheduled_run::ScenarioAction;
 use case::Case;
 use plan::Plan;
 use report::Criterion;
-use shrink::{Shrinker, Shrunk};
+use shrink::{ShrinkResult, Shrinker};
 use trial::{Patience, Trial};
 use verdict::Verdict;
 
@@ -36,9 +36,10 @@ mod case;
 mod diagram;
 mod expectation;
 mod explain;
+mod export;
 mod fairness;
 mod faults;
-mod files;
+
 mod generator;
 mod plan;
 mod replay;
@@ -69,11 +70,11 @@ pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours
 /// The name of a script that comes without a scenario.
 pub(crate) const SCRIPT_NAME: &str = "mine";
 /// Its rounds, if it names a question.
-const QUESTION_ROUNDS: &str = "set gossip 1s";
+const QUESTION_SETTINGS: &str = "set gossip 1s";
 
 /// What a worker needs to know of a search.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-struct Order {
+struct Parameters {
     scenario: String,
     faults: Faults,
     runs: Range<u64>,
@@ -104,12 +105,12 @@ struct FailedRun {
 /// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrinking) makes the [`Bug`] of it.
 #[derive(Clone, Debug)]
 pub struct Search {
-    order: Order,
+    parameters: Parameters,
     subject: Subject,
     /// The scenario as it is, if it is to be checked.
     plan: Option<Plan>,
     /// The number of pieces merged.
-    done: u64,
+    merged_pieces: u64,
     failed: Option<FailedRun>,
     /// What was tried so far.
     pub tried: Tried,
@@ -119,10 +120,10 @@ pub struct Search {
 
 /// A piece of a [`Search`] in progress.
 #[derive(Debug)]
-pub struct Piece(Work);
+pub struct Piece(PieceState);
 
 #[derive(Debug)]
-enum Work {
+enum PieceState {
     Run(Box<Trial>),
     Shrink(Box<Shrinker>),
 }
@@ -158,7 +159,7 @@ impl Search {
             name: SCRIPT_NAME.to_owned(),
             text: code.trim_end().to_owned(),
         };
-        let scenario = match settings.or(question.map(|_| QUESTION_ROUNDS)) {
+        let scenario = match settings.or(question.map(|_| QUESTION_SETTINGS)) {
             Some(settings) => format!("{settings}\n{script}"),
             None => script.to_string(),
         };
@@ -186,7 +187,7 @@ impl Search {
         runs: u64,
         seed: Seed,
     ) -> Result<Self, String> {
-        Self::of(Order::new(text, faults, runs, seed)?, subject)
+        Self::from_parameters(Parameters::new(text, faults, runs, seed)?, subject)
     }
 
     /// The same for a scenario that has been read, so that errors have its lines.
@@ -204,7 +205,7 @@ impl Search {
             );
         }
         Self::with_file(
-            Order::new(&file.lines(), faults, runs, seed)?,
+            Parameters::new(&file.lines(), faults, runs, seed)?,
             Subject::default(),
             file,
         )
@@ -215,44 +216,52 @@ impl Search {
     /// # Errors
     /// One sentence if the scenario is invalid.
     pub fn of_case(text: &str) -> Result<Self, String> {
-        Self::of_case_of(Subject::default(), "", text)
+        Self::of_case_with_subject(Subject::default(), "", text)
     }
 
     /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
-    pub(crate) fn of_case_of(subject: Subject, settings: &str, text: &str) -> Result<Self, String> {
-        let order = Order {
+    pub(crate) fn of_case_with_subject(
+        subject: Subject,
+        settings: &str,
+        text: &str,
+    ) -> Result<Self, String> {
+        let parameters = Parameters {
             stage: Stage::Checking,
             within_us: Expectation::find(text)?
-                .and_then(|found| found.within)
+                .and_then(|expectation| expectation.time_limit)
                 .map(Span::as_micros),
-            ..Order::new(text, Faults::default(), 1, Seed(0))?
+            ..Parameters::new(text, Faults::default(), 1, Seed(0))?
         };
         let parse = |text| ScenarioFile::parse(text).map_err(|e| e.to_string());
-        let (mut first, mut file) = (parse(settings)?.steps, parse(text)?);
-        first.retain(|step| file.steps.iter().all(|given| given.action != step.action));
-        file.steps.splice(..0, first);
-        Self::with_file(order, subject, &file)
+        let (mut setting_steps, mut file) = (parse(settings)?.steps, parse(text)?);
+        setting_steps.retain(|step| file.steps.iter().all(|given| given.action != step.action));
+        file.steps.splice(..0, setting_steps);
+        Self::with_file(parameters, subject, &file)
     }
 
-    fn of(order: Order, subject: Subject) -> Result<Self, String> {
-        let file = ScenarioFile::parse(&order.scenario).map_err(|e| e.to_string())?;
-        Self::with_file(order, subject, &file)
+    fn from_parameters(parameters: Parameters, subject: Subject) -> Result<Self, String> {
+        let file = ScenarioFile::parse(&parameters.scenario).map_err(|e| e.to_string())?;
+        Self::with_file(parameters, subject, &file)
     }
 
-    fn with_file(mut order: Order, subject: Subject, file: &ScenarioFile) -> Result<Self, String> {
-        let is_checking = order.stage == Stage::Checking;
+    fn with_file(
+        mut parameters: Parameters,
+        subject: Subject,
+        file: &ScenarioFile,
+    ) -> Result<Self, String> {
+        let is_checking = parameters.stage == Stage::Checking;
         let mut subject = subject.with_settings_of(file)?;
-        subject.nodes = order.nodes.unwrap_or(subject.nodes);
-        subject.within = order.within_us.map(Span::from_micros);
-        order.faults = order.faults.resolved(subject.question);
+        subject.nodes_max = parameters.nodes.unwrap_or(subject.nodes_max);
+        subject.time_limit = parameters.within_us.map(Span::from_micros);
+        parameters.faults = parameters.faults.resolved(subject.question);
         if subject.criterion == Some(Criterion::Missing) {
-            order.runs.end = order.runs.end.min(RUNS_WITHOUT_CRITERION);
+            parameters.runs.end = parameters.runs.end.min(RUNS_WITHOUT_CRITERION);
         }
         Ok(Self {
             subject,
-            plan: is_checking.then(|| Plan::of_file(file)).transpose()?,
-            order,
-            done: 0,
+            plan: is_checking.then(|| Plan::from_file(file)).transpose()?,
+            parameters,
+            merged_pieces: 0,
             failed: None,
             tried: Tried::default(),
             bug: None,
@@ -262,7 +271,7 @@ impl Search {
     /// Returns the search with only these of its runs.
     #[must_use]
     pub fn only(mut self, runs: Range<u64>) -> Self {
-        self.order.runs = runs;
+        self.parameters.runs = runs;
         self
     }
 
@@ -270,23 +279,23 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if they are too few or too many.
-    pub(crate) fn among(mut self, nodes: u32) -> Result<Self, String> {
+    pub(crate) fn with_nodes_max(mut self, nodes: u32) -> Result<Self, String> {
         if !(2..=subject::NODES_MAX).contains(&nodes) {
             return Err(format!(
                 "its largest room has 2 to {} nodes",
                 subject::NODES_MAX
             ));
         }
-        self.subject.nodes = nodes as u8;
-        self.order.nodes = Some(self.subject.nodes);
+        self.subject.nodes_max = nodes as u8;
+        self.parameters.nodes = Some(self.subject.nodes_max);
         Ok(self)
     }
 
     /// Returns the search in which it is a bug if a node is wrong so long after the last fault or request.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
-    pub(crate) fn within(mut self, time: Span) -> Self {
-        (self.subject.within, self.order.within_us) = (Some(time), Some(time.as_micros()));
+    pub(crate) fn with_time_limit(mut self, time: Span) -> Self {
+        (self.subject.time_limit, self.parameters.within_us) = (Some(time), Some(time.as_micros()));
         self
     }
 
@@ -305,7 +314,10 @@ impl Search {
     /// Returns the number of runs, unless one fails.
     #[must_use]
     pub fn runs(&self) -> u64 {
-        self.order.runs.end.saturating_sub(self.order.runs.start)
+        self.parameters
+            .runs
+            .end
+            .saturating_sub(self.parameters.runs.start)
     }
 
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
@@ -316,29 +328,29 @@ impl Search {
         } else {
             "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"
         };
-        self.subject.has_left_out.then_some(note)
+        self.subject.has_unused_commands.then_some(note)
     }
 
     /// Returns the job that shrinks the run that has failed, if one has.
     #[must_use]
     pub fn shrinking(&self) -> Option<Self> {
         let mut next = self.clone();
-        next.order.stage = Stage::Shrinking(next.failed.take()?);
-        next.done = 0;
+        next.parameters.stage = Stage::Shrinking(next.failed.take()?);
+        next.merged_pieces = 0;
         Some(next)
     }
 
     /// Returns whether this job shrinks a run.
     #[must_use]
     pub fn is_shrinking(&self) -> bool {
-        matches!(self.order.stage, Stage::Shrinking(..))
+        matches!(self.parameters.stage, Stage::Shrinking(..))
     }
 
     /// Computes all pieces on this thread, and shrinks what they find.
     #[must_use]
     pub fn finished(mut self) -> Self {
-        while self.needs(self.done) {
-            let mut piece = self.begin(self.done);
+        while self.needs(self.merged_pieces) {
+            let mut piece = self.begin(self.merged_pieces);
             let outcome = loop {
                 if let Some(outcome) = self.go_on(&mut piece) {
                     break outcome;
@@ -352,25 +364,31 @@ impl Search {
     /// Returns the bug that a checked case shows, if it shows one.
     #[cfg(any(test, not(target_arch = "wasm32")))]
     fn verdict(self) -> Result<Option<Bug>, String> {
-        let done = self.finished();
-        if done.bug.is_some() || done.tried.is_telling() {
-            Ok(done.bug)
+        let finished = self.finished();
+        if finished.bug.is_some() || finished.tried.is_telling() {
+            Ok(finished.bug)
         } else {
             Err(format!(
                 "cannot tell: {}",
-                done.tried
+                finished
+                    .tried
                     .vacuity()
-                    .map_or(report::UNCLEAR, Vacuity::explanation)
+                    .map_or(report::UNCLEAR_REASONS, Vacuity::explanation)
             ))
         }
     }
 
     fn case(&self, run: u64) -> Case {
-        generator::numbered(&self.subject, self.order.faults, self.order.seed, run)
+        generator::case_of_run(
+            &self.subject,
+            self.parameters.faults,
+            self.parameters.seed,
+            run,
+        )
     }
 }
 
-impl Order {
+impl Parameters {
     fn new(scenario: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
         if !(1..=RUNS_MAX).contains(&runs) {
             return Err(format!("a search has 1 to {RUNS_MAX} runs"));
@@ -393,16 +411,16 @@ impl JobSpec for Search {
     type Outcome = Outcome;
 
     fn order(&self) -> String {
-        serde_json::to_string(&self.order).expect("BUG: an order is numbers and texts")
+        serde_json::to_string(&self.parameters).expect("BUG: the parameters are numbers and texts")
     }
 
     fn ordered(order: &str) -> Result<Self, String> {
-        let order = serde_json::from_str(order).map_err(|why| why.to_string())?;
-        Self::of(order, Subject::default())
+        let parameters = serde_json::from_str(order).map_err(|why| why.to_string())?;
+        Self::from_parameters(parameters, Subject::default())
     }
 
     fn needs(&self, number: u64) -> bool {
-        match self.order.stage {
+        match self.parameters.stage {
             Stage::Searching => self.failed.is_none() && number < self.runs(),
             Stage::Shrinking(..) | Stage::Checking => number == 0,
         }
@@ -410,33 +428,33 @@ impl JobSpec for Search {
 
     fn begin(&self, number: u64) -> Piece {
         let subject = &self.subject;
-        if let Stage::Shrinking(failed) = self.order.stage {
-            let shrinker = Shrinker::new(subject, self.order.faults, self.case(failed.number));
-            return Piece(Work::Shrink(Box::new(shrinker)));
+        if let Stage::Shrinking(failed) = self.parameters.stage {
+            let shrinker = Shrinker::new(subject, self.parameters.faults, self.case(failed.number));
+            return Piece(PieceState::Shrink(Box::new(shrinker)));
         }
-        let drawn = || self.case(self.order.runs.start + number).plan(subject);
-        let plan = self.plan.clone().unwrap_or_else(drawn);
+        let random_plan = || self.case(self.parameters.runs.start + number).plan(subject);
+        let plan = self.plan.clone().unwrap_or_else(random_plan);
         let trial = Trial::new(subject, plan, Patience::Full);
-        Piece(Work::Run(Box::new(trial)))
+        Piece(PieceState::Run(Box::new(trial)))
     }
 
     fn go_on(&self, Piece(work): &mut Piece) -> Option<Outcome> {
         let mut outcome = Outcome::default();
         match work {
-            Work::Run(trial) => {
+            PieceState::Run(trial) => {
                 let verdict = trial.advance()?;
-                outcome.tried = trial.tried(&verdict);
+                outcome.tried = trial.tally(&verdict);
                 match (verdict, &self.plan) {
                     (Verdict::Failed(failure), Some(plan)) => {
-                        outcome.bug = Some(explain::bug(&self.subject, plan, &failure));
+                        outcome.bug = Some(explain::explain_failure(&self.subject, plan, &failure));
                     }
                     (Verdict::Failed(failure), None) => outcome.failed = Some(failure.kind()),
                     _ => {}
                 }
             }
-            Work::Shrink(shrinker) => {
-                if let Shrunk::Smallest(plan, failure) = shrinker.advance()? {
-                    outcome.bug = Some(explain::bug(&self.subject, &plan, &failure));
+            PieceState::Shrink(shrinker) => {
+                if let ShrinkResult::Smallest(plan, failure) = shrinker.advance()? {
+                    outcome.bug = Some(explain::explain_failure(&self.subject, &plan, &failure));
                 }
             }
         }
@@ -445,13 +463,15 @@ impl JobSpec for Search {
 
     fn take(&mut self, outcome: Outcome) {
         if let Some(kind) = outcome.failed {
-            let number = self.order.runs.start + self.done;
+            let number = self.parameters.runs.start + self.merged_pieces;
             self.failed = Some(FailedRun { number, kind });
         }
-        if let (Stage::Shrinking(FailedRun { kind, .. }), None) = (self.order.stage, &outcome.bug) {
+        if let (Stage::Shrinking(FailedRun { kind, .. }), None) =
+            (self.parameters.stage, &outcome.bug)
+        {
             self.tried.unrepeated = Some(kind);
         }
-        self.done += 1;
+        self.merged_pieces += 1;
         self.tried.add(&outcome.tried);
         self.bug = outcome.bug;
     }
@@ -468,15 +488,15 @@ impl Bug {
                 code.trim_end().clone_into(text);
             }
         }
-        let within = Expectation::find(&self.scenario)
+        let time_limit = Expectation::find(&self.scenario)
             .ok()
             .flatten()
-            .and_then(|found| found.within);
-        report::scenario(
+            .and_then(|expectation| expectation.time_limit);
+        report::scenario_text(
             &file.title,
             file.seed,
             &file.lines(),
-            Expectation { within },
+            Expectation { time_limit },
         )
     }
 

@@ -29,10 +29,10 @@ pub(super) fn find_bug(
     let of_source = |why: String| format!("{}: {why}", source.name());
     let mut search = search_of(&source, arguments)?;
     if let Some(nodes) = arguments.nodes {
-        search = search.among(nodes)?;
+        search = search.with_nodes_max(nodes)?;
     }
     if let Some(time) = arguments.within {
-        search = search.within(time);
+        search = search.with_time_limit(time);
     }
     if let Some(note) = search.note() {
         say(program, &of_source(note.to_owned()));

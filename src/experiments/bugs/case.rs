@@ -27,8 +27,8 @@ pub(super) const TOPOLOGIES: [Topology; 8] = [
 ];
 
 /// Indices of [`TOPOLOGIES`].
-pub(super) const LINE: usize = 1;
-pub(super) const COMPLETE: usize = 4;
+pub(super) const LINE_INDEX: usize = 1;
+pub(super) const COMPLETE_INDEX: usize = 4;
 
 /// The new favourites. They are few, so that a node may come back to one, and two nodes may like the same.
 pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
@@ -36,29 +36,29 @@ pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
 /// A node, by its place in the order of creation.
 pub(super) type NodeIndex = u8;
 
-/// A run. Times are in milliseconds.
+/// A run of a search: a room, and the commands that it gets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Case {
     pub(super) seed: Seed,
-    /// The indices of the subject's settings that it has.
-    pub(super) settings: Vec<usize>,
+    /// The subject's settings that it has.
+    pub(super) setting_indices: Vec<usize>,
     /// An index of [`TOPOLOGIES`].
-    pub(super) topology: usize,
-    pub(super) nodes: NodeIndex,
+    pub(super) topology_index: usize,
+    pub(super) node_count: NodeIndex,
     /// The commands after the nodes are created, in order of time.
-    pub(super) lines: Vec<Line>,
+    pub(super) lines: Vec<ScenarioLine>,
     /// The time for which it runs at least.
-    pub(super) end: u64,
+    pub(super) end_ms: u64,
 }
 
-/// A command with its time.
+/// An action with its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Line {
-    pub(super) at: u64,
+pub(super) struct ScenarioLine {
+    pub(super) at_ms: u64,
     pub(super) action: Action,
 }
 
-/// A command.
+/// What a line of a case does. Periods and latencies are in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Action {
     /// A new favourite, by its index in [`TITLES`].
@@ -73,8 +73,10 @@ pub(super) enum Action {
     Lag((NodeIndex, NodeIndex), u64),
     Kill(NodeIndex),
     Restart(NodeIndex),
-    /// A restart without books and peers, and if it says so without the version counter.
-    Wipe(NodeIndex, bool),
+    /// A restart without books and peers.
+    RestartBlank(NodeIndex),
+    /// The same, and without the version counter.
+    RestartWithAmnesia(NodeIndex),
     /// Gives a node the peers that it had at first.
     Relink(NodeIndex),
     Freeze(NodeIndex),
@@ -93,45 +95,47 @@ pub(super) struct MessageFault {
     /// The first of them, counted on that link from 1, and their number.
     pub(super) first: u64,
     pub(super) count: u64,
-    pub(super) fate: Fate,
+    pub(super) interception: Interception,
 }
 
+/// What a fault does to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fate {
+pub(super) enum Interception {
     Lost,
     Duplicated,
+    /// By so many milliseconds.
     Delayed(u64),
 }
 
-/// Returns the number of a node in a run.
-pub(super) fn id(node: NodeIndex) -> NodeId {
+/// Returns the ID that a node has in the run.
+pub(super) fn node_id(node: NodeIndex) -> NodeId {
     NodeId(u32::from(FIRST_PORT) + u32::from(node))
 }
 
-fn port(node: NodeIndex) -> NodeRef {
+fn node_ref(node: NodeIndex) -> NodeRef {
     NodeRef::Port(FIRST_PORT + u16::from(node))
 }
 
-fn link((from, to): (NodeIndex, NodeIndex)) -> LinkRef {
+fn link_ref((from, to): (NodeIndex, NodeIndex)) -> LinkRef {
     LinkRef {
-        from: port(from),
-        to: port(to),
+        from: node_ref(from),
+        to: node_ref(to),
         both_ways: false,
     }
 }
 
 /// Returns the command that makes a node the peer of others.
-fn link_to(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> Command {
-    let mut peers: Vec<NodeRef> = peers.into_iter().map(port).collect();
+fn link_command(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> Command {
+    let mut peers: Vec<NodeRef> = peers.into_iter().map(node_ref).collect();
     let peers = match peers.len() {
         1 => peers.remove(0),
         _ => NodeRef::Several(peers),
     };
-    Command::Link(port(node), peers)
+    Command::Link(node_ref(node), peers)
 }
 
 /// Returns the number of nodes that join in some lines.
-pub(super) fn join_count(lines: &[Line]) -> NodeIndex {
+pub(super) fn join_count(lines: &[ScenarioLine]) -> NodeIndex {
     lines
         .iter()
         .filter(|line| matches!(line.action, Action::Join(_)))
@@ -140,27 +144,42 @@ pub(super) fn join_count(lines: &[Line]) -> NodeIndex {
 
 impl Action {
     /// Returns it with other nodes; `None` if one of its nodes has no counterpart.
-    pub(super) fn renumbered(self, to: &dyn Fn(NodeIndex) -> Option<NodeIndex>) -> Option<Self> {
+    pub(super) fn renumbered(
+        self,
+        new_index: &dyn Fn(NodeIndex) -> Option<NodeIndex>,
+    ) -> Option<Self> {
         Some(match self {
             Self::Repick(_) | Self::Heal => self,
-            Self::Join(peer) => Self::Join(to(peer)?),
-            Self::Request(node, value) => Self::Request(to(node)?, value),
-            Self::Lag((one, other), latency) => Self::Lag((to(one)?, to(other)?), latency),
-            Self::Book(node, title) => Self::Book(to(node)?, title),
-            Self::Kill(node) => Self::Kill(to(node)?),
-            Self::Restart(node) => Self::Restart(to(node)?),
-            Self::Wipe(node, all) => Self::Wipe(to(node)?, all),
-            Self::Relink(node) => Self::Relink(to(node)?),
-            Self::Freeze(node) => Self::Freeze(to(node)?),
-            Self::Thaw(node) => Self::Thaw(to(node)?),
+            Self::Join(peer) => Self::Join(new_index(peer)?),
+            Self::Request(node, value) => Self::Request(new_index(node)?, value),
+            Self::Lag((from, to), latency) => {
+                Self::Lag((new_index(from)?, new_index(to)?), latency)
+            }
+            Self::Book(node, title) => Self::Book(new_index(node)?, title),
+            Self::Kill(node) => Self::Kill(new_index(node)?),
+            Self::Restart(node) => Self::Restart(new_index(node)?),
+            Self::RestartBlank(node) => Self::RestartBlank(new_index(node)?),
+            Self::RestartWithAmnesia(node) => Self::RestartWithAmnesia(new_index(node)?),
+            Self::Relink(node) => Self::Relink(new_index(node)?),
+            Self::Freeze(node) => Self::Freeze(new_index(node)?),
+            Self::Thaw(node) => Self::Thaw(new_index(node)?),
             Self::Partition(side) => {
                 let nodes = (0..u64::BITS as NodeIndex).filter(|node| side >> node & 1 == 1);
-                Self::Partition(nodes.filter_map(to).fold(0, |all, node| all | 1 << node))
+                Self::Partition(
+                    nodes
+                        .filter_map(new_index)
+                        .fold(0, |all, node| all | 1 << node),
+                )
             }
-            Self::Cut(from, other) => Self::Cut(to(from)?, to(other)?),
-            Self::Messages(messages) => Self::Messages(MessageFault {
-                link: (to(messages.link.0)?, to(messages.link.1)?),
-                ..messages
+            Self::Cut(from, to) => Self::Cut(new_index(from)?, new_index(to)?),
+            Self::Messages(
+                fault @ MessageFault {
+                    link: (sender, receiver),
+                    ..
+                },
+            ) => Self::Messages(MessageFault {
+                link: (new_index(sender)?, new_index(receiver)?),
+                ..fault
             }),
         })
     }
@@ -169,55 +188,60 @@ impl Action {
 impl Case {
     /// Returns the links between its nodes, in both directions.
     pub(super) fn links(&self) -> Vec<(NodeIndex, NodeIndex)> {
-        let topology = TOPOLOGIES[self.topology];
-        let links = topology.links(self.nodes.into(), self.seed, id(0).0.into());
-        let both = |(a, b): (u32, u32)| {
+        let topology = TOPOLOGIES[self.topology_index];
+        let links = topology.links(self.node_count.into(), self.seed, node_id(0).0.into());
+        let both_directions = |(a, b): (u32, u32)| {
             [
                 (a as NodeIndex, b as NodeIndex),
                 (b as NodeIndex, a as NodeIndex),
             ]
         };
-        links.into_iter().flat_map(both).collect()
+        links.into_iter().flat_map(both_directions).collect()
     }
 
     /// Puts its lines in order of time; those of one instant keep their order.
     pub(super) fn sort(&mut self) {
-        sort::sort_by_key(&mut self.lines, |line| line.at);
+        sort::sort_by_key(&mut self.lines, |line| line.at_ms);
     }
 
-    /// Returns the number of lines of its scenario that could be missing.
-    pub(super) fn length(&self) -> usize {
-        let room = usize::from(self.seed != SEED) + usize::from(self.topology != 0);
-        room + self.settings.len() + self.lines.len()
+    /// Returns the number of lines of its scenario that shrinking might remove.
+    pub(super) fn removable_line_count(&self) -> usize {
+        let setup = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
+        setup + self.setting_indices.len() + self.lines.len()
     }
 
     /// Returns its commands. The last ones are those of its lines.
     pub(super) fn plan(&self, subject: &Subject) -> Plan {
-        let settings = self.settings.iter().map(|at| subject.settings[*at].clone());
-        let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology]));
-        let nodes = Command::NewMany {
-            count: self.nodes.into(),
+        let settings = self
+            .setting_indices
+            .iter()
+            .map(|index| subject.settings[*index].clone());
+        let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology_index]));
+        let create_nodes = Command::NewMany {
+            count: self.node_count.into(),
             join: None,
         };
-        let room = settings.chain((self.topology != 0).then_some(topology));
-        let room = room.chain([nodes]).map(|command| (SimTime::ZERO, command));
+        let setup = settings.chain((self.topology_index != 0).then_some(topology));
+        let setup = setup
+            .chain([create_nodes])
+            .map(|command| (SimTime::ZERO, command));
         let time = |millis| SimTime::ZERO + Span::from_millis(millis);
-        let of_line = |index: usize| {
+        let timed_commands = |index: usize| {
             let commands = self.commands_of(index, subject).into_iter();
-            commands.map(move |command| (time(self.lines[index].at), command))
+            commands.map(move |command| (time(self.lines[index].at_ms), command))
         };
-        let lines = (0..self.lines.len()).flat_map(of_line);
+        let lines = (0..self.lines.len()).flat_map(timed_commands);
         Plan {
             seed: self.seed,
-            commands: room.chain(lines).collect(),
-            end: time(self.end),
+            commands: setup.chain(lines).collect(),
+            end: time(self.end_ms),
             is_random: true,
         }
     }
 
     /// Returns the commands of a line.
     pub(super) fn commands_of(&self, index: usize, subject: &Subject) -> Vec<Command> {
-        let target = |node| Target::Node(port(node));
+        let target = |node| Target::Node(node_ref(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
             memory,
@@ -233,9 +257,9 @@ impl Case {
                 target: target(node),
                 title: TITLES[title].to_owned(),
             },
-            Action::Repick(every) => {
-                let every = (every > 0).then(|| Span::from_millis(every));
-                Command::Set(Setting::Number(REPICK, period(every)))
+            Action::Repick(period_ms) => {
+                let period_ms = (period_ms > 0).then(|| Span::from_millis(period_ms));
+                Command::Set(Setting::Number(REPICK, period(period_ms)))
             }
             Action::Request(node, value) => Command::Request {
                 target: target(node),
@@ -243,30 +267,32 @@ impl Case {
             },
             Action::Kill(node) => Command::Kill(target(node)),
             Action::Restart(node) => restart(node, Memory::Books),
-            Action::Wipe(node, false) => restart(node, Memory::Blank),
-            Action::Wipe(node, true) => restart(node, Memory::Amnesia),
+            Action::RestartBlank(node) => restart(node, Memory::Blank),
+            Action::RestartWithAmnesia(node) => restart(node, Memory::Amnesia),
             Action::Relink(node) => {
                 let links = self.links().into_iter().filter(|(from, _)| *from == node);
-                link_to(node, links.map(|(_, to)| to))
+                link_command(node, links.map(|(_, to)| to))
             }
             Action::Freeze(node) => Command::Freeze(target(node)),
             Action::Thaw(node) => Command::Thaw(target(node)),
             Action::Partition(side) => {
                 let group = |bit| {
-                    let nodes = (0..self.nodes).filter(|node| side >> node & 1 == bit);
-                    nodes.map(port).collect()
+                    let nodes = (0..self.node_count).filter(|node| side >> node & 1 == bit);
+                    nodes.map(node_ref).collect()
                 };
                 Command::Partition(vec![group(side & 1), group(!side & 1)])
             }
-            Action::Cut(from, to) => Command::Cut(link((from, to))),
+            Action::Cut(from, to) => Command::Cut(link_ref((from, to))),
             Action::Heal => Command::Heal(None),
-            Action::Messages(messages) => Command::Intercept {
-                messages: (messages.first, messages.first + messages.count - 1),
-                link: link(messages.link),
-                action: match messages.fate {
-                    Fate::Lost => MessageAction::Drop,
-                    Fate::Duplicated => MessageAction::Duplicate,
-                    Fate::Delayed(by) => MessageAction::Delay(Span::from_millis(by)),
+            Action::Messages(fault) => Command::Intercept {
+                messages: (fault.first, fault.first + fault.count - 1),
+                link: link_ref(fault.link),
+                action: match fault.interception {
+                    Interception::Lost => MessageAction::Drop,
+                    Interception::Duplicated => MessageAction::Duplicate,
+                    Interception::Delayed(delay_ms) => {
+                        MessageAction::Delay(Span::from_millis(delay_ms))
+                    }
                 },
             },
         }]
@@ -275,15 +301,18 @@ impl Case {
     /// Returns the commands by which a node joins after so many others. An introducer would greet it with a message of its own.
     fn join_commands(
         &self,
-        earlier: NodeIndex,
+        earlier_joins: NodeIndex,
         peer: NodeIndex,
         subject: &Subject,
     ) -> Vec<Command> {
-        let (newcomer, name) = match earlier {
-            0 => (self.nodes, "newcomer".to_owned()),
-            _ => (self.nodes + earlier, format!("newcomer{}", earlier + 1)),
+        let (newcomer, name) = match earlier_joins {
+            0 => (self.node_count, "newcomer".to_owned()),
+            _ => (
+                self.node_count + earlier_joins,
+                format!("newcomer{}", earlier_joins + 1),
+            ),
         };
-        let peers = if subject.is_about_members() {
+        let peers = if subject.asks_for_members() {
             0..newcomer
         } else {
             peer..peer + 1
@@ -295,15 +324,16 @@ impl Case {
                 book: None,
                 join: None,
             },
-            link_to(newcomer, peers),
+            link_command(newcomer, peers),
         ]
     }
 
     fn lag_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
-        let new_link = (!self.links().contains(&ends)).then(|| link_to(ends.0, [ends.1]));
+        let (one, other) = ends;
+        let new_link = (!self.links().contains(&ends)).then(|| link_command(one, [other]));
         let scope = Scope::Link(LinkRef {
             both_ways: true,
-            ..link(ends)
+            ..link_ref(ends)
         });
         let lag = Command::Links(
             LinkSetting::Latency(Some(Latency::Constant(latency))),
@@ -316,15 +346,15 @@ impl Case {
     pub(super) fn has_only_brief_faults(&self, round_ms: u64) -> bool {
         self.lines.iter().all(|line| match line.action {
             Action::Messages(MessageFault {
-                fate: Fate::Lost,
+                interception: Interception::Lost,
                 count,
                 ..
             }) => count == 1,
             Action::Messages(MessageFault {
-                fate: Fate::Delayed(by),
+                interception: Interception::Delayed(delay_ms),
                 count,
                 ..
-            }) => count == 1 && by <= round_ms,
+            }) => count == 1 && delay_ms <= round_ms,
             _ => true,
         })
     }

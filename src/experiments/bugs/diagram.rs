@@ -30,9 +30,9 @@ impl Search {
     /// Returns the space-time diagram of a bug with its explanation, as SVG.
     pub(crate) fn diagram(&self, bug: &Bug) -> String {
         let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
-        let plan = file.and_then(|file| Plan::of_file(&file));
+        let plan = file.and_then(|file| Plan::from_file(&file));
         let plan = plan.expect("BUG: the scenario of a bug can be read");
-        let run = Replay::of(&self.subject, &plan, bug.until, &|_| false).room;
+        let run = Replay::run_until(&self.subject, &plan, bug.until, &|_| false).room;
         let story: Vec<_> = bug
             .times
             .iter()

@@ -6,14 +6,14 @@ use crate::base::text::quoted;
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
 
-const COMMENT: &str = "# expect: no bug";
+const PREFIX: &str = "# expect: no bug";
 const WITHIN: &str = " within ";
 
 /// `# expect: no bug`, or `# expect: no bug within 30s`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Expectation {
     /// The time after the last fault or request in which all nodes have to be right.
-    pub(crate) within: Option<Span>,
+    pub(crate) time_limit: Option<Span>,
 }
 
 impl Expectation {
@@ -22,29 +22,29 @@ impl Expectation {
     /// # Errors
     /// One sentence if its time cannot be read.
     pub(crate) fn find(scenario: &str) -> Result<Option<Self>, String> {
-        let mut endings = scenario
+        let mut suffixes = scenario
             .lines()
-            .filter_map(|line| line.trim().strip_prefix(COMMENT));
-        let Some(ending) = endings.find(|ending| ending.is_empty() || ending.starts_with(WITHIN))
+            .filter_map(|line| line.trim().strip_prefix(PREFIX));
+        let Some(suffix) = suffixes.find(|suffix| suffix.is_empty() || suffix.starts_with(WITHIN))
         else {
             return Ok(None);
         };
-        let read = |time: &str| match Moment::parse(time.trim()) {
+        let parse_time = |time: &str| match Moment::parse(time.trim()) {
             Ok(moment) => Ok(moment.at.since(SimTime::ZERO)),
             Err(_) => Err(format!(
-                "{} is no time; write it like {COMMENT}{WITHIN}30s",
+                "{} is no time; write it like {PREFIX}{WITHIN}30s",
                 quoted(time)
             )),
         };
-        let within = ending.strip_prefix(WITHIN).map(read).transpose()?;
-        Ok(Some(Self { within }))
+        let time_limit = suffix.strip_prefix(WITHIN).map(parse_time).transpose()?;
+        Ok(Some(Self { time_limit }))
     }
 }
 
 impl fmt::Display for Expectation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(COMMENT)?;
-        self.within
+        f.write_str(PREFIX)?;
+        self.time_limit
             .map_or(Ok(()), |time| write!(f, "{WITHIN}{time}"))
     }
 }

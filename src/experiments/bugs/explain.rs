@@ -1,16 +1,16 @@
 //! The explanation of a failed run: a few sentences in order of time, about its faults and the messages that matter.
 //!
-//! [`commands`] tells of the faults, and [`events`], [`endless`], [`disagreement`] and [`answers`] of the kinds of bugs, all in the same
+//! [`commands`] narrates the faults, and [`events`], [`endless`], [`disagreement`] and [`answers`] of the kinds of bugs, all in the same
 //! [`words`].
 
 use std::collections::BTreeMap;
 
 use super::expectation::Expectation;
+use super::export::{link_to_run, scenario_lines};
 use super::fairness::living_nodes;
-use super::files::{lines, link};
 use super::plan::Plan;
-use super::replay::{Replay, Step};
-use super::report::{Bug, BugKind, UNREPEATABLE, roughly, scenario};
+use super::replay::{Replay, SentMessage, Step};
+use super::report::{Bug, BugKind, NONDETERMINISM_ADVICE, rough_duration, scenario_text};
 use super::source::Source;
 use super::subject::Subject;
 use super::tables::News;
@@ -29,34 +29,65 @@ mod critical_condition;
 mod disagreement;
 mod endless;
 mod events;
-mod routine;
+mod steady_state;
 mod words;
 
-/// The most messages of a chain that are told.
+/// The most messages of a chain that get a sentence.
 const CHAIN_MAX: usize = 3;
 /// How often the run of a protocol in Rust is repeated, to see whether it stays the same.
-const REPEATS: u32 = 8;
-/// A pause between two sentences is told if it lasts so many rounds.
+const DETERMINISM_CHECKS: u32 = 8;
+/// A pause between two sentences is mentioned if it lasts so many rounds.
 const PAUSE_ROUNDS: u64 = 5;
 
-/// The place of a sentence: its step, and then the number of its message.
-type Key = (usize, u64);
-/// Comes after all messages of a step.
-const AFTER: u64 = u64::MAX;
+/// The place of a sentence among the others.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Position {
+    step: usize,
+    slot: Slot,
+}
+
+/// What a sentence is about, in the order in which the sentences of one step are shown.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Slot {
+    /// The command or the arrival that begins the step.
+    Trigger,
+    /// The message with this number, which is sent in the step.
+    Sending(u64),
+    /// What no longer happens from this step on.
+    Silence,
+    /// What the step does to its node.
+    Effect,
+}
+
+impl Slot {
+    fn in_step(self, step: usize) -> Position {
+        Position { step, slot: self }
+    }
+}
+
+impl Position {
+    fn of_sending(message: &SentMessage) -> Self {
+        Slot::Sending(message.flight.number).in_step(message.step)
+    }
+}
 
 /// An explanation in the making.
-struct Story<'a> {
+///
+/// Its `narrate_*` methods add sentences, and `try_narrate_*` return whether they could. Its `explain_*` methods narrate the way to one
+/// kind of failure, and return the concluding sentence. Its `blame_*` methods note a line of the script, and return words that cite it.
+struct Explainer<'a> {
     replay: &'a Replay,
     what_if: WhatIf<'a>,
     source: Option<Source<'a>>,
     /// The news that the bug is about, the more important first.
-    news: Vec<News>,
-    sentences: BTreeMap<Key, String>,
-    /// The decisive step, and the line of the script that decides in it.
-    decisive: usize,
-    line: Option<usize>,
+    relevant_news: Vec<News>,
+    sentences: BTreeMap<Position, String>,
+    /// The step that causes the bug.
+    decisive_step: usize,
+    /// The line of the script that is to blame in it.
+    blamed_line: Option<usize>,
     /// The sentence that begins with the sending of a message, and goes on to the decisive step.
-    leading_up: Option<Key>,
+    leading_sentence: Option<Position>,
 }
 
 /// A sentence of an explanation.
@@ -66,26 +97,26 @@ struct Sentence {
 }
 
 /// Returns the bug that a plan shows.
-pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
+pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     let replay_failure = || {
-        Replay::of(subject, plan, failure.at, &|replay| {
+        Replay::run_until(subject, plan, failure.at, &|replay| {
             has_reached_symptom(replay, &failure.symptom, subject)
         })
     };
     let replay = replay_failure();
-    let mut story = Story {
+    let mut explainer = Explainer {
         replay: &replay,
-        what_if: WhatIf::of(subject, plan, &replay),
-        source: replay.room.script().map(|script| Source::of(script)),
-        news: Vec::new(),
+        what_if: WhatIf::new(subject, plan, &replay),
+        source: replay.room.script().map(|script| Source::new(script)),
+        relevant_news: Vec::new(),
         sentences: BTreeMap::new(),
-        decisive: replay.steps.len().saturating_sub(1),
-        line: None,
-        leading_up: None,
+        decisive_step: replay.steps.len().saturating_sub(1),
+        blamed_line: None,
+        leading_sentence: None,
     };
-    let conclusion = story.tell_failure(failure, subject);
-    story.tell_commands();
-    let mut opening = vec![story.room_sentence()];
+    let conclusion = explainer.explain_symptom(failure, subject);
+    explainer.narrate_commands();
+    let mut opening = vec![explainer.room_sentence()];
     // Often it is the cause, as with a misspelt field.
     if let Some(Finding { mistake, .. }) = replay.room.script_warnings().first() {
         opening.push(whole(&format!(
@@ -95,12 +126,12 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     }
     // Only a protocol in Rust can do that.
     if subject.rust_protocol.is_some()
-        && (0..REPEATS).any(|_| !replay_failure().has_messages_of(&replay))
+        && (0..DETERMINISM_CHECKS).any(|_| !replay_failure().has_same_messages(&replay))
     {
-        opening.push(UNREPEATABLE.to_owned());
+        opening.push(NONDETERMINISM_ADVICE.to_owned());
     }
     let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.rounds_per_second());
-    let mut sentences = story.in_order(opening, conclusion, pause);
+    let mut sentences = explainer.ordered_sentences(opening, conclusion, pause);
     let until = diagram_end(
         sentences.last().map_or(SimTime::ZERO, |last| last.at),
         failure,
@@ -113,8 +144,8 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         last.at = until;
     }
     let (step, at) = (
-        replay.steps.get(story.decisive),
-        story.time_of(story.decisive),
+        replay.steps.get(explainer.decisive_step),
+        explainer.time_of(explainer.decisive_step),
     );
     let node = step
         .and_then(|step| step.node)
@@ -127,15 +158,15 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
     Bug {
         kind: failure.kind(),
         nodes: replay.room.members().len(),
-        scenario: scenario(
+        scenario: scenario_text(
             &title,
             Some(plan.seed),
-            &lines(plan, &replay.room),
+            &scenario_lines(plan, &replay.room),
             Expectation {
-                within: subject.within,
+                time_limit: subject.time_limit,
             },
         ),
-        link: link(&replay.room, (at, port), until),
+        link: link_to_run(&replay.room, at, port, until),
         times: sentences.iter().map(|sentence| sentence.at).collect(),
         explanation: sentences
             .iter()
@@ -145,7 +176,7 @@ pub(super) fn bug(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
         port,
         entry: step.and_then(|step| Some(step.entries.first()?.0)),
         until,
-        line: story.line,
+        line: explainer.blamed_line,
     }
 }
 
@@ -171,51 +202,54 @@ fn has_reached_symptom(
 }
 
 /// Returns the time up to which a diagram shows a failure whose last sentence is at an instant.
-fn diagram_end(last: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
+fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
     match failure.kind() {
         // A little more shows that nothing helps.
         BugKind::Disagreement | BugKind::WrongAnswers => {
-            last + Span::from_micros(last.as_micros() / 4 + subject.round_ms * 1_000 / 4)
+            last_sentence_at
+                + Span::from_micros(last_sentence_at.as_micros() / 4 + subject.round_ms * 1_000 / 4)
         }
-        BugKind::EndlessMessages => (last + Span::from_millis(subject.round_ms)).min(failure.at),
-        _ => last + Span::from_millis(100),
+        BugKind::EndlessMessages => {
+            (last_sentence_at + Span::from_millis(subject.round_ms)).min(failure.at)
+        }
+        _ => last_sentence_at + Span::from_millis(100),
     }
 }
 
-impl Story<'_> {
-    /// Tells what has led to a failure, and returns the last sentence.
-    fn tell_failure(&mut self, failure: &Failure, subject: &Subject) -> String {
+impl Explainer<'_> {
+    /// Narrates what has led to a failure, and returns the last sentence.
+    fn explain_symptom(&mut self, failure: &Failure, subject: &Subject) -> String {
         match &failure.symptom {
-            Symptom::Mistake { entry } => self.tell_mistake(*entry),
+            Symptom::Mistake { entry } => self.explain_mistake(*entry),
             Symptom::Panic(text) => {
-                let place = subject.place_of_panic.and_then(|latest| latest());
+                let place = subject.panic_location.and_then(|latest| latest());
                 let place = place
                     .map(|place| format!(" at {place}"))
                     .unwrap_or_default();
                 format!(
                     "{}, the code panics{place}: {text}.",
-                    self.tell_last_event(None)
+                    self.narrate_last_event(None)
                 )
             }
-            Symptom::OlderRow(change) => self.tell_older_version(*change),
-            Symptom::Cascade { first, caused } => self.tell_cascade(*first, *caused),
+            Symptom::OlderRow(change) => self.explain_older_version(*change),
+            Symptom::Cascade { first, caused } => self.explain_cascade(*first, *caused),
             Symptom::TooManyInFlight(messages) => {
-                self.tell_growth(*messages, "in flight", failure.at)
+                self.explain_growth(*messages, "in flight", failure.at)
             }
             Symptom::TooManyInRound(messages) => {
-                self.tell_growth(*messages, "in one round", failure.at)
+                self.explain_growth(*messages, "in one round", failure.at)
             }
-            Symptom::BrokenRule(name) => self.tell_broken_rule(name, failure.at, subject),
-            Symptom::BrokenInvariant => self.tell_broken_invariant(failure.at, subject),
-            Symptom::BrokenClaim(rule) => self.tell_broken_claim(*rule),
-            Symptom::Stuck(waited) => self.tell_disagreement(*waited),
-            Symptom::WrongAnswers(waited) => self.tell_wrong_answers(*waited),
-            Symptom::ImpossibleAnswer(wrong) => self.tell_impossible_answer(wrong),
-            Symptom::AnswerMistake => self.tell_answer_mistake(),
-            Symptom::Late(after) if subject.question.is_some() => self.tell_late_answer(*after),
-            Symptom::Late(after) => self.tell_late_favourite(*after),
-            Symptom::Chatter(waited) => self.tell_chatter(*waited),
-            Symptom::BusyTimers(node) => self.tell_busy_timers(*node),
+            Symptom::BrokenRule(name) => self.explain_broken_rule(name, failure.at, subject),
+            Symptom::BrokenInvariant => self.explain_broken_invariant(failure.at, subject),
+            Symptom::BrokenClaim(rule) => self.explain_broken_claim(*rule),
+            Symptom::Stuck(waited) => self.explain_disagreement(*waited),
+            Symptom::WrongAnswers(waited) => self.explain_wrong_answers(*waited),
+            Symptom::ImpossibleAnswer(wrong) => self.explain_impossible_answer(wrong),
+            Symptom::AnswerMistake => self.explain_answer_mistake(),
+            Symptom::Late(after) if subject.question.is_some() => self.explain_late_answer(*after),
+            Symptom::Late(after) => self.explain_late_favourite(*after),
+            Symptom::Chatter(waited) => self.explain_chatter(*waited),
+            Symptom::BusyTimers(node) => self.explain_busy_timers(*node),
         }
     }
 
@@ -227,90 +261,104 @@ impl Story<'_> {
     }
 
     /// Returns the step that a sentence leads to.
-    fn step_of(&self, key: Key) -> usize {
-        let mut before_decision = self.sentences.range(..(self.decisive, 0));
+    fn step_of_sentence(&self, position: Position) -> usize {
+        let mut before_decision = self
+            .sentences
+            .range(..Slot::Trigger.in_step(self.decisive_step));
         let is_last = before_decision
             .next_back()
-            .is_some_and(|(last, _)| *last == key);
-        if is_last && self.leading_up == Some(key) {
-            self.decisive
+            .is_some_and(|(last, _)| *last == position);
+        if is_last && self.leading_sentence == Some(position) {
+            self.decisive_step
         } else {
-            key.0
+            position.step
         }
     }
 
     /// Returns all sentences in order of time, with one more for each long pause between them.
-    fn in_order(&self, opening: Vec<String>, conclusion: String, pause: Span) -> Vec<Sentence> {
+    fn ordered_sentences(
+        &self,
+        opening: Vec<String>,
+        conclusion: String,
+        pause: Span,
+    ) -> Vec<Sentence> {
         let at_start = |text| Sentence {
             at: SimTime::ZERO,
             text,
         };
-        let mut all: Vec<Sentence> = opening.into_iter().map(at_start).collect();
-        let middle = self
+        let mut sentences: Vec<Sentence> = opening.into_iter().map(at_start).collect();
+        let narrated = self
             .sentences
             .iter()
-            .map(|(key, text)| (self.step_of(*key), text.clone()));
-        for (step, text) in middle.chain([(self.decisive, conclusion)]) {
-            let (before, at) = (
-                all.last().map_or(SimTime::ZERO, |last| last.at),
+            .map(|(position, text)| (self.step_of_sentence(*position), text.clone()));
+        for (step, text) in narrated.chain([(self.decisive_step, conclusion)]) {
+            let (previous_at, at) = (
+                sentences.last().map_or(SimTime::ZERO, |last| last.at),
                 self.time_of(step),
             );
-            if at >= before + pause {
-                let text = format!("{} pass.", roughly(at.since(before)));
-                all.push(Sentence { at: before, text });
+            if at >= previous_at + pause {
+                let text = format!("{} pass.", rough_duration(at.since(previous_at)));
+                sentences.push(Sentence {
+                    at: previous_at,
+                    text,
+                });
             }
-            all.push(Sentence {
-                at: at.max(before),
+            sentences.push(Sentence {
+                at: at.max(previous_at),
                 text,
             });
         }
-        all
+        sentences
     }
 
-    /// Tells of a message, and of so many `more` that share its fate. With those it replaces an earlier sentence about it.
-    fn tell_message(&mut self, number: u64, more: u64) {
-        let Some(sent) = self.replay.message(number) else {
+    /// Narrates a message, and the number of its `repeats` that the same fault hits. With those it replaces an
+    /// earlier sentence about it.
+    fn narrate_message(&mut self, number: u64, repeats: u64) {
+        let Some(message) = self.replay.original_message(number) else {
             return;
         };
         let sentence = format!(
             "{}{}.",
-            self.sending_clause(sent),
-            self.fault_clause(sent, more).unwrap_or_default()
+            self.sending_clause(message),
+            self.fault_clause(message, repeats).unwrap_or_default()
         );
-        let key = (sent.step, sent.flight.number);
-        if more > 0 || !self.sentences.contains_key(&key) {
-            self.sentences.insert(key, sentence);
+        let position = Position::of_sending(message);
+        if repeats > 0 || !self.sentences.contains_key(&position) {
+            self.sentences.insert(position, sentence);
         }
     }
 
-    /// Tells of a message and the last ones that caused it.
-    fn tell_chain(&mut self, mut number: u64, most: usize) {
-        for _ in 0..most {
-            self.tell_message(number, 0);
-            let Some(sent) = self.replay.message(number) else {
+    /// Narrates a message and the last ones that caused it.
+    fn narrate_chain(&mut self, mut number: u64, messages_max: usize) {
+        for _ in 0..messages_max {
+            self.narrate_message(number, 0);
+            let Some(message) = self.replay.original_message(number) else {
                 return;
             };
-            number = sent.flight.parent;
+            number = message.flight.parent;
         }
     }
 
-    /// Tells how a node has learned some news, before a step.
-    fn tell_path(&mut self, mut node: NodeId, news: News, mut before: usize) {
+    /// Narrates how a node has learned some news, before a step.
+    fn narrate_path_of_news(&mut self, mut node: NodeId, news: News, mut before_step: usize) {
         for _ in 0..CHAIN_MAX {
             let has_learned = |step: &Step| {
-                step.node == Some(node) && step.learned().any(|learned| learned == news)
+                step.node == Some(node) && step.learned_news().any(|learned| learned == news)
             };
-            let Some(step) = self.replay.steps[..before].iter().rposition(has_learned) else {
-                return;
-            };
-            let Some(sent) = self.replay.steps[step]
-                .arrived
-                .and_then(|number| self.replay.message(number))
+            let Some(step) = self.replay.steps[..before_step]
+                .iter()
+                .rposition(has_learned)
             else {
                 return;
             };
-            self.tell_message(sent.flight.number, 0);
-            (node, before) = (sent.from, step);
+            let Some(message) = self.replay.steps[step]
+                .arrived_number
+                .and_then(|number| self.replay.original_message(number))
+            else {
+                return;
+            };
+            self.narrate_message(message.flight.number, 0);
+            (node, before_step) = (message.from, step);
         }
     }
 

@@ -12,8 +12,8 @@ pub(super) const HOPS_MAX: u8 = 8;
 /// Returns the nodes that are not dead.
 pub(super) fn living_nodes(run: &Simulation) -> Vec<NodeId> {
     let members = run.members().iter();
-    let running = members.filter(|(_, member)| member.status != Status::Dead);
-    running.map(|(id, _)| id).collect()
+    let living = members.filter(|(_, member)| member.status != Status::Dead);
+    living.map(|(id, _)| id).collect()
 }
 
 /// Returns whether the faults are over, and a short chain of peers leads from each running node to each other.
@@ -21,10 +21,10 @@ pub(super) fn has_to_agree(run: &Simulation) -> bool {
     let nodes = living_nodes(run);
     let reaches_all = |from: &NodeId| {
         let mut unreached: Vec<NodeId> = nodes.iter().copied().filter(|id| id != from).collect();
-        let mut next = VecDeque::from([(*from, 0)]);
-        while let Some((node, hops)) = next.pop_front().filter(|(_, hops)| *hops < HOPS_MAX) {
+        let mut frontier = VecDeque::from([(*from, 0)]);
+        while let Some((node, hops)) = frontier.pop_front().filter(|(_, hops)| *hops < HOPS_MAX) {
             let peers = unreached.extract_if(.., |peer| run.can_tell(node, *peer));
-            next.extend(peers.map(|peer| (peer, hops + 1)));
+            frontier.extend(peers.map(|peer| (peer, hops + 1)));
         }
         unreached.is_empty()
     };

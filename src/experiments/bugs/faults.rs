@@ -29,7 +29,7 @@ impl Fault {
         Loss, Duplicate, Reorder, Partition, Freeze, Restart, Amnesia, Crash, Join, Lag,
     ];
 
-    fn named(name: &str) -> Option<Self> {
+    fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|fault| fault.name() == name)
     }
 
@@ -47,7 +47,7 @@ impl Fault {
 pub struct Faults {
     preset: Preset,
     /// The bits of the kinds that were chosen by name.
-    named: u16,
+    named_bits: u16,
 }
 
 /// A set whose kinds depend on the question of the script.
@@ -98,29 +98,30 @@ impl Faults {
     /// # Errors
     /// One sentence if a name is unknown.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let all = joined(&Self::NAMES, "and");
+        let all_names = joined(&Self::NAMES, "and");
         let text = text.to_ascii_lowercase();
         let mut words = text
             .split([',', ' '])
             .filter(|word| !word.is_empty())
             .peekable();
         if words.peek().is_none() {
-            return Err(format!("name some of the faults {all}, or {NONE}"));
+            return Err(format!("name some of the faults {all_names}, or {NONE}"));
         }
         let mut faults = Self {
             preset: Preset::None,
-            named: 0,
+            named_bits: 0,
         };
         for word in words {
-            match (word, Fault::named(word)) {
-                (_, Some(fault)) => faults.named |= fault.bit(),
+            match (word, Fault::from_name(word)) {
+                (_, Some(fault)) => faults.named_bits |= fault.bit(),
                 ("all", _) => faults.preset = Preset::All,
                 (NONE, _) => {}
                 _ => {
-                    let near = nearest(word, Self::NAMES.into_iter());
-                    let advice = near.map_or(format!("there are {all}"), |near| {
-                        format!("did you mean {near}?")
-                    });
+                    let nearest_name = nearest(word, Self::NAMES.into_iter());
+                    let advice = nearest_name
+                        .map_or(format!("there are {all_names}"), |nearest_name| {
+                            format!("did you mean {nearest_name}?")
+                        });
                     return Err(format!("there is no fault {}; {advice}", printable(word)));
                 }
             }
@@ -134,7 +135,7 @@ impl Faults {
         let kinds = self.preset.kinds(question).iter();
         Self {
             preset: Preset::None,
-            named: kinds.fold(self.named, |bits, fault| bits | fault.bit()),
+            named_bits: kinds.fold(self.named_bits, |bits, fault| bits | fault.bit()),
         }
     }
 
@@ -148,12 +149,12 @@ impl Faults {
     #[must_use]
     pub fn toggled(self, name: &str) -> Self {
         let mut toggled = self.resolved(None);
-        toggled.named ^= Fault::named(name).map_or(0, Fault::bit);
+        toggled.named_bits ^= Fault::from_name(name).map_or(0, Fault::bit);
         toggled
     }
 
     pub(super) fn kinds(self) -> impl Iterator<Item = Fault> {
-        let bits = self.resolved(None).named;
+        let bits = self.resolved(None).named_bits;
         Fault::ALL
             .into_iter()
             .filter(move |fault| bits & fault.bit() != 0)

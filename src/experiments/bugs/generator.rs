@@ -3,8 +3,8 @@
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
 use super::case::{
-    Action, COMPLETE, Case, Fate, LINE, Line, MessageFault, NodeIndex, TITLES, TOPOLOGIES,
-    join_count,
+    Action, COMPLETE_INDEX, Case, Interception, LINE_INDEX, MessageFault, NodeIndex, ScenarioLine,
+    TITLES, TOPOLOGIES, join_count,
 };
 use super::fairness::HOPS_MAX;
 use super::faults::{Fault, Faults};
@@ -23,46 +23,48 @@ const LINES_MAX: u64 = 200;
 /// The most requests of a run.
 const REQUESTS_MAX: u64 = 40;
 /// The most nodes of a room in which everyone is everyone's peer.
-const COMPLETE_MAX: NodeIndex = 7;
+const COMPLETE_NODES_MAX: NodeIndex = 7;
 
 /// A sequence of random draws.
 #[derive(Clone, Debug)]
 pub(super) struct Draws {
     stream: Stream,
-    drawn: u64,
+    count: u64,
 }
 
 impl Draws {
     pub(super) fn new(seed: Seed, number: u64) -> Self {
         let stream = Stream::new(seed, Purpose::Seed, 1).inner(number);
-        Self { stream, drawn: 0 }
+        Self { stream, count: 0 }
     }
 
     fn bits(&mut self) -> u64 {
-        self.drawn += 1;
-        self.stream.draw(self.drawn).bits()
+        self.count += 1;
+        self.stream.draw(self.count).bits()
     }
 
-    pub(super) fn between(&mut self, least: u64, most: u64) -> u64 {
-        least + self.bits() % (most.max(least) - least + 1)
+    /// Returns a number in a range that includes both ends.
+    pub(super) fn between(&mut self, min: u64, max: u64) -> u64 {
+        min + self.bits() % (max.max(min) - min + 1)
     }
 
-    pub(super) fn one_in(&mut self, many: u64) -> bool {
-        self.between(1, many) == 1
+    /// Returns true once in so many draws, on average.
+    pub(super) fn one_in(&mut self, odds: u64) -> bool {
+        self.between(1, odds) == 1
     }
 
     pub(super) fn pick<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.between(1, items.len() as u64) as usize - 1]
     }
 
-    /// Returns a number from 1 to `most`, small ones more often.
-    fn mostly_small(&mut self, most: u64) -> u64 {
-        let most = self.between(1, most);
-        self.between(1, most)
+    /// Returns a number from 1 to `max`, small ones more often.
+    fn mostly_small(&mut self, max: u64) -> u64 {
+        let max = self.between(1, max);
+        self.between(1, max)
     }
 
     /// Returns the seed of a room; often the one that needs no line.
-    pub(super) fn seed(&mut self) -> Seed {
+    pub(super) fn room_seed(&mut self) -> Seed {
         if self.one_in(2) {
             SEED
         } else {
@@ -71,122 +73,126 @@ impl Draws {
     }
 
     /// Returns a topology in which no two of so many nodes are too far apart, and messages not too many.
-    pub(super) fn topology(&mut self, subject: &Subject, nodes: NodeIndex) -> usize {
-        if subject.is_about_members() {
+    pub(super) fn topology_index(&mut self, subject: &Subject, node_count: NodeIndex) -> usize {
+        if subject.asks_for_members() {
             // Up to three nodes all know all anyway.
-            return if nodes > 3 { COMPLETE } else { 0 };
+            return if node_count > 3 { COMPLETE_INDEX } else { 0 };
         }
         loop {
             // Sparse rooms show most bugs, because no other path makes up for them.
-            let most = self.pick(&[2, TOPOLOGIES.len() as u64 - 1]);
-            let index = self.between(0, most) as usize;
+            let max = self.pick(&[2, TOPOLOGIES.len() as u64 - 1]);
+            let index = self.between(0, max) as usize;
             let fits = match TOPOLOGIES[index] {
-                Topology::Line => nodes <= HOPS_MAX + 1,
-                Topology::Ring => nodes <= 2 * HOPS_MAX + 1,
-                Topology::Complete => nodes <= COMPLETE_MAX,
-                Topology::Tree | Topology::Grid => nodes <= 25,
+                Topology::Line => node_count <= HOPS_MAX + 1,
+                Topology::Ring => node_count <= 2 * HOPS_MAX + 1,
+                Topology::Complete => node_count <= COMPLETE_NODES_MAX,
+                Topology::Tree | Topology::Grid => node_count <= 25,
                 _ => true,
             };
             if fits {
-                return if nodes == 2 { 0 } else { index };
+                return if node_count == 2 { 0 } else { index };
             }
         }
     }
 }
 
 /// Returns the case of a search's run with that number.
-pub(super) fn numbered(subject: &Subject, faults: Faults, seed: Seed, run: u64) -> Case {
-    let mut draws = Draws::new(seed, run);
-    let (least, most) = match (run, draws.between(1, 100)) {
+pub(super) fn case_of_run(subject: &Subject, faults: Faults, seed: Seed, run_number: u64) -> Case {
+    let mut draws = Draws::new(seed, run_number);
+    let (min, max) = match (run_number, draws.between(1, 100)) {
         (..10, _) => (2, 2),
         (10..50, _) => (2, 3),
         (50..120, _) => (3, 5),
         (_, ..=65) => (2, 5),
         (_, 66..=88) => (5, 8),
         (_, 89..=97) => (8, 13),
-        _ => (13, subject.nodes.into()),
+        _ => (13, subject.nodes_max.into()),
     };
-    let nodes = (draws.between(least, most) as NodeIndex).min(subject.nodes);
+    let node_count = (draws.between(min, max) as NodeIndex).min(subject.nodes_max);
     let kinds: Vec<Fault> = faults.kinds().collect();
-    drawn(subject, &kinds, nodes, &mut draws)
+    random_case(subject, &kinds, node_count, &mut draws)
 }
 
 /// Returns a case with so many nodes, and some of these faults.
-pub(super) fn drawn(
+pub(super) fn random_case(
     subject: &Subject,
     faults: &[Fault],
-    nodes: NodeIndex,
+    node_count: NodeIndex,
     draws: &mut Draws,
 ) -> Case {
-    let mut settings: Vec<usize> = (0..subject.settings.len()).collect();
-    if draws.one_in(8) && nodes <= COMPLETE_MAX {
-        settings.retain(|setting| Some(*setting) != subject.sparse);
+    let mut setting_indices: Vec<usize> = (0..subject.settings.len()).collect();
+    if draws.one_in(8) && node_count <= COMPLETE_NODES_MAX {
+        setting_indices.retain(|setting| Some(*setting) != subject.no_new_peers_index);
     }
     // Long runs are cheap in the smallest rooms.
-    let rounds = if nodes <= 5 && draws.one_in(if nodes == 2 { 3 } else { 6 }) {
+    let rounds = if node_count <= 5 && draws.one_in(if node_count == 2 { 3 } else { 6 }) {
         draws.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS
     } else {
         draws.pick(&[2, 3, 4, 6, 8, 12])
     };
-    let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(nodes));
+    let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(node_count));
     let mut case = Case {
-        seed: draws.seed(),
-        settings,
-        topology: draws.topology(subject, nodes),
-        nodes,
+        seed: draws.room_seed(),
+        setting_indices,
+        topology_index: draws.topology_index(subject, node_count),
+        node_count,
         lines: Vec::new(),
-        end: rounds * subject.round_ms,
+        end_ms: rounds * subject.round_ms,
     };
     // Here only a slow shortcut brings the ends within the hops of a rumor, so the copy that arrives first may have too few left.
-    let is_too_long = faults.contains(&Fault::Lag)
-        && nodes > HOPS_MAX + 1
-        && !subject.is_about_members()
+    let is_line_beyond_ttl = faults.contains(&Fault::Lag)
+        && node_count > HOPS_MAX + 1
+        && !subject.asks_for_members()
         && draws.one_in(2);
-    if is_too_long {
-        (case.nodes, case.topology) = (HOPS_MAX + 2, LINE);
+    if is_line_beyond_ttl {
+        (case.node_count, case.topology_index) = (HOPS_MAX + 2, LINE_INDEX);
     }
-    let mut draft = Draft::of(subject, case, draws);
-    if is_too_long {
-        draft.add_slow_shortcut();
+    let mut builder = CaseBuilder::new(subject, case, draws);
+    if is_line_beyond_ttl {
+        builder.add_slow_shortcut();
     }
-    let share = draft.draws.pick(&[1, 2, 2, 3, 4]);
+    let odds_of_each_fault = builder.draws.pick(&[1, 2, 2, 3, 4]);
     for fault in faults {
-        if draft.draws.one_in(share) {
-            draft.add_many(*fault);
+        if builder.draws.one_in(odds_of_each_fault) {
+            builder.add_faults(*fault);
         }
     }
-    draft.add_all_news();
-    draft.finish()
+    builder.add_all_news();
+    builder.finish()
 }
 
-/// A case to which lines are added.
-pub(super) struct Draft<'a> {
+/// A case to which random lines are added. Its times are in milliseconds.
+pub(super) struct CaseBuilder<'a> {
     case: Case,
     draws: &'a mut Draws,
     subject: &'a Subject,
-    round: u64,
+    round_ms: u64,
     /// The links on which messages are likely.
     links: Vec<(NodeIndex, NodeIndex)>,
     /// The node that gets most new favourites, requests and faults.
-    busy: NodeIndex,
+    favoured_node: NodeIndex,
 }
 
-impl<'a> Draft<'a> {
-    pub(super) fn of(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
-        let nodes = case.nodes;
+impl<'a> CaseBuilder<'a> {
+    pub(super) fn new(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
+        let node_count = case.node_count;
         // A script may also write to a node that it has only heard of.
-        let links = if subject.finds_peers || nodes <= 5 && draws.one_in(8) {
-            let others = |a| (0..nodes).filter(move |b| a != *b).map(move |b| (a, b));
-            (0..nodes).flat_map(others).collect()
+        let links = if subject.finds_peers || node_count <= 5 && draws.one_in(8) {
+            let others = |a| {
+                (0..node_count)
+                    .filter(move |b| a != *b)
+                    .map(move |b| (a, b))
+            };
+            (0..node_count).flat_map(others).collect()
         } else {
             case.links()
         };
         Self {
-            busy: draws.between(1, nodes.into()) as NodeIndex - 1,
+            favoured_node: draws.between(1, node_count.into()) as NodeIndex - 1,
             case,
             draws,
             subject,
-            round: subject.round_ms,
+            round_ms: subject.round_ms,
             links,
         }
     }
@@ -196,56 +202,58 @@ impl<'a> Draft<'a> {
         self.case
     }
 
-    fn add(&mut self, at: u64, action: Action) {
-        self.case.lines.push(Line { at, action });
+    fn add(&mut self, at_ms: u64, action: Action) {
+        self.case.lines.push(ScenarioLine { at_ms, action });
     }
 
     fn pick_node(&mut self) -> NodeIndex {
         if self.draws.one_in(2) {
-            self.busy
+            self.favoured_node
         } else {
-            self.draws.between(1, self.case.nodes.into()) as NodeIndex - 1
+            self.draws.between(1, self.case.node_count.into()) as NodeIndex - 1
         }
     }
 
-    /// Returns a span up to `most`, in steps that are fine enough for races between messages.
-    fn pick_span(&mut self, most: u64) -> u64 {
-        let step = if self.round >= 500 { 50 } else { 1 };
-        self.draws.between(0, most / step) * step
+    /// Returns a span up to `max`, in steps that are fine enough for races between messages.
+    fn pick_span(&mut self, max: u64) -> u64 {
+        let step = if self.round_ms >= 500 { 50 } else { 1 };
+        self.draws.between(0, max / step) * step
     }
 
     /// Returns an instant; often one close to another command, where races are.
     fn pick_instant(&mut self) -> u64 {
-        let times = self.case.lines.iter().map(|line| line.at);
-        let times: Vec<u64> = times.filter(|at| *at > 0).collect();
+        let times = self.case.lines.iter().map(|line| line.at_ms);
+        let times: Vec<u64> = times.filter(|at_ms| *at_ms > 0).collect();
         if times.is_empty() || self.draws.one_in(2) {
-            let most = self
+            let max = self
                 .draws
-                .pick(&[self.case.end.min(3 * self.round), self.case.end]);
-            return self.pick_span(most);
+                .pick(&[self.case.end_ms.min(3 * self.round_ms), self.case.end_ms]);
+            return self.pick_span(max);
         }
-        let (other, most) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
-        let apart = self.pick_span(self.round / most);
+        let (anchor, divisor) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
+        let offset = self.pick_span(self.round_ms / divisor);
         if self.draws.one_in(3) {
-            other.saturating_sub(apart)
+            anchor.saturating_sub(offset)
         } else {
-            other + apart
+            anchor + offset
         }
     }
 
     /// Returns the beginning and the end of an outage.
     fn pick_outage(&mut self) -> (u64, u64) {
-        let (from, end) = (self.pick_instant(), self.case.end);
+        let (from, end) = (self.pick_instant(), self.case.end_ms);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
-        if end >= LONG_ROUNDS * self.round && self.draws.one_in(3) {
+        if end >= LONG_ROUNDS * self.round_ms && self.draws.one_in(3) {
             return (
-                self.pick_span(self.round / 2),
+                self.pick_span(self.round_ms / 2),
                 end - self.pick_span(end / 2),
             );
         }
-        let most = self.draws.pick(&[self.round / 4, 2 * self.round, end, end]);
-        let until = from + self.pick_span(most);
-        (from, until.min(end.max(from) + self.round))
+        let max = self
+            .draws
+            .pick(&[self.round_ms / 4, 2 * self.round_ms, end, end]);
+        let until = from + self.pick_span(max);
+        (from, until.min(end.max(from) + self.round_ms))
     }
 
     /// Adds a new favourite, or a request if the script has a question and takes any.
@@ -261,36 +269,37 @@ impl<'a> Draft<'a> {
         if self.subject.question.is_none() {
             return self.add_favourites();
         }
-        let many = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
-        for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, many]) {
+        let large_count = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
+        for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, large_count]) {
             self.add_news();
         }
     }
 
     fn add_request(&mut self, question: Question) {
-        let (at, node) = (self.pick_instant(), self.pick_node());
+        let (at_ms, node) = (self.pick_instant(), self.pick_node());
         let value = match question {
             // Equal values show a counter that takes them for duplicates.
             Question::Sum => self.draws.between(1, 5),
             // A set refuses a value that it has had. Values of one digit sort differently as texts.
             _ => self.draws.between(2, 99),
         };
-        self.add(at, Action::Request(node, value as u32));
+        self.add(at_ms, Action::Request(node, value as u32));
     }
 
     fn add_favourite(&mut self) {
-        let (at, node) = (self.pick_instant(), self.pick_node());
+        let (at_ms, node) = (self.pick_instant(), self.pick_node());
         let title = self.draws.between(1, TITLES.len() as u64) as usize - 1;
-        self.add(at, Action::Book(node, title));
+        self.add(at_ms, Action::Book(node, title));
     }
 
     fn add_favourites(&mut self) {
         if self.draws.one_in(8) {
             let (from, until) = self.pick_outage();
-            let every = (self.round / self.draws.pick(&[1, 2, 4, 10])).max(100);
+            let period_ms = (self.round_ms / self.draws.pick(&[1, 2, 4, 10])).max(100);
             // The first comes after a whole period.
-            let until = (until + 2 * every).min(from + every * 300 / u64::from(self.case.nodes));
-            self.add(from, Action::Repick(every));
+            let until = (until + 2 * period_ms)
+                .min(from + period_ms * 300 / u64::from(self.case.node_count));
+            self.add(from, Action::Repick(period_ms));
             return self.add(until, Action::Repick(0));
         }
         for _ in 0..self.draws.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
@@ -299,15 +308,15 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds one fault.
-    pub(super) fn add_one(&mut self, fault: Fault) {
+    pub(super) fn add_fault(&mut self, fault: Fault) {
         let (node, (from, until)) = (self.pick_node(), self.pick_outage());
-        let (begin, end) = match fault {
+        let (first_action, last_action) = match fault {
             Fault::Loss | Fault::Duplicate | Fault::Reorder => {
-                let (link, most) = (self.draws.pick(&self.links), self.guess_messages_on_link());
-                let first = self.draws.mostly_small(most);
-                let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, most]);
+                let (link, max) = (self.draws.pick(&self.links), self.guess_messages_on_link());
+                let first = self.draws.mostly_small(max);
+                let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, max]);
                 let count = if self.is_brief(fault) { 1 } else { count };
-                return self.add_messages(fault, link, first, count);
+                return self.add_message_fault(fault, link, first, count);
             }
             Fault::Crash => return self.add_crash(from, node),
             Fault::Join => return self.add_join(from, node),
@@ -320,20 +329,22 @@ impl<'a> Draft<'a> {
                 (Action::Cut(from, to), Action::Heal)
             }
             Fault::Partition => {
-                let all = u64::MAX >> (u64::BITS - u32::from(self.case.nodes));
-                let any = self.draws.between(1, all - 1);
-                let side = self.draws.pick(&[1 << node, (1 << node.max(1)) - 1, any]);
+                let all_nodes = u64::MAX >> (u64::BITS - u32::from(self.case.node_count));
+                let random_side = self.draws.between(1, all_nodes - 1);
+                let side = self
+                    .draws
+                    .pick(&[1 << node, (1 << node.max(1)) - 1, random_side]);
                 (Action::Partition(side), Action::Heal)
             }
             Fault::Freeze => (Action::Freeze(node), Action::Thaw(node)),
             Fault::Restart => (Action::Kill(node), Action::Restart(node)),
-            Fault::Amnesia => (
-                Action::Kill(node),
-                Action::Wipe(node, !self.draws.one_in(3)),
-            ),
+            Fault::Amnesia if self.draws.one_in(3) => {
+                (Action::Kill(node), Action::RestartBlank(node))
+            }
+            Fault::Amnesia => (Action::Kill(node), Action::RestartWithAmnesia(node)),
         };
-        self.add(from, begin);
-        self.add(until, end);
+        self.add(from, first_action);
+        self.add(until, last_action);
         if fault == Fault::Amnesia {
             self.add(until, Action::Relink(node));
         }
@@ -341,40 +352,40 @@ impl<'a> Draft<'a> {
 
     /// Returns whether a fault may hit only single messages, and those briefly. A failure detector takes more for a crash.
     fn is_brief(&self, fault: Fault) -> bool {
-        self.subject.is_about_members() && fault != Fault::Duplicate
+        self.subject.asks_for_members() && fault != Fault::Duplicate
     }
 
     /// Adds a crash for good, unless the other nodes could not reach each other then.
-    fn add_crash(&mut self, at: u64, node: NodeIndex) {
+    fn add_crash(&mut self, at_ms: u64, node: NodeIndex) {
         let is_killed = |other: &NodeIndex| {
             self.case
                 .lines
                 .iter()
                 .any(|line| line.action == Action::Kill(*other))
         };
-        let mut unreached: Vec<NodeIndex> = (0..self.case.nodes)
+        let mut unreached: Vec<NodeIndex> = (0..self.case.node_count)
             .filter(|other| *other != node && !is_killed(other))
             .collect();
-        let fewest = if self.subject.is_about_members() {
+        let survivors_min = if self.subject.asks_for_members() {
             1
         } else {
             2
         };
-        if unreached.len() < fewest {
+        if unreached.len() < survivors_min {
             return;
         }
-        let (links, mut next) = (self.case.links(), vec![unreached.remove(0)]);
-        while let Some(reached) = next.pop() {
-            next.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
+        let (links, mut frontier) = (self.case.links(), vec![unreached.remove(0)]);
+        while let Some(reached) = frontier.pop() {
+            frontier.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
         }
         if unreached.is_empty() {
-            self.add(at, Action::Kill(node));
+            self.add(at_ms, Action::Kill(node));
         }
     }
 
-    fn add_join(&mut self, at: u64, peer: NodeIndex) {
-        if self.case.nodes + join_count(&self.case.lines) < self.subject.nodes {
-            self.add(at, Action::Join(peer));
+    fn add_join(&mut self, at_ms: u64, peer: NodeIndex) {
+        if self.case.node_count + join_count(&self.case.lines) < self.subject.nodes_max {
+            self.add(at_ms, Action::Join(peer));
         }
     }
 
@@ -387,24 +398,24 @@ impl<'a> Draft<'a> {
             .any(|line| matches!(line.action, Action::Lag(..)))
         {
             let quarters = self.draws.between(1, 3);
-            self.add(0, Action::Lag(link, quarters * self.round / 4));
+            self.add(0, Action::Lag(link, quarters * self.round_ms / 4));
         }
     }
 
     /// Adds a slow link between two nodes of a line that are not neighbours.
     fn add_slow_shortcut(&mut self) {
-        let last = u64::from(self.case.nodes) - 1;
+        let last = u64::from(self.case.node_count) - 1;
         let from = self.draws.between(0, last - 2);
         let to = from + 1 + self.draws.mostly_small(last - from - 1);
         self.add_lag((from as NodeIndex, to as NodeIndex));
     }
 
     /// Adds a few faults of a kind, or for messages sometimes a share of all.
-    fn add_many(&mut self, fault: Fault) {
-        let is_of_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
-        if !is_of_messages || self.is_brief(fault) || self.draws.one_in(2) {
+    fn add_faults(&mut self, fault: Fault) {
+        let hits_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
+        if !hits_messages || self.is_brief(fault) || self.draws.one_in(2) {
             for _ in 0..self.draws.pick(&[1, 1, 2, 3]) {
-                self.add_one(fault);
+                self.add_fault(fault);
             }
             return;
         }
@@ -421,9 +432,9 @@ impl<'a> Draft<'a> {
         // Long storms come in bursts, which need fewer lines.
         let burst = expected.div_ceil(LINES_MAX).max(1);
         for link in self.links.clone() {
-            for nth in (first..=last).step_by(burst as usize) {
+            for number_on_link in (first..=last).step_by(burst as usize) {
                 if self.draws.between(1, 100) <= percent {
-                    self.add_messages(fault, link, nth, burst);
+                    self.add_message_fault(fault, link, number_on_link, burst);
                 }
             }
         }
@@ -431,31 +442,44 @@ impl<'a> Draft<'a> {
 
     /// Returns a guess at the number of messages on a link during the time with faults.
     fn guess_messages_on_link(&mut self) -> u64 {
-        let rounds = (self.case.end / self.round).max(2);
-        let nodes = u64::from(self.case.nodes);
+        let rounds = (self.case.end_ms / self.round_ms).max(2);
+        let node_count = u64::from(self.case.node_count);
         self.draws
-            .pick(&[nodes, rounds, 2 * rounds, nodes * rounds])
+            .pick(&[node_count, rounds, 2 * rounds, node_count * rounds])
     }
 
-    fn add_messages(&mut self, fault: Fault, link: (NodeIndex, NodeIndex), first: u64, count: u64) {
-        let fate = match fault {
-            Fault::Loss => Fate::Lost,
-            Fault::Duplicate => Fate::Duplicated,
-            _ if self.is_brief(fault) => {
-                Fate::Delayed(self.pick_span(self.round / 2).max(self.round / 8).max(1))
-            }
+    fn add_message_fault(
+        &mut self,
+        fault: Fault,
+        link: (NodeIndex, NodeIndex),
+        first: u64,
+        count: u64,
+    ) {
+        let interception = match fault {
+            Fault::Loss => Interception::Lost,
+            Fault::Duplicate => Interception::Duplicated,
+            _ if self.is_brief(fault) => Interception::Delayed(
+                self.pick_span(self.round_ms / 2)
+                    .max(self.round_ms / 8)
+                    .max(1),
+            ),
             _ => {
-                let most = [self.round / 4, self.round, 3 * self.round, self.case.end];
-                let most = self.draws.pick(&most);
-                Fate::Delayed(self.pick_span(most) + 50)
+                let max = [
+                    self.round_ms / 4,
+                    self.round_ms,
+                    3 * self.round_ms,
+                    self.case.end_ms,
+                ];
+                let max = self.draws.pick(&max);
+                Interception::Delayed(self.pick_span(max) + 50)
             }
         };
-        let messages = MessageFault {
+        let message_fault = MessageFault {
             link,
             first,
             count,
-            fate,
+            interception,
         };
-        self.add(0, Action::Messages(messages));
+        self.add(0, Action::Messages(message_fault));
     }
 }

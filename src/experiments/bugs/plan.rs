@@ -18,7 +18,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub(super) fn of_file(file: &ScenarioFile) -> Result<Self, String> {
+    pub(super) fn from_file(file: &ScenarioFile) -> Result<Self, String> {
         let run = file.begin(None, &[]).map_err(|e| e.to_string())?;
         if run.is_open_ended() {
             return Err("a command comes after run until; give it a time, like at 5s".to_owned());

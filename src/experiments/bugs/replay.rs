@@ -1,13 +1,11 @@
-//! A failed run once more, event by event, with all that an explanation needs: each message with its end, and the calls of the script.
+//! A failed run once more, event by event, with all that an explanation needs: each message with its outcome, and the calls of the script.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use serde_json::Value;
-
 use super::plan::Plan;
 use super::subject::Subject;
-use super::tables::{Change, Difference, News, Tables};
+use super::tables::{News, RowChange, TableDiff, TableSnapshots};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction, NodeRef, Scope};
 use crate::journal::{Entry, EventKind};
@@ -17,6 +15,9 @@ use crate::protocol::Answer;
 use crate::protocol::script::{Call, Trace};
 use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
+use payload::Row;
+
+mod payload;
 
 /// The kind of a message: its [`Kind`], and the name that a custom protocol has given it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,13 +35,13 @@ pub(super) struct Step {
     /// Its entries of the log, with their numbers.
     pub(super) entries: Vec<(u64, Entry)>,
     /// The new rows in tables, and those that are gone.
-    pub(super) changes: Vec<Change>,
+    pub(super) changes: Vec<RowChange>,
     pub(super) forgotten: Vec<News>,
     /// The node that has acted.
     pub(super) node: Option<NodeId>,
-    /// The numbers of the message that arrived, and of those that were sent.
-    pub(super) arrived: Option<u64>,
-    pub(super) sent: Vec<u64>,
+    /// The number of the message that arrived.
+    pub(super) arrived_number: Option<u64>,
+    pub(super) sent_numbers: Vec<u64>,
     /// The call of the script.
     pub(super) call: Option<Call>,
     /// Its node's answer to the script's question afterwards.
@@ -56,45 +57,52 @@ pub(super) struct AnswerChange<'a> {
 
 /// A message. Steps are given by their index.
 #[derive(Debug)]
-pub(super) struct Sent {
+pub(super) struct SentMessage {
     pub(super) flight: Flight,
     pub(super) from: NodeId,
     pub(super) step: usize,
     /// Its number on its link; 0 for a duplicate.
-    nth: u64,
-    /// How its way has ended, and in which step.
-    pub(super) end: Option<(End, usize)>,
+    number_on_link: u64,
+    /// `None` while it is in flight.
+    pub(super) delivery: Option<Delivery>,
     pub(super) delay: Option<Span>,
     /// The message that it is a duplicate of, and whether it has one itself.
     pub(super) original: Option<u64>,
     pub(super) is_duplicated: bool,
 }
 
+/// How the way of a message has ended, and in which step.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Delivery {
+    outcome: DeliveryOutcome,
+    pub(super) step: usize,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum DeliveryOutcome {
     Arrived,
     Lost,
     Cut,
-    Dead,
+    ReceiverDead,
 }
 
 #[derive(Debug)]
 pub(super) struct Replay {
     pub(super) room: Room,
     pub(super) steps: Vec<Step>,
-    pub(super) messages: BTreeMap<u64, Sent>,
+    pub(super) messages: BTreeMap<u64, SentMessage>,
     /// The number of messages on each link.
-    counts: BTreeMap<(NodeId, NodeId), u64>,
-    tables: Tables,
-    /// The commands that are still to come, and the end.
+    counts_by_link: BTreeMap<(NodeId, NodeId), u64>,
+    tables: TableSnapshots,
+    /// The commands that are still to come.
     commands: VecDeque<(SimTime, Command)>,
     until: SimTime,
 }
 
 impl Step {
     /// Returns what its node has learned.
-    pub(super) fn learned(&self) -> impl Iterator<Item = News> {
-        self.changes.iter().map(|change| change.now)
+    pub(super) fn learned_news(&self) -> impl Iterator<Item = News> {
+        self.changes.iter().map(|change| change.new)
     }
 
     /// Returns the fields of `this` that its call changes, given the trace of that call.
@@ -107,7 +115,7 @@ impl Step {
     }
 
     /// Returns its node's new favourite.
-    pub(super) fn picked(&self) -> Option<News> {
+    pub(super) fn new_favourite(&self) -> Option<News> {
         self.entries.iter().find_map(|(_, entry)| match entry.what {
             EventKind::Picked { book, version } => Some(News {
                 origin: entry.node,
@@ -119,12 +127,16 @@ impl Step {
     }
 }
 
-impl Sent {
+impl SentMessage {
     /// Returns the step in which it arrived, if it did.
-    pub(super) fn arrival(&self) -> Option<usize> {
-        self.end
-            .filter(|(end, _)| *end == End::Arrived)
-            .map(|(_, step)| step)
+    pub(super) fn arrival_step(&self) -> Option<usize> {
+        self.delivery
+            .filter(|delivery| delivery.outcome == DeliveryOutcome::Arrived)
+            .map(|delivery| delivery.step)
+    }
+
+    pub(super) fn outcome(&self) -> Option<DeliveryOutcome> {
+        self.delivery.map(|delivery| delivery.outcome)
     }
 
     pub(super) fn link(&self) -> (NodeId, NodeId) {
@@ -145,46 +157,49 @@ impl Sent {
     }
 
     /// Returns whether another message is of the same kind and on the same link.
-    pub(super) fn is_like(&self, other: &Self) -> bool {
+    pub(super) fn has_same_link_and_kind(&self, other: &Self) -> bool {
         (self.link(), self.kind()) == (other.link(), other.kind())
     }
 
     /// Returns whether its way has ended before its receiver.
-    pub(super) fn is_stopped(&self) -> bool {
-        self.end.is_some() && self.arrival().is_none()
+    pub(super) fn is_undelivered(&self) -> bool {
+        self.delivery.is_some() && self.arrival_step().is_none()
     }
 
     /// Returns whether a partition, a cut or a crash has stopped it.
     pub(super) fn is_blocked(&self) -> bool {
-        matches!(self.end, Some((End::Cut | End::Dead, _)))
+        matches!(
+            self.outcome(),
+            Some(DeliveryOutcome::Cut | DeliveryOutcome::ReceiverDead)
+        )
     }
 }
 
 impl Replay {
     /// Runs a plan up to an instant, to a panic, or until `is_over` returns true.
-    pub(super) fn of(
+    pub(super) fn run_until(
         subject: &Subject,
         plan: &Plan,
         until: SimTime,
         is_over: &dyn Fn(&Self) -> bool,
     ) -> Self {
-        let mut replay = Self::begin(subject, plan, until);
-        let is_empty =
+        let mut replay = Self::new(subject, plan, until);
+        let has_no_nodes_yet =
             |replay: &Self| replay.room.members().is_empty() && !replay.commands.is_empty();
-        while (is_empty(&replay) || !is_over(&replay)) && replay.advance() {}
+        while (has_no_nodes_yet(&replay) || !is_over(&replay)) && replay.advance() {}
         replay.note_delays(plan);
         replay
     }
 
     /// Returns the run before its first step.
-    pub(super) fn begin(subject: &Subject, plan: &Plan, until: SimTime) -> Self {
+    pub(super) fn new(subject: &Subject, plan: &Plan, until: SimTime) -> Self {
         let commands = plan.commands.iter().filter(|(at, _)| *at <= until);
         Self {
-            room: subject.room(plan.seed),
+            room: subject.empty_room(plan.seed),
             steps: Vec::new(),
             messages: BTreeMap::new(),
-            counts: BTreeMap::new(),
-            tables: Tables::default(),
+            counts_by_link: BTreeMap::new(),
+            tables: TableSnapshots::default(),
             commands: commands.cloned().collect(),
             until,
         }
@@ -196,7 +211,7 @@ impl Replay {
             room: self.room.clone(),
             steps: Vec::new(),
             messages: BTreeMap::new(),
-            counts: self.counts.clone(),
+            counts_by_link: self.counts_by_link.clone(),
             tables: self.tables.clone(),
             commands: self.commands.clone(),
             until: self.until,
@@ -205,11 +220,11 @@ impl Replay {
 
     /// Takes the next step. Returns false at the end, and after a panic.
     pub(super) fn advance(&mut self) -> bool {
-        let next = self.commands.front().map(|(at, _)| *at);
-        let deadline = next.unwrap_or(self.until);
+        let next_command_at = self.commands.front().map(|(at, _)| *at);
+        let deadline = next_command_at.unwrap_or(self.until);
         let has_event = self.room.next_at().is_some_and(|at| at <= deadline);
-        if has_event && next != Some(SimTime::ZERO) {
-            return self.step(None, &|run| {
+        if has_event && next_command_at != Some(SimTime::ZERO) {
+            return self.record_step(None, &|run| {
                 if !run.step_until(deadline) {
                     run.run_until(deadline, u64::MAX);
                 }
@@ -219,40 +234,41 @@ impl Replay {
             self.room.simulation.run_until(self.until, u64::MAX);
             return false;
         };
-        self.step(Some(&command), &|run| {
+        self.record_step(Some(&command), &|run| {
             apply_at(run, at, &command, u64::MAX);
         })
     }
 
     /// Runs up to an instant after the last command, without noting anything. Returns false after so much work, and after a panic.
-    pub(super) fn skip_to(&mut self, end: SimTime, work: u64) -> bool {
+    pub(super) fn skip_to(&mut self, end: SimTime, work_max: u64) -> bool {
         let (run, commands) = (&mut self.room.simulation, &mut self.commands);
-        let enough = run.work().saturating_add(work);
-        let left = |run: &Simulation| enough.saturating_sub(run.work());
+        let work_limit = run.work().saturating_add(work_max);
+        let work_left = |run: &Simulation| work_limit.saturating_sub(run.work());
         let skip = || {
             commands
                 .drain(..)
-                .all(|(at, command)| apply_at(run, at, &command, left(run)))
-                && run.run_until(end, left(run)) == Ran::ToTheEnd
+                .all(|(at, command)| apply_at(run, at, &command, work_left(run)))
+                && run.run_until(end, work_left(run)) == Ran::ToTheEnd
         };
         catch_unwind(AssertUnwindSafe(skip)).unwrap_or(false)
     }
 
     /// Takes a step and notes what happens in it. Returns false after a panic.
-    fn step(&mut self, command: Option<&Command>, act: &dyn Fn(&mut Simulation)) -> bool {
+    fn record_step(&mut self, command: Option<&Command>, action: &dyn Fn(&mut Simulation)) -> bool {
         let run = &mut self.room.simulation;
         let (first_entry, first_message) =
             (run.journal().length(), run.network().last_number() + 1);
         let (script, mut has_panicked) = (run.script().cloned(), false);
-        let mut act_safely = || has_panicked = catch_unwind(AssertUnwindSafe(|| act(run))).is_err();
+        let mut act_and_catch_panic =
+            || has_panicked = catch_unwind(AssertUnwindSafe(|| action(run))).is_err();
         let mut calls = Vec::new();
         match script {
-            Some(script) => calls = script.watched(act_safely),
-            None => act_safely(),
+            Some(script) => calls = script.watched(act_and_catch_panic),
+            None => act_and_catch_panic(),
         }
         let journal = self.room.journal();
         let entry = |number| Some((number, journal.get(number)?.clone()));
-        let Difference { changes, forgotten } = self.tables.compare(&self.room);
+        let TableDiff { changes, forgotten } = self.tables.update(&self.room);
         let mut step = Step {
             at: self.room.now(),
             command: command.cloned(),
@@ -265,7 +281,7 @@ impl Replay {
             ..Step::default()
         };
         self.note_sent(first_message, &mut step);
-        self.note_ends(&mut step);
+        self.note_deliveries(&mut step);
         if has_panicked && command.is_none() {
             self.note_unlogged_arrival(&mut step);
         }
@@ -288,82 +304,88 @@ impl Replay {
             .filter(|flight| flight.number >= first)
         {
             let Some(from) = flight.from else { continue };
-            let sent = Sent {
+            let message = SentMessage {
                 flight: flight.clone(),
                 from,
                 step: self.steps.len(),
-                nth: 0,
-                end: None,
+                number_on_link: 0,
+                delivery: None,
                 delay: None,
                 original: None,
                 is_duplicated: false,
             };
-            self.messages.insert(flight.number, sent);
+            self.messages.insert(flight.number, message);
         }
-        for (number, sent) in self
+        for (number, message) in self
             .messages
             .range_mut(first..)
-            .filter(|(_, sent)| !sent.flight.is_copy)
+            .filter(|(_, message)| !message.flight.is_copy)
         {
-            let count = self.counts.entry(sent.link()).or_default();
+            let count = self.counts_by_link.entry(message.link()).or_default();
             *count += 1;
-            sent.nth = *count;
-            step.sent.push(*number);
+            message.number_on_link = *count;
+            step.sent_numbers.push(*number);
         }
     }
 
     /// Notes the messages that arrive, get lost or are duplicated in the next step.
-    fn note_ends(&mut self, step: &mut Step) {
+    fn note_deliveries(&mut self, step: &mut Step) {
         for (_, Entry { what, .. }) in &step.entries {
             let Some(number) = what.transit().map(|transit| transit.number) else {
                 continue;
             };
-            let end = match what {
+            let outcome = match what {
                 EventKind::Duplicated { of, .. } => {
                     self.messages
                         .entry(*of)
-                        .and_modify(|sent| sent.is_duplicated = true);
+                        .and_modify(|message| message.is_duplicated = true);
                     self.messages
                         .entry(number)
-                        .and_modify(|sent| sent.original = Some(*of));
+                        .and_modify(|message| message.original = Some(*of));
                     continue;
                 }
-                EventKind::Cut(..) => End::Cut,
-                EventKind::Dead(..) => End::Dead,
-                _ if what.undelivered().is_some() => End::Lost,
-                _ if what.arrival().is_some() => End::Arrived,
+                EventKind::Cut(..) => DeliveryOutcome::Cut,
+                EventKind::Dead(..) => DeliveryOutcome::ReceiverDead,
+                _ if what.undelivered().is_some() => DeliveryOutcome::Lost,
+                _ if what.arrival().is_some() => DeliveryOutcome::Arrived,
                 _ => continue,
             };
-            step.arrived = step.arrived.or((end == End::Arrived).then_some(number));
-            self.messages
-                .entry(number)
-                .and_modify(|sent| sent.end = Some((end, self.steps.len())));
+            step.arrived_number = step
+                .arrived_number
+                .or((outcome == DeliveryOutcome::Arrived).then_some(number));
+            self.messages.entry(number).and_modify(|message| {
+                message.delivery = Some(Delivery {
+                    outcome,
+                    step: self.steps.len(),
+                });
+            });
         }
     }
 
     /// Finds the message that was being handled during a panic, about which the log has nothing.
     fn note_unlogged_arrival(&mut self, step: &mut Step) {
         let network = self.room.network();
-        let is_gone = |sent: &&mut Sent| {
-            sent.end.is_none()
-                && sent.flight.arrives_at <= step.at
-                && network.find(sent.flight.number).is_none()
+        let is_gone = |message: &&mut SentMessage| {
+            message.delivery.is_none()
+                && message.flight.arrives_at <= step.at
+                && network.find(message.flight.number).is_none()
         };
-        if let Some(sent) = self.messages.values_mut().rfind(is_gone) {
-            (step.arrived, sent.end) = (
-                Some(sent.flight.number),
-                Some((End::Arrived, self.steps.len())),
-            );
+        if let Some(message) = self.messages.values_mut().rfind(is_gone) {
+            step.arrived_number = Some(message.flight.number);
+            message.delivery = Some(Delivery {
+                outcome: DeliveryOutcome::Arrived,
+                step: self.steps.len(),
+            });
         }
     }
 
     fn acting_node(&self, step: &Step) -> Option<NodeId> {
-        let logged = step.entries.first().map(|(_, entry)| entry.node);
-        let receiver = self.arrived(step).map(|sent| sent.flight.to);
+        let logged_node = step.entries.first().map(|(_, entry)| entry.node);
+        let receiver = self.arrived_in(step).map(|message| message.flight.to);
         receiver
             .or(step.call.as_ref().and_then(Call::node))
-            .or(self.sent(step).last().map(|sent| sent.from))
-            .or(logged.filter(|node| self.room.members().get(*node).is_some()))
+            .or(self.sent_in(step).last().map(|message| message.from))
+            .or(logged_node.filter(|node| self.room.members().get(*node).is_some()))
     }
 
     fn note_delays(&mut self, plan: &Plan) {
@@ -373,17 +395,17 @@ impl Replay {
                 ..
             } = command
             {
-                for number in self.intercepted(command) {
+                for number in self.intercepted_by(command) {
                     self.messages
                         .entry(number)
-                        .and_modify(|sent| sent.delay = sent.delay.max(Some(*by)));
+                        .and_modify(|message| message.delay = message.delay.max(Some(*by)));
                 }
             }
         }
     }
 
     /// Returns the messages that a command has intercepted.
-    pub(super) fn intercepted(&self, command: &Command) -> Vec<u64> {
+    pub(super) fn intercepted_by(&self, command: &Command) -> Vec<u64> {
         let Command::Intercept {
             messages: (first, last),
             link,
@@ -393,51 +415,62 @@ impl Replay {
             return Vec::new();
         };
         let links = self.room.find_links(link).unwrap_or_default();
-        let is_meant = |sent: &Sent| {
-            (*first..=*last).contains(&sent.nth) && links.contains(&(sent.from, sent.flight.to))
+        let is_intercepted = |message: &SentMessage| {
+            (*first..=*last).contains(&message.number_on_link)
+                && links.contains(&(message.from, message.flight.to))
         };
-        let meant = self.messages.iter().filter(|(_, sent)| is_meant(sent));
-        meant.map(|(number, _)| *number).collect()
+        let intercepted = self
+            .messages
+            .iter()
+            .filter(|(_, message)| is_intercepted(message));
+        intercepted.map(|(number, _)| *number).collect()
     }
 
     /// Returns a message, or the original if it is a duplicate.
-    pub(super) fn message(&self, number: u64) -> Option<&Sent> {
-        let sent = self.messages.get(&number)?;
-        sent.original
-            .map_or(Some(sent), |original| self.messages.get(&original))
+    pub(super) fn original_message(&self, number: u64) -> Option<&SentMessage> {
+        let message = self.messages.get(&number)?;
+        message
+            .original
+            .map_or(Some(message), |original| self.messages.get(&original))
     }
 
     /// Returns whether it has the same messages as another replay, at the same times.
-    pub(super) fn has_messages_of<'a>(&'a self, other: &'a Self) -> bool {
-        let told = |sent: &'a Sent| (sent.link(), sent.flight.sent_at, &sent.flight.packet);
+    pub(super) fn has_same_messages<'a>(&'a self, other: &'a Self) -> bool {
+        let identity = |message: &'a SentMessage| {
+            (
+                message.link(),
+                message.flight.sent_at,
+                &message.flight.packet,
+            )
+        };
         self.messages
             .values()
-            .map(told)
-            .eq(other.messages.values().map(told))
+            .map(identity)
+            .eq(other.messages.values().map(identity))
     }
 
     /// Returns the message that arrives in a step.
-    pub(super) fn arrived(&self, step: &Step) -> Option<&Sent> {
-        self.messages.get(&step.arrived?)
+    pub(super) fn arrived_in(&self, step: &Step) -> Option<&SentMessage> {
+        self.messages.get(&step.arrived_number?)
     }
 
     /// Returns the messages that are sent in a step.
-    pub(super) fn sent<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = &'a Sent> {
-        step.sent
+    pub(super) fn sent_in<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = &'a SentMessage> {
+        step.sent_numbers
             .iter()
             .filter_map(|number| self.messages.get(number))
     }
 
     /// Returns the first message that the receiver of one sends back.
-    pub(super) fn reply_to(&self, sent: &Sent) -> Option<&Sent> {
-        let mut caused = self.sent(&self.steps[sent.arrival()?]);
-        caused.find(|answer| answer.flight.to == sent.from)
+    pub(super) fn reply_to(&self, message: &SentMessage) -> Option<&SentMessage> {
+        let mut consequences = self.sent_in(&self.steps[message.arrival_step()?]);
+        consequences.find(|reply| reply.flight.to == message.from)
     }
 
     /// Returns the message that one is an answer to.
-    pub(super) fn answered_by(&self, sent: &Sent) -> Option<&Sent> {
-        let cause = self.message(sent.flight.parent);
-        cause.filter(|cause| cause.from == sent.flight.to)
+    pub(super) fn request_of(&self, message: &SentMessage) -> Option<&SentMessage> {
+        let cause = self.original_message(message.flight.parent);
+        cause.filter(|cause| cause.from == message.flight.to)
     }
 
     /// Returns the steps after which a node answers differently than after its step before.
@@ -458,17 +491,17 @@ impl Replay {
     }
 
     /// Returns the messages on links that a command has given a latency of their own.
-    pub(super) fn slow_messages(&self) -> impl Iterator<Item = &Sent> {
-        let slowed = self.steps.iter().filter_map(|step| match &step.command {
+    pub(super) fn messages_on_slow_links(&self) -> impl Iterator<Item = &SentMessage> {
+        let slow_links = self.steps.iter().filter_map(|step| match &step.command {
             Some(Command::Links(LinkSetting::Latency(_), Scope::Link(link))) => {
                 self.room.find_links(link).ok()
             }
             _ => None,
         });
-        let links: Vec<(NodeId, NodeId)> = slowed.flatten().collect();
+        let links: Vec<(NodeId, NodeId)> = slow_links.flatten().collect();
         self.messages
             .values()
-            .filter(move |sent| links.contains(&sent.link()))
+            .filter(move |message| links.contains(&message.link()))
     }
 
     /// Returns the step in which a node has crashed last.
@@ -507,39 +540,45 @@ impl Replay {
 
     /// Returns the last step with a command or a fault.
     pub(super) fn last_fault_step(&self) -> usize {
-        let commanded = self.steps.iter().rposition(|step| step.command.is_some());
-        let blocked = self.messages.values().rfind(|sent| sent.is_blocked());
-        let blocked = blocked.map(|sent| sent.step);
-        self.last_intercepted()
-            .max(commanded.max(blocked).unwrap_or_default())
+        let last_command = self.steps.iter().rposition(|step| step.command.is_some());
+        let last_blocked = self.messages.values().rfind(|message| message.is_blocked());
+        let last_blocked = last_blocked.map(|message| message.step);
+        self.last_intercepted_step()
+            .max(last_command.max(last_blocked).unwrap_or_default())
     }
 
     /// Returns the last step in which a message is sent that is lost, duplicated or delayed.
-    pub(super) fn last_intercepted(&self) -> usize {
-        let is_hit = |sent: &&Sent| {
-            sent.delay.is_some() || sent.is_duplicated || matches!(sent.end, Some((End::Lost, _)))
+    pub(super) fn last_intercepted_step(&self) -> usize {
+        let is_intercepted = |message: &&SentMessage| {
+            message.delay.is_some()
+                || message.is_duplicated
+                || message.outcome() == Some(DeliveryOutcome::Lost)
         };
         self.messages
             .values()
-            .rfind(is_hit)
-            .map_or(0, |sent| sent.step)
+            .rfind(is_intercepted)
+            .map_or(0, |message| message.step)
     }
 
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
-    pub(super) fn carries(&self, sent: &Sent, news: News) -> bool {
-        self.shows_news(sent, news) || self.learned_from(sent).any(|taught| taught == news)
+    pub(super) fn carries_news(&self, message: &SentMessage, news: News) -> bool {
+        self.shows_news(message, news) || self.learned_from(message).any(|learned| learned == news)
     }
 
     /// Returns what the receiver of a message has learned from it.
-    pub(super) fn learned_from(&self, sent: &Sent) -> impl Iterator<Item = News> {
-        let arrival = sent.arrival().into_iter();
-        arrival.flat_map(|step| self.steps[step].learned())
+    pub(super) fn learned_from(&self, message: &SentMessage) -> impl Iterator<Item = News> {
+        let arrival = message.arrival_step().into_iter();
+        arrival.flat_map(|step| self.steps[step].learned_news())
     }
 
     /// Returns whether the form of a message shows that news.
-    pub(super) fn shows_news(&self, sent: &Sent, news: News) -> bool {
-        let packet = &sent.flight.packet;
-        if packet.rumors().iter().any(|rumor| News::of(rumor) == news) {
+    pub(super) fn shows_news(&self, message: &SentMessage, news: News) -> bool {
+        let packet = &message.flight.packet;
+        if packet
+            .rumors()
+            .iter()
+            .any(|rumor| News::from_rumor(rumor) == news)
+        {
             return true;
         }
         let Packet::Custom(_, packet) = packet else {
@@ -550,62 +589,17 @@ impl Replay {
             return false;
         };
         let title = self.room.directory().title(news.book);
-        let is_about_sender = sent.from == news.origin && !has_port(&data, None);
-        has_row(
-            &data,
-            (&port.to_string(), title, news.version),
-            is_about_sender,
-        )
+        let row = Row {
+            port: &port.to_string(),
+            title,
+            version: news.version,
+        };
+        row.is_in_message(&data, message.from == news.origin)
     }
 }
 
 /// Lets time pass and gives a command, which the trial has accepted. Returns false if that takes more than so much work.
-fn apply_at(run: &mut Simulation, at: SimTime, command: &Command, work: u64) -> bool {
-    let is_there = at == SimTime::ZERO || run.run_until(at, work) == Ran::ToTheEnd;
-    is_there && run.apply(command).is_ok()
-}
-
-/// Returns whether data names a certain port, or any.
-fn has_port(data: &Value, port: Option<&str>) -> bool {
-    let is_it = |text: &str| {
-        port.map_or(text.len() == 4 && text.starts_with("80"), |port| {
-            text == port
-        })
-    };
-    match data {
-        Value::String(text) => is_it(text),
-        Value::Array(items) => port.is_none() && items.iter().any(|item| has_port(item, port)),
-        Value::Object(fields) => {
-            port.is_none()
-                && fields
-                    .iter()
-                    .any(|(key, value)| is_it(key) || has_port(value, port))
-        }
-        _ => false,
-    }
-}
-
-/// Returns whether data has a list or a map with a title and a version, which is about a port: by one of its values, or by its key.
-fn has_row(data: &Value, row: (&str, &str, u64), is_about: bool) -> bool {
-    let (port, title, version) = row;
-    let parts: Vec<(&str, &Value)> = match data {
-        Value::Array(items) => items.iter().map(|item| ("", item)).collect(),
-        Value::Object(fields) => fields
-            .iter()
-            .map(|(key, value)| (key.as_str(), value))
-            .collect(),
-        _ => return false,
-    };
-    let has = |fits: &dyn Fn(&Value) -> bool| parts.iter().any(|(_, value)| fits(value));
-    let is_about = is_about || has(&|value| has_port(value, Some(port)));
-    let is_version =
-        |(key, value): &(&str, &Value)| *key != "ttl" && value.as_u64() == Some(version);
-    if is_about && has(&|value| value.as_str() == Some(title)) && parts.iter().any(is_version) {
-        return true;
-    }
-    let is_its =
-        |key: &str| key == port || is_about && key.parse::<u16>().is_err() && !key.is_empty();
-    parts
-        .iter()
-        .any(|(key, value)| has_row(value, row, is_its(key)))
+fn apply_at(run: &mut Simulation, at: SimTime, command: &Command, work_max: u64) -> bool {
+    let has_reached_time = at == SimTime::ZERO || run.run_until(at, work_max) == Ran::ToTheEnd;
+    has_reached_time && run.apply(command).is_ok()
 }

@@ -14,11 +14,11 @@ use crate::command::Statement;
 use crate::scenario::file::SEED;
 
 /// The reasons why a run cannot be judged.
-pub(super) const UNCLEAR: &str = "the running nodes were not connected in the end, a fault did not end, \
+pub(super) const UNCLEAR_REASONS: &str = "the running nodes were not connected in the end, a fault did not end, \
     a command was refused, or the run took too much work";
 
 /// What to do about a protocol whose runs differ.
-pub(super) const UNREPEATABLE: &str = "The protocol does not give the same run twice: \
+pub(super) const NONDETERMINISM_ADVICE: &str = "The protocol does not give the same run twice: \
     look for a HashMap or HashSet, a clock, random numbers of its own, or state that nodes share.";
 
 /// Why it says nothing about a script that its runs have passed.
@@ -155,7 +155,7 @@ impl fmt::Display for Bug {
 }
 
 /// Returns the text of a scenario that was found.
-pub(super) fn scenario(
+pub(super) fn scenario_text(
     title: &str,
     seed: Option<Seed>,
     lines: &str,
@@ -219,26 +219,26 @@ impl Tried {
         self.runs
     }
 
-    pub(super) fn add(&mut self, more: &Self) {
-        self.runs += more.runs;
-        self.unclear += more.unclear;
-        self.limited += more.limited;
+    pub(super) fn add(&mut self, other: &Self) {
+        self.runs += other.runs;
+        self.unclear += other.unclear;
+        self.limited += other.limited;
         self.limit = self
             .limit
             .take()
             .into_iter()
-            .chain(more.limit.clone())
+            .chain(other.limit.clone())
             .min();
-        self.nodes = self.nodes.max(more.nodes);
-        self.time_us = self.time_us.saturating_add(more.time_us);
-        self.messages += more.messages;
-        self.favourites += more.favourites;
-        self.requests += more.requests;
-        self.has_changed_answer |= more.has_changed_answer;
-        self.criterion = self.criterion.or(more.criterion);
+        self.nodes = self.nodes.max(other.nodes);
+        self.time_us = self.time_us.saturating_add(other.time_us);
+        self.messages += other.messages;
+        self.favourites += other.favourites;
+        self.requests += other.requests;
+        self.has_changed_answer |= other.has_changed_answer;
+        self.criterion = self.criterion.or(other.criterion);
         self.faults.resize(Fault::ALL.len(), 0);
-        for (count, more) in self.faults.iter_mut().zip(&more.faults) {
-            *count += more;
+        for (count, other) in self.faults.iter_mut().zip(&other.faults) {
+            *count += other;
         }
     }
 
@@ -272,7 +272,7 @@ impl Tried {
             }
             _ => Some(counted(self.favourites, "new favourite")),
         };
-        let time = roughly(Span::from_micros(self.time_us));
+        let time = rough_duration(Span::from_micros(self.time_us));
         let mut amounts = vec![
             format!("{time} of simulated time"),
             counted(self.messages, "message"),
@@ -283,8 +283,8 @@ impl Tried {
             "{runs} in rooms of up to {nodes}: {}.",
             joined(&amounts, "and")
         )];
-        let happened = Fault::ALL.into_iter().zip(self.faults.iter().copied());
-        let faults = happened.filter(|(_, count)| *count > 0);
+        let fault_counts = Fault::ALL.into_iter().zip(self.faults.iter().copied());
+        let faults = fault_counts.filter(|(_, count)| *count > 0);
         let faults = faults.map(|(fault, count)| match fault {
             Fault::Loss => counted(count, "lost message"),
             Fault::Duplicate => counted(count, "duplicate"),
@@ -304,25 +304,25 @@ impl Tried {
         if self.unclear > 0 {
             let runs = grouped(self.unclear);
             sentences.push(format!(
-                "{runs} of the runs could not be judged: {UNCLEAR}."
+                "{runs} of the runs could not be judged: {UNCLEAR_REASONS}."
             ));
         }
         if let Some(ReachedLimit { nodes, mistake }) = &self.limit {
             let runs = counted(self.limited, "run");
-            let found = format!("No bug was found in rooms of up to {} nodes.", nodes - 1);
+            let no_bug = format!("No bug was found in rooms of up to {} nodes.", nodes - 1);
             let limit = format!(
-                "{found} But in {runs} with more, the script reached a limit, at {mistake}"
+                "{no_bug} But in {runs} with more, the script reached a limit, at {mistake}"
             );
             sentences.insert(0, whole(&limit));
         } else if let Some(vacuity) = self.vacuity() {
             return vec![vacuity.explanation().to_owned(), sentences.remove(0)];
         }
         if let Some(kind) = self.unrepeated {
-            let failed = format!(
+            let failure = format!(
                 "The last run failed (\"{}\"), but not when it was repeated.",
                 kind.title()
             );
-            sentences.insert(0, format!("{failed} {UNREPEATABLE}"));
+            sentences.insert(0, format!("{failure} {NONDETERMINISM_ADVICE}"));
         }
         sentences
             .push("A rarer bug, or one that needs other faults, may still be there.".to_owned());
@@ -337,10 +337,12 @@ impl fmt::Display for Tried {
 }
 
 /// Returns a span in its largest unit of which it has at least two, rounded down.
-pub(super) fn roughly(span: Span) -> String {
+pub(super) fn rough_duration(span: Span) -> String {
     let seconds = span.as_micros() / 1_000_000;
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
-    let unit = units.into_iter().find(|(length, _)| seconds >= 2 * length);
-    let (length, unit) = unit.unwrap_or((1, "second"));
-    counted(seconds / length, unit)
+    let unit = units
+        .into_iter()
+        .find(|(unit_seconds, _)| seconds >= 2 * unit_seconds);
+    let (unit_seconds, unit) = unit.unwrap_or((1, "second"));
+    counted(seconds / unit_seconds, unit)
 }

@@ -5,7 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use super::case::{Action, Case, Fate, Line, MessageFault, NodeIndex, id, join_count};
+use super::case::{
+    Action, Case, Interception, MessageFault, NodeIndex, ScenarioLine, join_count, node_id,
+};
 use super::faults::{Fault, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
@@ -16,18 +18,21 @@ use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
 use mutation::mutated;
 use smaller::{
-    as_line, fewer_lines, fewer_settings, merged_faults, simpler_rooms, smaller_numbers,
-    with_repick, without_pairs, without_repick,
+    favourite_line, fewer_lines, fewer_settings, simpler_rooms, smaller_numbers,
+    with_merged_faults, with_repick, without_repick, without_two_lines,
 };
 
 mod mutation;
 mod smaller;
 
-/// The effort of a run is its work and this much.
-const RUN_EFFORT: u64 = 500;
-/// The effort for random changes since the last success: for each line and node that could go, up to so many. And their effort in all.
-const MUTATION_EFFORT: u64 = 1_200_000;
+/// The effort of a run is its work in the simulation plus this much.
+const EFFORT_PER_RUN: u64 = 500;
+/// The effort that random changes may take since the last success, for each part (a line or a node) that could go.
+const MUTATION_EFFORT_PER_PART: u64 = 1_200_000;
 const MUTATION_PARTS_MAX: usize = 6;
+/// The parts of the smallest case that is worth looking for: two nodes and two lines.
+const PARTS_MIN: usize = 4;
+/// The effort of all random changes together.
 const MUTATION_EFFORT_MAX: u64 = 10_000_000;
 /// After this effort a case only loses lines and nodes.
 const EFFORT_MAX: u64 = 15_000_000;
@@ -63,13 +68,13 @@ pub(super) struct Shrinker {
     subject: Subject,
     faults: Vec<Fault>,
     original: Case,
-    best: Option<Best>,
+    best: Option<SmallestFailure>,
     /// How many times longer than usual a run waits for agreement.
-    patience: u64,
+    patience_factor: u64,
     /// The index of the next pass, and the candidates that are left of the one before it, the next one last.
     next_pass: usize,
     candidates: Vec<Case>,
-    seen: BTreeSet<Case>,
+    tried_cases: BTreeSet<Case>,
     draws: Draws,
     effort: Effort,
     current: Attempt,
@@ -77,19 +82,19 @@ pub(super) struct Shrinker {
 
 /// The smallest case that has failed.
 #[derive(Debug)]
-struct Best {
+struct SmallestFailure {
     case: Case,
     kind: BugKind,
-    /// The new favourites in its run.
-    favourites: Vec<Line>,
+    /// The new favourites in its run, as lines.
+    favourites: Vec<ScenarioLine>,
 }
 
 /// The effort that runs have taken.
 #[derive(Debug, Default)]
 struct Effort {
     total: u64,
-    of_mutations: u64,
-    of_mutations_since_success: u64,
+    on_mutations: u64,
+    on_mutations_since_success: u64,
 }
 
 /// A case that is running.
@@ -103,7 +108,7 @@ struct Attempt {
 
 /// The end of a shrinking.
 #[derive(Debug)]
-pub(super) enum Shrunk {
+pub(super) enum ShrinkResult {
     Smallest(Plan, Failure),
     /// The case did not fail again.
     NotRepeated,
@@ -117,25 +122,25 @@ struct Size {
     messages: u64,
     topology: usize,
     /// The sum of its times and other numbers.
-    numbers: u64,
+    sum_of_numbers: u64,
 }
 
 impl Size {
     fn of(case: &Case) -> Self {
         let mut size = Self {
-            nodes: case.nodes + join_count(&case.lines),
-            lines: case.length(),
-            topology: case.topology,
+            nodes: case.node_count + join_count(&case.lines),
+            lines: case.removable_line_count(),
+            topology: case.topology_index,
             ..Self::default()
         };
         for line in &case.lines {
-            size.numbers += line.at;
+            size.sum_of_numbers += line.at_ms;
             match line.action {
                 Action::Messages(fault) => {
                     size.messages += fault.count;
-                    size.numbers += fault.first;
-                    if let Fate::Delayed(by) = fault.fate {
-                        size.numbers += by;
+                    size.sum_of_numbers += fault.first;
+                    if let Interception::Delayed(delay_ms) = fault.interception {
+                        size.sum_of_numbers += delay_ms;
                     }
                 }
                 // Two single favourites are easier to follow.
@@ -166,10 +171,10 @@ impl Shrinker {
             faults: faults.kinds().collect(),
             original: case.clone(),
             best: None,
-            patience: 1,
+            patience_factor: 1,
             next_pass: 0,
             candidates: Vec::new(),
-            seen: BTreeSet::new(),
+            tried_cases: BTreeSet::new(),
             draws: Draws::new(Seed(0), 0),
             effort: Effort::default(),
             current: Attempt::new(subject, case, Patience::Short(1)),
@@ -177,7 +182,7 @@ impl Shrinker {
     }
 
     /// Takes a short step; returns the result once there is one.
-    pub(super) fn advance(&mut self) -> Option<Shrunk> {
+    pub(super) fn advance(&mut self) -> Option<ShrinkResult> {
         let verdict = self.current.trial.advance()?;
         self.count_effort();
         let Attempt {
@@ -187,72 +192,78 @@ impl Shrinker {
         } = &self.current;
         match verdict {
             Verdict::Failed(failure) if *is_final => {
-                let plan = trimmed(case, trial, &failure, &self.subject).plan(&self.subject);
-                return Some(Shrunk::Smallest(plan, failure));
+                let plan = without_ineffective_lines(case, trial, &failure, &self.subject)
+                    .plan(&self.subject);
+                return Some(ShrinkResult::Smallest(plan, failure));
             }
-            Verdict::Failed(failure) => self.keep_if_smaller(Best {
-                case: trimmed(case, trial, &failure, &self.subject),
+            Verdict::Failed(failure) => self.keep_if_smaller(SmallestFailure {
+                case: without_ineffective_lines(case, trial, &failure, &self.subject),
                 kind: failure.kind(),
-                favourites: trial.favourites.iter().filter_map(as_line).collect(),
+                favourites: trial.favourites.iter().filter_map(favourite_line).collect(),
             }),
-            _ if *is_final && self.patience < PATIENCE_MAX => {
-                self.begin_again();
+            _ if *is_final && self.patience_factor < PATIENCE_MAX => {
+                self.restart_with_more_patience();
                 return None;
             }
-            _ if *is_final => return Some(Shrunk::NotRepeated),
+            _ if *is_final => return Some(ShrinkResult::NotRepeated),
             _ => {}
         }
         let Some(best) = self.best.as_ref().map(|best| best.case.clone()) else {
-            return Some(Shrunk::NotRepeated);
+            return Some(ShrinkResult::NotRepeated);
         };
         self.current = match self.next_candidate() {
-            Some(case) => Attempt::new(&self.subject, case, Patience::Short(self.patience)),
+            Some(case) => Attempt::new(&self.subject, case, Patience::Short(self.patience_factor)),
             None => Attempt::new(&self.subject, best, Patience::Full),
         };
         None
     }
 
     /// Returns the pass that has made the running case.
-    fn pass(&self) -> Option<Pass> {
+    fn current_pass(&self) -> Option<Pass> {
         self.next_pass.checked_sub(1).map(|index| PASSES[index])
     }
 
     fn count_effort(&mut self) {
-        let effort = RUN_EFFORT + self.current.trial.room.work();
+        let effort = EFFORT_PER_RUN + self.current.trial.room.work();
         self.effort.total += effort;
-        if self.pass() == Some(Pass::Mutations) {
-            self.effort.of_mutations += effort;
-            self.effort.of_mutations_since_success += effort;
+        if self.current_pass() == Some(Pass::Mutations) {
+            self.effort.on_mutations += effort;
+            self.effort.on_mutations_since_success += effort;
         }
     }
 
     /// Begins again with more patience: the protocol is slow as well as wrong, and the small case shows only that.
-    fn begin_again(&mut self) {
-        (self.patience, self.best) = (self.patience * PATIENCE_FACTOR, None);
+    fn restart_with_more_patience(&mut self) {
+        (self.patience_factor, self.best) = (self.patience_factor * PATIENCE_FACTOR, None);
         self.effort = Effort {
             total: self.effort.total / 2,
             ..Effort::default()
         };
-        self.seen.clear();
+        self.tried_cases.clear();
         self.current = Attempt::new(
             &self.subject,
             self.original.clone(),
-            Patience::Short(self.patience),
+            Patience::Short(self.patience_factor),
         );
     }
 
-    fn keep_if_smaller(&mut self, failed: Best) {
+    fn keep_if_smaller(&mut self, candidate: SmallestFailure) {
         if let Some(best) = &self.best {
             // Without a setting of the user's, another kind of bug may be one that the user does not have.
-            let is_other_bug = self.pass() == Some(Pass::Settings) && failed.kind != best.kind;
-            if Size::of(&failed.case) >= Size::of(&best.case) || is_other_bug {
+            let is_other_bug =
+                self.current_pass() == Some(Pass::Settings) && candidate.kind != best.kind;
+            if Size::of(&candidate.case) >= Size::of(&best.case) || is_other_bug {
                 return;
             }
-            if (failed.case.nodes, failed.case.length()) < (best.case.nodes, best.case.length()) {
-                self.effort.of_mutations_since_success = 0;
+            if (
+                candidate.case.node_count,
+                candidate.case.removable_line_count(),
+            ) < (best.case.node_count, best.case.removable_line_count())
+            {
+                self.effort.on_mutations_since_success = 0;
             }
         }
-        self.best = Some(failed);
+        self.best = Some(candidate);
         self.next_pass = 0;
         self.candidates.clear();
     }
@@ -262,16 +273,16 @@ impl Shrinker {
         loop {
             while let Some(mut case) = self.candidates.pop() {
                 case.sort();
-                let is_fair = !self.subject.is_about_members()
+                let is_fair = !self.subject.asks_for_members()
                     || case.has_only_brief_faults(self.subject.round_ms);
-                if is_fair && self.seen.insert(case.clone()) {
+                if is_fair && self.tried_cases.insert(case.clone()) {
                     return Some(case);
                 }
             }
             let best = self.best.as_ref()?;
-            if self.pass() == Some(Pass::Mutations) && self.may_mutate(&best.case) {
+            if self.current_pass() == Some(Pass::Mutations) && self.may_mutate(&best.case) {
                 // A draw that was tried before costs something too, so that this ends.
-                self.effort.of_mutations_since_success += RUN_EFFORT / 2;
+                self.effort.on_mutations_since_success += EFFORT_PER_RUN / 2;
                 self.candidates.extend(mutated(
                     &best.case,
                     best.kind,
@@ -288,28 +299,29 @@ impl Shrinker {
     }
 
     fn may_mutate(&self, best: &Case) -> bool {
-        let parts = (best.length() + usize::from(best.nodes)).saturating_sub(4);
+        let parts =
+            (best.removable_line_count() + usize::from(best.node_count)).saturating_sub(PARTS_MIN);
         self.effort.total <= EFFORT_MAX
-            && self.effort.of_mutations < MUTATION_EFFORT_MAX
-            && self.effort.of_mutations_since_success
-                < MUTATION_EFFORT * parts.min(MUTATION_PARTS_MAX) as u64
+            && self.effort.on_mutations < MUTATION_EFFORT_MAX
+            && self.effort.on_mutations_since_success
+                < MUTATION_EFFORT_PER_PART * parts.min(MUTATION_PARTS_MAX) as u64
     }
 
     fn candidates_of(
         &self,
         pass: Pass,
-        Best {
+        SmallestFailure {
             case, favourites, ..
-        }: &Best,
+        }: &SmallestFailure,
     ) -> Vec<Case> {
         let round_ms = self.subject.round_ms;
         match pass {
             Pass::Pairs | Pass::Numbers if self.effort.total > EFFORT_MAX => Vec::new(),
-            Pass::Merges => merged_faults(case),
+            Pass::Merges => with_merged_faults(case),
             Pass::Lines => fewer_lines(case),
             Pass::Room => simpler_rooms(case, &self.subject),
             Pass::Pairs => [
-                without_pairs(case),
+                without_two_lines(case),
                 with_repick(case, round_ms),
                 without_repick(case, favourites),
             ]
@@ -323,33 +335,41 @@ impl Shrinker {
 }
 
 /// Returns a case that has failed without the lines that had no effect, and with the end of its failure.
-fn trimmed(case: &Case, trial: &Trial, failure: &Failure, subject: &Subject) -> Case {
-    let failed_at = failure.at.as_micros().div_ceil(1_000);
-    let mut command = trial.plan.commands.len();
+fn without_ineffective_lines(
+    case: &Case,
+    trial: &Trial,
+    failure: &Failure,
+    subject: &Subject,
+) -> Case {
+    let failed_at_ms = failure.at.as_micros().div_ceil(1_000);
+    let mut command_index = trial.plan.commands.len();
     let mut lines = Vec::new();
     for (index, line) in case.lines.iter().enumerate().rev() {
-        command -= case.commands_of(index, subject).len();
-        let (given_at, _) = &trial.plan.commands[command];
-        let mut line = Line {
-            at: given_at.as_micros() / 1_000,
+        command_index -= case.commands_of(index, subject).len();
+        let (given_at, _) = &trial.plan.commands[command_index];
+        let mut line = ScenarioLine {
+            at_ms: given_at.as_micros() / 1_000,
             ..*line
         };
         if let Action::Messages(fault) = &mut line.action {
-            let sent = trial
-                .room
-                .network()
-                .sent_on((id(fault.link.0), id(fault.link.1)));
-            fault.count = fault.count.min((sent + 1).saturating_sub(fault.first));
+            let (from, to) = fault.link;
+            let sent_count = trial.room.network().sent_on((node_id(from), node_id(to)));
+            fault.count = fault
+                .count
+                .min((sent_count + 1).saturating_sub(fault.first));
         }
-        let is_empty = matches!(line.action, Action::Messages(MessageFault { count: 0, .. }));
-        if trial.accepted.get(command) == Some(&true) && !is_empty && line.at <= failed_at {
+        let hits_nothing = matches!(line.action, Action::Messages(MessageFault { count: 0, .. }));
+        if trial.was_accepted.get(command_index) == Some(&true)
+            && !hits_nothing
+            && line.at_ms <= failed_at_ms
+        {
             lines.push(line);
         }
     }
     lines.reverse();
     Case {
         lines,
-        end: failed_at.next_multiple_of(100).max(100),
+        end_ms: failed_at_ms.next_multiple_of(100).max(100),
         ..case.clone()
     }
 }

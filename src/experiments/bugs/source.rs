@@ -3,7 +3,7 @@
 use crate::protocol::script::{Program, Token, Tokens, Trace};
 
 /// The most characters of a line that are quoted.
-const QUOTED_MAX: usize = 80;
+const QUOTED_CHARS_MAX: usize = 80;
 /// The fields of `this` that every node has.
 pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 /// The methods that change a list or a map.
@@ -19,7 +19,7 @@ pub(super) struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    pub(super) fn of(program: &'a Program) -> Self {
+    pub(super) fn new(program: &'a Program) -> Self {
         let tokens = Tokens::of(program.source());
         Self { program, tokens }
     }
@@ -32,7 +32,7 @@ impl<'a> Source<'a> {
             .any(|token| token.text.trim_matches('"') == name)
     }
 
-    fn line(&self, line: usize) -> &[Token<'a>] {
+    fn tokens_of_line(&self, line: usize) -> &[Token<'a>] {
         let start_of = |line| {
             self.tokens
                 .all
@@ -42,8 +42,8 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the first `if` of a line, without its block.
-    fn condition(&self, line: usize) -> &[Token<'a>] {
-        let tokens = self.line(line);
+    fn condition_tokens(&self, line: usize) -> &[Token<'a>] {
+        let tokens = self.tokens_of_line(line);
         let tokens = &tokens[tokens
             .iter()
             .position(|token| token.text == "if")
@@ -56,16 +56,19 @@ impl<'a> Source<'a> {
 
     /// Returns `line 13`, with its text if that is short.
     pub(super) fn cite_line(&self, line: usize) -> String {
-        self.cite_first_short(line, &[self.line(line)])
+        self.cite_first_short(line, &[self.tokens_of_line(line)])
     }
 
     /// The same with its condition alone, if only that is short.
     pub(super) fn cite_condition(&self, line: usize) -> String {
-        self.cite_first_short(line, &[self.line(line), self.condition(line)])
+        self.cite_first_short(
+            line,
+            &[self.tokens_of_line(line), self.condition_tokens(line)],
+        )
     }
 
     fn cite_first_short(&self, line: usize, parts: &[&[Token<'a>]]) -> String {
-        let written = |tokens: &&[Token<'a>]| {
+        let source_text = |tokens: &&[Token<'a>]| {
             let (first, last) = (tokens.first()?, tokens.last()?);
             let text = &self.program.source()[first.at..last.at + last.text.len()];
             Some(
@@ -73,25 +76,26 @@ impl<'a> Source<'a> {
                     .trim_end_matches(['{', ' ']),
             )
         };
-        let is_short =
-            |text: &&str| (1..=QUOTED_MAX).contains(&text.chars().count()) && !text.contains('\n');
-        match parts.iter().filter_map(written).find(is_short) {
+        let is_short = |text: &&str| {
+            (1..=QUOTED_CHARS_MAX).contains(&text.chars().count()) && !text.contains('\n')
+        };
+        match parts.iter().filter_map(source_text).find(is_short) {
             Some(text) if text.contains('`') => format!("line {line} ({text})"),
             Some(text) => format!("line {line} (`{text}`)"),
             None => format!("line {line}"),
         }
     }
 
-    pub(super) fn is_about_ttl(&self, line: usize) -> bool {
-        self.condition(line)
+    pub(super) fn tests_ttl(&self, line: usize) -> bool {
+        self.condition_tokens(line)
             .windows(2)
             .any(|pair| pair[0].is_dot() && pair[1].text == "ttl")
     }
 
     /// Returns whether the condition in a line only asks for the kind of a message: whether it has a certain text, or a certain field.
-    pub(super) fn is_about_kind(&self, line: usize) -> bool {
-        let condition = self.condition(line);
-        let is_single = !condition
+    pub(super) fn tests_message_kind(&self, line: usize) -> bool {
+        let condition = self.condition_tokens(line);
+        let is_one_comparison = !condition
             .iter()
             .any(|token| matches!(token.text, "&&" | "||"));
         let is_comparison = |token: &Token<'_>| matches!(token.text, "==" | "!=");
@@ -99,12 +103,12 @@ impl<'a> Source<'a> {
             is_comparison(&pair[0]) && pair[1].is_text()
                 || pair[0].is_text() && (is_comparison(&pair[1]) || pair[1].text == "in")
         };
-        is_single && condition.windows(2).any(compares_text)
+        is_one_comparison && condition.windows(2).any(compares_text)
     }
 
     /// Returns the script's own fields of `this` that the condition in a line names.
     pub(super) fn fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
-        fields(self.condition(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
+        fields_of_this(self.condition_tokens(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
     }
 
     /// Returns the fields of `this` that a function names.
@@ -119,7 +123,7 @@ impl<'a> Source<'a> {
             .unwrap_or(self.tokens.all.len());
         let mut rest =
             self.tokens.all[start..].split_inclusive(|token| token.text == "}" && token.depth == 0);
-        fields(rest.next().unwrap_or_default())
+        fields_of_this(rest.next().unwrap_or_default())
     }
 
     /// Returns whether more than one line can change a field, which is otherwise a constant.
@@ -142,7 +146,10 @@ impl<'a> Source<'a> {
                 .peekable();
             results.peek().is_some()
                 && results.all(|condition| !condition.is_true)
-                && self.line(line).iter().all(|token| token.text != "else")
+                && self
+                    .tokens_of_line(line)
+                    .iter()
+                    .all(|token| token.text != "else")
         };
         let mut lines = trace
             .lines
@@ -154,12 +161,12 @@ impl<'a> Source<'a> {
 
     /// Returns whether a line assigns to a field or to a part of it, or calls a method that changes it.
     fn can_change(&self, line: usize, field: &str) -> bool {
-        let tokens = self.line(line);
-        let changes = |at: usize| {
+        let tokens = self.tokens_of_line(line);
+        let is_changed_at = |index: usize| {
             // Only the rest of this path counts: `.b[c].d`, and the sign after it.
-            let mut path = tokens[at + 1..]
+            let mut path = tokens[index + 1..]
                 .iter()
-                .filter(|token| token.depth <= tokens[at].depth);
+                .filter(|token| token.depth <= tokens[index].depth);
             let is_in_path = |token: &Token<'_>| {
                 token.is_dot() || token.is_name() || matches!(token.text, "[" | "]")
             };
@@ -169,19 +176,20 @@ impl<'a> Source<'a> {
                 ASSIGNMENTS.contains(&token.text) || CHANGING_METHODS.contains(&token.text)
             })
         };
-        (1..tokens.len())
-            .any(|at| tokens[at - 1].is_dot() && tokens[at].text == field && changes(at))
+        (1..tokens.len()).any(|index| {
+            tokens[index - 1].is_dot() && tokens[index].text == field && is_changed_at(index)
+        })
     }
 }
 
 /// Returns the fields of `this` that some code names.
-fn fields<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
-    let field = |at: usize| match &code[at..] {
+fn fields_of_this<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
+    let field_at = |index: usize| match &code[index..] {
         [_, _, _, after, ..] if after.text == "(" => None,
         [this, dot, name, ..] if this.text == "this" && dot.is_dot() => Some(name.text),
         _ => None,
     };
-    (0..code.len()).filter_map(field)
+    (0..code.len()).filter_map(field_at)
 }
 
 #[cfg(test)]
@@ -197,9 +205,12 @@ mod tests {
         }
         fn is_due() { true }"#;
         let program = Program::compile("mine", code).expect("a script");
-        let source = Source::of(&program);
-        assert_eq!([2, 3].map(|line| source.is_about_kind(line)), [true, false]);
-        assert_eq!([2, 3].map(|line| source.is_about_ttl(line)), [false, true]);
+        let source = Source::new(&program);
+        assert_eq!(
+            [2, 3].map(|line| source.tests_message_kind(line)),
+            [true, false]
+        );
+        assert_eq!([2, 3].map(|line| source.tests_ttl(line)), [false, true]);
         assert_eq!(
             [2, 3, 4].map(|line| source.can_change(line, "sent")),
             [false, true, false]

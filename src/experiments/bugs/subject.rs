@@ -19,18 +19,18 @@ use crate::settings::{GOSSIP, PEERS, REPICK, period};
 use crate::simulation::{Ran, Simulation};
 
 /// The most nodes of a room, unless the scenario has more, and the most in any case.
-const NODES_USUAL: u32 = 24;
+const DEFAULT_NODES_MAX: u32 = 24;
 pub(crate) const NODES_MAX: u32 = 64;
 /// The same for the question who is alive, where all nodes know all.
-const MEMBERS_USUAL: u32 = 10;
+const DEFAULT_MEMBERS_MAX: u32 = 10;
 
 /// A protocol counts as one that falls silent if a quiet room sends its last message within so many rounds, of so many that it is watched.
-const SILENT_AFTER_MAX: u64 = 200;
-const WATCHED_ROUNDS: u64 = 1_200;
+const ROUNDS_TO_SILENCE_MAX: u64 = 200;
+const QUIET_ROOM_ROUNDS: u64 = 1_200;
 /// The most work of that room.
-const WATCHED_WORK: u64 = 3_000_000;
+const QUIET_ROOM_WORK_MAX: u64 = 3_000_000;
 /// The seeds with which that room is watched if the nodes need not agree. Then it may fall silent by chance, as when a token is lost.
-const WATCHED_SEEDS: u64 = 12;
+const QUIET_ROOM_SEEDS: u64 = 12;
 
 /// A rule with its name.
 #[derive(Clone)]
@@ -39,18 +39,25 @@ pub(crate) struct Rule {
     pub(crate) holds: Rc<dyn Fn(&Room) -> bool>,
 }
 
+/// The rounds after which rooms of two and of three nodes without faults send nothing any more, if they ever do.
+#[derive(Clone, Copy, Default)]
+pub(super) struct RoundsToSilence {
+    pub(super) of_two: Option<u64>,
+    pub(super) of_three: Option<u64>,
+}
+
 /// What all runs of a search have in common.
 #[derive(Clone, Default)]
 pub(crate) struct Subject {
     /// Returns an empty run with a protocol in Rust.
     pub(crate) rust_protocol: Option<Rc<dyn Fn(Seed) -> Simulation>>,
     /// Returns the file, line and column of its latest panic.
-    pub(crate) place_of_panic: Option<fn() -> Option<String>>,
+    pub(crate) panic_location: Option<fn() -> Option<String>>,
     pub(crate) rules: Vec<Rule>,
     /// Whether the nodes need not agree.
     pub(crate) may_disagree: bool,
     /// The time after the last fault or request in which all nodes have to be right.
-    pub(super) within: Option<Span>,
+    pub(super) time_limit: Option<Span>,
     /// What the runs are judged by, if the protocol is a script.
     pub(super) criterion: Option<Criterion>,
     /// The script's question, and whether it takes requests.
@@ -59,19 +66,19 @@ pub(crate) struct Subject {
     /// The commands before the first node.
     pub(super) settings: Vec<Command>,
     /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.
-    pub(super) sparse: Option<usize>,
+    pub(super) no_new_peers_index: Option<usize>,
     /// The length of a round, in milliseconds.
     pub(super) round_ms: u64,
-    /// The rounds after which quiet rooms of two and of three send nothing any more, if they ever do.
-    pub(super) silent_after: [Option<u64>; 2],
+
+    pub(super) rounds_to_silence: RoundsToSilence,
     /// The name of the protocol.
     pub(super) name: String,
     /// The nodes of the largest room.
-    pub(super) nodes: u8,
+    pub(super) nodes_max: u8,
     /// Whether the protocols find peers by themselves.
     pub(super) finds_peers: bool,
     /// Whether the scenario has commands that are not used.
-    pub(super) has_left_out: bool,
+    pub(super) has_unused_commands: bool,
     /// Whether one of them turns the rounds off.
     pub(super) has_gossip_off: bool,
 }
@@ -84,7 +91,7 @@ impl fmt::Debug for Subject {
 
 impl Subject {
     /// Returns an empty room.
-    pub(super) fn room(&self, seed: Seed) -> Room {
+    pub(super) fn empty_room(&self, seed: Seed) -> Room {
         let simulation = match &self.rust_protocol {
             Some(new_run) => new_run(seed),
             None => Simulation::new(seed),
@@ -96,59 +103,63 @@ impl Subject {
         self.rules.iter().find(|rule| !(rule.holds)(room))
     }
 
-    pub(super) fn is_about_members(&self) -> bool {
+    pub(super) fn asks_for_members(&self) -> bool {
         self.question == Some(Question::Members)
     }
 
     /// Returns it with the protocol of a scenario, and the settings with which that begins.
     pub(super) fn with_settings_of(mut self, file: &ScenarioFile) -> Result<Self, String> {
-        let run = self.take_settings(file)?;
-        let (choice, about) = (run.choice(), run.choice().about());
-        if self.rust_protocol.is_some() && (!about.is_custom || run.script().is_some()) {
+        let run = self.adopt_settings(file)?;
+        let (choice, protocol) = (run.choice(), run.choice().about());
+        if self.rust_protocol.is_some() && (!protocol.is_custom || run.script().is_some()) {
             return Err("a line chooses another protocol than yours; remove it".to_owned());
         }
-        let script = run.script().filter(|_| about.is_custom);
+        let script = run.script().filter(|_| protocol.is_custom);
         if let Some(script) = script {
-            self.take_script(script);
-        } else if !about.tells_favourites {
+            self.adopt_script(script);
+        } else if !protocol.tells_favourites {
             return Err(format!(
                 "{} spreads no favourites, so there is nothing that the nodes have to agree on; choose another protocol",
-                about.name
+                protocol.name
             ));
         }
         let sets_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
         if choice.learns_peers()
             && !self.settings.iter().any(sets_peers)
-            && !self.is_about_members()
+            && !self.asks_for_members()
         {
-            self.sparse = Some(self.settings.len());
+            self.no_new_peers_index = Some(self.settings.len());
             self.settings.push(Command::Set(Setting::Number(PEERS, 0)));
         }
         self.finds_peers =
             choice.knows_everybody() || choice.about_membership().writes_to_strangers;
-        self.name = script.map_or(about.name, |script| script.name()).to_owned();
+        self.name = script
+            .map_or(protocol.name, |script| script.name())
+            .to_owned();
         self.round_ms = (run.round().as_micros() / 1_000).max(1);
-        let usual = if self.is_about_members() {
-            MEMBERS_USUAL
+        let default_max = if self.asks_for_members() {
+            DEFAULT_MEMBERS_MAX
         } else {
-            NODES_USUAL
+            DEFAULT_NODES_MAX
         };
-        self.nodes = nodes_in(file).clamp(usual, NODES_MAX) as u8;
+        self.nodes_max = created_node_count(file).clamp(default_max, NODES_MAX) as u8;
         // A failure detector cannot fall silent.
-        if !self.is_about_members() {
+        if !self.asks_for_members() {
             // A panic shows again in the first run.
-            let watch = |nodes| catch_unwind(AssertUnwindSafe(|| self.watch_quiet_rooms(nodes)));
-            self.silent_after = [2, 3].map(|nodes| watch(nodes).ok().flatten());
+            let measure =
+                |nodes| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(nodes)));
+            let [of_two, of_three] = [2, 3].map(|nodes| measure(nodes).ok().flatten());
+            self.rounds_to_silence = RoundsToSilence { of_two, of_three };
         }
         Ok(self)
     }
 
     /// Keeps the commands of a scenario that all rooms get, and returns an empty run with them.
-    fn take_settings(&mut self, file: &ScenarioFile) -> Result<Simulation, String> {
-        let (mut run, mut has_begun) = (self.room(Seed(0)).simulation, false);
+    fn adopt_settings(&mut self, file: &ScenarioFile) -> Result<Simulation, String> {
+        let (mut run, mut has_begun) = (self.empty_room(Seed(0)).simulation, false);
         for step in &file.steps {
             let ScenarioAction::Do(command) = &step.action else {
-                (has_begun, self.has_left_out) = (true, true);
+                (has_begun, self.has_unused_commands) = (true, true);
                 continue;
             };
             let is_at_start = !has_begun && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
@@ -165,7 +176,7 @@ impl Subject {
                 }
                 _ => false,
             };
-            self.has_left_out |= !is_used;
+            self.has_unused_commands |= !is_used;
             self.has_gossip_off |= is_gossip_off;
             if is_used {
                 run.apply(command)
@@ -176,13 +187,13 @@ impl Subject {
         Ok(run)
     }
 
-    fn take_script(&mut self, script: &Program) {
+    fn adopt_script(&mut self, script: &Program) {
         (self.question, self.takes_requests) = (script.question(), script.takes_requests());
-        let criterion = if self.takes_requests || self.is_about_members() {
+        let criterion = if self.takes_requests || self.asks_for_members() {
             Criterion::Question
         } else if self.question.is_some() {
             Criterion::QuestionWithoutRequests
-        } else if Source::of(script).mentions("books") {
+        } else if Source::new(script).mentions("books") {
             Criterion::Books
         } else if script.has_invariant() {
             Criterion::Invariant
@@ -199,25 +210,36 @@ impl Subject {
     }
 
     /// Returns the rounds after which so many nodes without faults have sent their last message, if they fall silent with each seed.
-    fn watch_quiet_rooms(&self, count: u32) -> Option<u64> {
-        let seeds = if self.may_disagree { WATCHED_SEEDS } else { 1 };
-        (0..seeds).try_fold(0, |most, seed| {
-            Some(self.watch_quiet_room(Seed(seed), count)?.max(most))
+    fn measure_rounds_to_silence(&self, node_count: u32) -> Option<u64> {
+        let seeds = if self.may_disagree {
+            QUIET_ROOM_SEEDS
+        } else {
+            1
+        };
+        (0..seeds).try_fold(0, |longest, seed| {
+            Some(
+                self.measure_rounds_to_silence_with(Seed(seed), node_count)?
+                    .max(longest),
+            )
         })
     }
 
-    fn watch_quiet_room(&self, seed: Seed, count: u32) -> Option<u64> {
-        let mut run = self.room(seed).simulation;
-        for setting in &self.settings[..self.sparse.unwrap_or(self.settings.len())] {
+    fn measure_rounds_to_silence_with(&self, seed: Seed, node_count: u32) -> Option<u64> {
+        let mut run = self.empty_room(seed).simulation;
+        for setting in &self.settings[..self.no_new_peers_index.unwrap_or(self.settings.len())] {
             run.apply(setting).ok()?;
         }
-        run.apply(&Command::NewMany { count, join: None }).ok()?;
-        let (mut last, mut sent) = (0, 0);
+        run.apply(&Command::NewMany {
+            count: node_count,
+            join: None,
+        })
+        .ok()?;
+        let (mut last_busy_round, mut messages_sent) = (0, 0);
         let step = Span::from_millis(self.round_ms * self.rounds_per_second());
-        for rounds in 1..=WATCHED_ROUNDS {
-            let work = WATCHED_WORK.saturating_sub(run.work());
-            if run.run_until(run.now() + step, work) == Ran::OutOfWork
-                || last > SILENT_AFTER_MAX
+        for rounds in 1..=QUIET_ROOM_ROUNDS {
+            let work_left = QUIET_ROOM_WORK_MAX.saturating_sub(run.work());
+            if run.run_until(run.now() + step, work_left) == Ran::OutOfWork
+                || last_busy_round > ROUNDS_TO_SILENCE_MAX
                 || run.budget().busy_node.is_some()
             {
                 return None;
@@ -234,18 +256,21 @@ impl Subject {
                 };
                 run.apply(&news).ok()?;
             }
-            if std::mem::replace(&mut sent, run.network().last_number()) < sent {
-                last = rounds;
+            if std::mem::replace(&mut messages_sent, run.network().last_number()) < messages_sent {
+                last_busy_round = rounds;
             }
         }
-        (last <= SILENT_AFTER_MAX).then_some(last * self.rounds_per_second())
+        (last_busy_round <= ROUNDS_TO_SILENCE_MAX)
+            .then_some(last_busy_round * self.rounds_per_second())
     }
 }
 
 /// Returns the number of nodes that a scenario creates.
-fn nodes_in(file: &ScenarioFile) -> u32 {
+fn created_node_count(file: &ScenarioFile) -> u32 {
     let created = file.steps.iter().map(|step| match step.action {
-        ScenarioAction::Do(Command::NewMany { count, .. }) => count,
+        ScenarioAction::Do(Command::NewMany {
+            count: node_count, ..
+        }) => node_count,
         ScenarioAction::Do(Command::New { .. }) => 1,
         _ => 0,
     });

@@ -15,24 +15,24 @@ pub(super) struct News {
 
 /// A new row in a node's table, and the one that it has replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Change {
+pub(super) struct RowChange {
     pub(super) node: NodeId,
-    pub(super) now: News,
-    pub(super) before: Option<News>,
+    pub(super) new: News,
+    pub(super) old: Option<News>,
 }
 
 /// The new rows of all tables, and the rows that are gone.
-pub(super) struct Difference {
-    pub(super) changes: Vec<Change>,
+pub(super) struct TableDiff {
+    pub(super) changes: Vec<RowChange>,
     pub(super) forgotten: Vec<News>,
 }
 
-/// The tables at the last look, in order of the nodes' creation.
+/// The tables at the last update, in order of the nodes' creation.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tables(Vec<Table>);
+pub(super) struct TableSnapshots(Vec<TableSnapshot>);
 
 #[derive(Clone, Debug, Default)]
-struct Table {
+struct TableSnapshot {
     /// The node and its incarnation.
     owner: Option<(NodeId, u32)>,
     revision: u64,
@@ -40,7 +40,7 @@ struct Table {
 }
 
 impl News {
-    pub(super) fn of(rumor: &Message) -> Self {
+    pub(super) fn from_rumor(rumor: &Message) -> Self {
         Self {
             origin: rumor.origin,
             book: rumor.book,
@@ -49,47 +49,51 @@ impl News {
     }
 }
 
-impl Change {
-    pub(super) fn goes_back(&self) -> bool {
-        self.before
-            .is_some_and(|before| before.version > self.now.version)
+impl RowChange {
+    pub(super) fn is_regression(&self) -> bool {
+        self.old.is_some_and(|old| old.version > self.new.version)
     }
 }
 
-impl Tables {
-    /// Returns what has changed since the last look. What a node has when it starts or restarts is no change.
-    pub(super) fn compare(&mut self, run: &Simulation) -> Difference {
+impl TableSnapshots {
+    /// Takes new snapshots, and returns what has changed since the last ones. What a node has when it starts or restarts is no change.
+    pub(super) fn update(&mut self, run: &Simulation) -> TableDiff {
         let (mut changes, mut forgotten) = (Vec::new(), Vec::new());
-        self.0.resize_with(run.members().len(), Table::default);
+        self.0
+            .resize_with(run.members().len(), TableSnapshot::default);
         for ((node, member), table) in run.members().iter().zip(&mut self.0) {
             if std::mem::replace(&mut table.revision, member.revision) == member.revision {
                 continue;
             }
             let owner = Some((node, member.node.incarnation()));
-            let is_same = std::mem::replace(&mut table.owner, owner) == owner;
-            let rows = || {
+            let is_same_incarnation = std::mem::replace(&mut table.owner, owner) == owner;
+            let current_rows = || {
                 member.node.books().iter().map(|(origin, row)| News {
                     origin,
                     book: row.book,
                     version: row.version,
                 })
             };
-            if rows().eq(table.rows.iter().copied()) {
+            if current_rows().eq(table.rows.iter().copied()) {
                 continue;
             }
-            let old = std::mem::replace(&mut table.rows, rows().collect());
-            for &now in table
+            let old_rows = std::mem::replace(&mut table.rows, current_rows().collect());
+            for &new in table
                 .rows
                 .iter()
-                .filter(|now| is_same && !old.contains(now))
+                .filter(|new| is_same_incarnation && !old_rows.contains(new))
             {
-                let before = old.iter().copied().find(|row| row.origin == now.origin);
-                changes.push(Change { node, now, before });
+                let old = old_rows
+                    .iter()
+                    .copied()
+                    .find(|row| row.origin == new.origin);
+                changes.push(RowChange { node, new, old });
             }
-            let is_gone =
-                |old: &News| is_same && table.rows.iter().all(|row| row.origin != old.origin);
-            forgotten.extend(old.into_iter().filter(is_gone));
+            let is_gone = |old: &News| {
+                is_same_incarnation && table.rows.iter().all(|row| row.origin != old.origin)
+            };
+            forgotten.extend(old_rows.into_iter().filter(is_gone));
         }
-        Difference { changes, forgotten }
+        TableDiff { changes, forgotten }
     }
 }

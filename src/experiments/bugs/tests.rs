@@ -1,6 +1,6 @@
 //! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
 
-use super::case::{Action, Line};
+use super::case::{Action, ScenarioLine};
 use super::*;
 use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
@@ -8,9 +8,9 @@ use crate::worker::job_runner;
 
 mod questions;
 
-const LINE: &str = "set peers 0; set topology line; new 3";
+const LINE_OF_THREE: &str = "set peers 0; set topology line; new 3";
 /// The second line of [`PUZZLE`] that returns.
-const WRONG: &str = "if known != () && m.version <= known.version { return; }
+const PUZZLE_BUG: &str = "if known != () && m.version <= known.version { return; }
     this.books[m.port] = #{ book: m.payload, version: m.version };";
 
 /// A right protocol that repeats each row until the peer has acknowledged it.
@@ -47,33 +47,33 @@ fn on_message(m, from) {
 }"#;
 
 /// Returns the verdict on a scenario with a script.
-pub(super) fn judged(code: &str, lines: &str) -> Result<Option<Bug>, String> {
+pub(super) fn verdict_of(code: &str, lines: &str) -> Result<Option<Bug>, String> {
     Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
 }
 
-pub(super) fn bug(code: &str, lines: &str) -> Bug {
-    judged(code, lines).expect(lines).expect(lines)
+pub(super) fn bug_in(code: &str, lines: &str) -> Bug {
+    verdict_of(code, lines).expect(lines).expect(lines)
 }
 
-fn mended() -> String {
-    assert!(PUZZLE.contains(WRONG), "the puzzle has changed");
+fn mended_puzzle() -> String {
+    assert!(PUZZLE.contains(PUZZLE_BUG), "the puzzle has changed");
     let right = "if known == () || m.version > known.version {
         this.books[m.port] = #{ book: m.payload, version: m.version };
     }";
-    PUZZLE.replace(WRONG, right)
+    PUZZLE.replace(PUZZLE_BUG, right)
 }
 
 #[test]
 fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(
-        judged(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
+        verdict_of(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
         Ok(None)
     );
-    let bug = bug(
+    let bug = bug_in(
         PUZZLE,
         "set peers 0; set topology star; new 3; message 1 of 8001 -> 8003 drop; run 70s",
     );
-    let told = [
+    let explanation = [
         "Kiran, Ivo and Alba form a star, with Kiran in the middle.",
         "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\".",
         "Kiran tells Alba \"Ivo likes A Farewell to Arms (version 1)\", but the message is lost.",
@@ -81,7 +81,7 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
          because the condition in line 14 (`if known != () && m.version <= known.version { return; }`) is true.",
         "Alba never learns that Ivo likes A Farewell to Arms (version 1), even after 2 hours without a fault.",
     ];
-    assert_eq!(bug.explanation, told);
+    assert_eq!(bug.explanation, explanation);
     assert_eq!((bug.line, bug.port), (Some(14), 8001));
     assert_eq!(bug.times.len(), bug.explanation.len());
     assert!(bug.times.is_sorted() && bug.at < bug.until);
@@ -90,22 +90,22 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
     assert_eq!(link.selected, Some(8001));
 
-    let again = Search::of_case(&bug.scenario_with(&mended()));
+    let again = Search::of_case(&bug.scenario_with(&mended_puzzle()));
     assert_eq!(again.and_then(Search::verdict), Ok(None));
 }
 
 #[test]
 fn the_mended_puzzle_passes_and_the_search_says_what_it_tried() {
-    let search = Search::of_script(&mended(), Faults::default(), 30, Seed(1));
+    let search = Search::of_script(&mended_puzzle(), Faults::default(), 30, Seed(1));
     let search = search.expect("a script").finished();
     assert_eq!(search.bug, None);
-    let said = search.tried.to_string();
+    let summary = search.tried.to_string();
     assert!(
-        said.starts_with("30 runs in rooms of up to 3 nodes: ")
-            && said.contains(" lost messages, "),
-        "{said}"
+        summary.starts_with("30 runs in rooms of up to 3 nodes: ")
+            && summary.contains(" lost messages, "),
+        "{summary}"
     );
-    assert!(!said.contains("correct"), "{said}");
+    assert!(!summary.contains("correct"), "{summary}");
 }
 
 #[test]
@@ -117,24 +117,27 @@ fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
         "unlink 8001 8002",
         "hold 8001 -> 8002",
     ] {
-        let verdict = judged(&mended(), &format!("{LINE}; {fault}"));
+        let verdict = verdict_of(&mended_puzzle(), &format!("{LINE_OF_THREE}; {fault}"));
         assert!(
             verdict.is_err_and(|why| why.starts_with("cannot tell")),
             "{fault}"
         );
     }
     // The TTL is too short for this line.
-    assert!(judged(&mended(), "set peers 0; set topology line; new 10").is_err());
-    assert_eq!(judged(&mended(), &format!("{LINE}; kill 8003")), Ok(None));
+    assert!(verdict_of(&mended_puzzle(), "set peers 0; set topology line; new 10").is_err());
+    assert_eq!(
+        verdict_of(&mended_puzzle(), &format!("{LINE_OF_THREE}; kill 8003")),
+        Ok(None)
+    );
 }
 
 #[test]
 fn a_protocol_that_repairs_only_every_half_hour_is_not_accused() {
     let rarely = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() \
         {\n    this.rounds += 1;\n    if this.rounds % 900 != 1 { return; }";
-    let code = mended().replace("fn on_timer() {", rarely);
+    let code = mended_puzzle().replace("fn on_timer() {", rarely);
     assert_eq!(
-        judged(&code, "new 2; message 1 of 8001 -> 8002 drop"),
+        verdict_of(&code, "new 2; message 1 of 8001 -> 8002 drop"),
         Ok(None)
     );
 }
@@ -143,26 +146,26 @@ fn a_protocol_that_repairs_only_every_half_hour_is_not_accused() {
 fn a_node_that_has_emptied_its_table_at_a_restart_does_not_go_back() {
     let code = format!(
         "{}\nfn on_start(book) {{ this.books = #{{}}; this.books[this.port] = #{{ book: book, version: 1 }}; }}",
-        mended()
+        mended_puzzle()
     );
     let lines = "new 2; at 3s book 8002 \"Emma\"; at 10s freeze 8002
         at 11s kill 8001; at 11s restart 8001; at 12s send 8001 \
         {\"uuid\": \"a\", \"address\": \"127.0.0.1\", \"port\": 8002, \"version\": 1, \"ttl\": 1, \"payload\": \"Dune\"}
         at 30s thaw 8002";
-    assert_eq!(judged(&code, lines), Ok(None));
+    assert_eq!(verdict_of(&code, lines), Ok(None));
 }
 
 #[test]
 fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
     let greeting = "fn on_timer() { for peer in this.peers { send(peer, #{ kind: \"hi\" }); } }\nfn invariant() { true }";
-    assert_eq!(judged(greeting, "new 2; run 20min"), Ok(None));
+    assert_eq!(verdict_of(greeting, "new 2; run 20min"), Ok(None));
     let echo = format!("{greeting}\nfn on_message(m, from) {{\n    send(from, m);\n}}");
-    let bug = bug(&echo, "new 2");
+    let bug = bug_in(&echo, "new 2");
     assert_eq!((bug.kind, bug.line), (BugKind::EndlessMessages, Some(4)));
 }
 
 /// Runs a scenario with a script as if it had been drawn.
-fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
+fn run_as_random(code: &str, lines: &str) -> (Trial, Verdict) {
     let text = format!("script mine\n```\n{code}\n```\n{lines}");
     let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
     let mut plan = plan.expect("a plan");
@@ -176,27 +179,30 @@ fn drawn(code: &str, lines: &str) -> (Trial, Verdict) {
 fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
     const HOARD: &str =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
-    let (trial, verdict) = drawn(HOARD, "set topology star; new 13");
-    let mut tried = trial.tried(&verdict);
+    let (trial, verdict) = run_as_random(HOARD, "set topology star; new 13");
+    let mut tried = trial.tally(&verdict);
     for _ in 0..9 {
-        let (trial, verdict) = drawn(ACKS, "new 2");
-        assert!(trial.tried(&verdict).is_telling());
-        tried.add(&trial.tried(&verdict));
+        let (trial, verdict) = run_as_random(ACKS, "new 2");
+        assert!(trial.tally(&verdict).is_telling());
+        tried.add(&trial.tally(&verdict));
     }
-    let said = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at \
+    let summary = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at \
         line 1: the script was stopped at all nodes: this node remembers more than 4000 kB";
     assert!(
-        !tried.is_telling() && tried.to_string().starts_with(said),
+        !tried.is_telling() && tried.to_string().starts_with(summary),
         "{tried}"
     );
 
-    assert!(matches!(drawn(HOARD, "new 8").1, Verdict::Failed(_)));
+    assert!(matches!(
+        run_as_random(HOARD, "new 8").1,
+        Verdict::Failed(_)
+    ));
     for wrong in [
         "fn on_timer() { loop { } }",
         "fn on_timer() { print(1 + ()); }",
     ] {
         assert!(
-            matches!(drawn(wrong, "new 13").1, Verdict::Failed(_)),
+            matches!(run_as_random(wrong, "new 13").1, Verdict::Failed(_)),
             "{wrong}"
         );
     }
@@ -204,14 +210,14 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
 
 #[test]
 fn a_right_protocol_with_a_large_table_passes() {
-    let (_, verdict) = drawn(ACKS, "set topology star; new 13");
+    let (_, verdict) = run_as_random(ACKS, "set topology star; new 13");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
 }
 
 #[test]
 fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
     let code = "fn on_start(b) { wake(1, 1); }\nfn on_wake(w) { wake(1, 1); }";
-    let bug = bug(code, "new 2");
+    let bug = bug_in(code, "new 2");
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::BusyTimers, Some(2)),
@@ -281,7 +287,7 @@ fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
     let one_id_each = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
     let code = solution.replace("{ send(peer, m); }\n}", one_id_each);
     assert_ne!(code, solution);
-    let (trial, verdict) = drawn(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
+    let (trial, verdict) = run_as_random(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
     assert!(trial.plan.end.as_micros() < 30_000_000);
 }
@@ -293,7 +299,7 @@ fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
         include_str!("../../../tests/scripts/solution.rhai")
     );
     let late = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
-    assert_eq!(judged(&code, late), Ok(None));
+    assert_eq!(verdict_of(&code, late), Ok(None));
 }
 
 #[test]
@@ -301,7 +307,7 @@ fn messages_that_multiply_by_timers_are_stopped_early() {
     let code = "fn on_start(book) { wake(700, 0); }
         fn on_wake(what) { send(this.peers[0], #{ kind: \"hi\" }); wake(700, 0); }
         fn on_message(m, from) { wake(900, 0); }";
-    let bug = bug(code, "new 2");
+    let bug = bug_in(code, "new 2");
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::EndlessMessages, Some(2)),
@@ -317,8 +323,8 @@ fn endless_repeats_are_found_in_a_pair_although_three_nodes_never_fall_silent() 
         "this.offer(m.key, from);",
         &format!("this.offer(m.key, from); {ack}"),
     );
-    assert_eq!(judged(&code, "new 3"), Ok(None));
-    let bug = bug(&code, "new 2; message 2 of 8001 -> 8002 drop");
+    assert_eq!(verdict_of(&code, "new 3"), Ok(None));
+    let bug = bug_in(&code, "new 2; message 2 of 8001 -> 8002 drop");
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::EndlessMessages, Some(27)),
@@ -335,20 +341,20 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         link: (0, 1),
         first: 1,
         count: 1,
-        fate: case::Fate::Delayed(9_000),
+        interception: case::Interception::Delayed(9_000),
     };
     let case = Case {
         seed: Seed(1),
-        settings: vec![0],
-        topology: 0,
-        nodes: 2,
+        setting_indices: vec![0],
+        topology_index: 0,
+        node_count: 2,
         lines: [Action::Messages(late), Action::Repick(2_000)]
-            .map(|action| Line { at: 0, action })
+            .map(|action| ScenarioLine { at_ms: 0, action })
             .to_vec(),
-        end: 12_000,
+        end_ms: 12_000,
     };
     let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
-    let Some(Shrunk::Smallest(plan, _)) = std::iter::repeat_with(|| shrinker.advance())
+    let Some(ShrinkResult::Smallest(plan, _)) = std::iter::repeat_with(|| shrinker.advance())
         .flatten()
         .next()
     else {
@@ -363,9 +369,9 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
 fn the_largest_room_can_be_chosen() {
     let search = Search::of_scenario("protocol anti-entropy", Faults::default(), 150, Seed(1));
     let search = search.expect("a protocol");
-    let ordered = Search::ordered(&search.clone().among(3).expect("three").order());
+    let ordered = Search::ordered(&search.clone().with_nodes_max(3).expect("three").order());
     assert_eq!(ordered.expect("an order").finished().tried.nodes, 3);
-    assert!(search.clone().among(1).is_err() && search.among(65).is_err());
+    assert!(search.clone().with_nodes_max(1).is_err() && search.with_nodes_max(65).is_err());
 }
 
 #[test]
@@ -426,10 +432,10 @@ fn workers_find_the_same_bug_in_any_order() {
     );
     assert_eq!((&theirs.bug, &theirs.tried), (&ours.bug, &ours.tried));
     // Infect and die misses a node.
-    let told = ours.bug.expect("a bug").to_string();
+    let explanation = ours.bug.expect("a bug").to_string();
     assert!(
-        told.contains("but the message is lost.") && told.contains("never learns"),
-        "{told}"
+        explanation.contains("but the message is lost.") && explanation.contains("never learns"),
+        "{explanation}"
     );
 }
 
@@ -441,7 +447,10 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
     let settings = search.subject.settings.iter().map(ToString::to_string);
     let verbs: Vec<String> = settings.map(|line| line[..8].to_owned()).collect();
     assert_eq!(verbs, ["set goss", "protocol"]);
-    assert_eq!((search.subject.round_ms, search.subject.nodes), (1_000, 40));
+    assert_eq!(
+        (search.subject.round_ms, search.subject.nodes_max),
+        (1_000, 40)
+    );
     assert!(search.note().is_some());
     let off = Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
     let note = off.expect("a scenario").note();

@@ -9,7 +9,7 @@ use super::fairness::spares_introducer;
 use super::plan::Plan;
 use super::report::BugKind;
 use super::subject::Subject;
-use super::tables::Tables;
+use super::tables::TableSnapshots;
 use super::verdict::{Failure, Symptom, Verdict};
 use crate::base::time::{SimTime, Span};
 use crate::journal::EventKind;
@@ -17,7 +17,7 @@ use crate::message::NodeId;
 use crate::network::Flight;
 use crate::scenario::room::Room;
 use chains::Chains;
-use ending::Wait;
+use ending::WaitState;
 
 mod chains;
 mod ending;
@@ -27,9 +27,9 @@ mod tally;
 
 /// The most nodes of a room in which a script is to blame for reaching a limit. In a larger one, a right protocol that keeps a message
 /// for each peer and each favourite reaches it too.
-const LIMITED_NODES_MAX: usize = 8;
+const SMALL_ROOM_MAX: usize = 8;
 /// The work of one step.
-const SLICE_WORK: u64 = 2_000;
+const WORK_PER_STEP: u64 = 2_000;
 /// The messages after which any run ends.
 const MESSAGES_MAX: u64 = 5_000_000;
 /// The work after which any run ends: some ten seconds of a usual machine.
@@ -38,7 +38,7 @@ const RUN_WORK_MAX: u64 = 60_000_000;
 /// How long a trial waits for agreement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Patience {
-    /// Until it suspects that the nodes never agree, which takes so many times as long as usual.
+    /// Until it suspects that the nodes never agree. The number is a factor for the time that this usually takes.
     Short(u64),
     /// Until that is as good as certain.
     Full,
@@ -53,20 +53,20 @@ pub(super) struct Trial {
     patience: Patience,
     pub(super) room: Room,
     /// For each command so far, whether it was accepted.
-    pub(super) accepted: Vec<bool>,
+    pub(super) was_accepted: Vec<bool>,
     /// The time and the node of each new favourite.
     pub(super) favourites: Vec<(SimTime, NodeId)>,
     entries_read: u64,
     chains: Chains,
-    tables: Tables,
+    tables: TableSnapshots,
     round_ends_at: SimTime,
-    wait: Wait,
+    wait: WaitState,
     /// The latest command, lost or duplicated message, or arrival of a delayed one, which may be still to come.
     last_disturbance_at: SimTime,
 }
 
 /// How far time has passed in a step.
-enum Passage {
+enum TimeOutcome {
     Complete,
     OutOfWork,
     /// An event has left the nodes in a wrong state.
@@ -76,25 +76,25 @@ enum Passage {
 impl Trial {
     pub(super) fn new(subject: &Subject, plan: Plan, patience: Patience) -> Self {
         Self {
-            room: subject.room(plan.seed),
+            room: subject.empty_room(plan.seed),
             subject: subject.clone(),
             plan,
             patience,
-            accepted: Vec::new(),
+            was_accepted: Vec::new(),
             favourites: Vec::new(),
             entries_read: 0,
             chains: Chains::default(),
-            tables: Tables::default(),
+            tables: TableSnapshots::default(),
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),
-            wait: Wait::default(),
+            wait: WaitState::default(),
             last_disturbance_at: SimTime::ZERO,
         }
     }
 
     /// Takes a short step; returns the verdict once there is one.
     pub(super) fn advance(&mut self) -> Option<Verdict> {
-        let stepped = catch_unwind(AssertUnwindSafe(|| self.step()));
-        let verdict = stepped.unwrap_or_else(|panic| {
+        let step_result = catch_unwind(AssertUnwindSafe(|| self.step()));
+        let verdict = step_result.unwrap_or_else(|panic| {
             let symptom = Symptom::Panic(panic_text(&*panic).to_owned());
             Some(Verdict::Failed(symptom.at(self.room.now())))
         })?;
@@ -107,7 +107,7 @@ impl Trial {
         {
             return Some(Verdict::Failed(suspected));
         }
-        let is_large = self.plan.is_random && self.room.members().len() > LIMITED_NODES_MAX;
+        let is_large = self.plan.is_random && self.room.members().len() > SMALL_ROOM_MAX;
         let limit = self.reached_limit(&failure).filter(|_| is_large);
         Some(limit.map_or(Verdict::Failed(failure), Verdict::Limited))
     }
@@ -126,22 +126,22 @@ impl Trial {
 
     /// Runs up to the next command, the deadline or the end of the round, or for a slice of work.
     fn step(&mut self) -> Option<Verdict> {
-        let next_command = self.plan.commands.get(self.accepted.len());
+        let next_command = self.plan.commands.get(self.was_accepted.len());
         let command_at = next_command
             .map(|(at, _)| *at)
             .filter(|at| *at <= self.round_ends_at);
         let deadline = self
             .deadline()
             .filter(|at| self.room.now() < *at && *at < self.round_ends_at);
-        let stop = command_at.or(deadline);
-        let passage = match stop {
-            Some(SimTime::ZERO) => Passage::Complete,
-            _ => self.pass_time(stop.unwrap_or(self.round_ends_at)),
+        let stop_at = command_at.or(deadline);
+        let outcome = match stop_at {
+            Some(SimTime::ZERO) => TimeOutcome::Complete,
+            _ => self.pass_time(stop_at.unwrap_or(self.round_ends_at)),
         };
-        let is_round_over = matches!(passage, Passage::Complete) && stop.is_none();
-        let wrong_state = match passage {
-            Passage::Failed(failure) => Some(failure),
-            Passage::Complete if command_at.is_some() => {
+        let is_round_over = matches!(outcome, TimeOutcome::Complete) && stop_at.is_none();
+        let wrong_state = match outcome {
+            TimeOutcome::Failed(failure) => Some(failure),
+            TimeOutcome::Complete if command_at.is_some() => {
                 if self.apply_next_command() {
                     self.wrong_state()
                 } else if self.plan.is_random {
@@ -150,7 +150,7 @@ impl Trial {
                     return Some(Verdict::Unclear);
                 }
             }
-            Passage::Complete | Passage::OutOfWork => None,
+            TimeOutcome::Complete | TimeOutcome::OutOfWork => None,
         };
         if let Some(failure) = self.first_failure(wrong_state) {
             return Some(Verdict::Failed(failure));
@@ -161,48 +161,48 @@ impl Trial {
         if !is_round_over {
             return None;
         }
-        self.round_ends_at = self.round_ends_at + self.rounds(1);
-        self.end_round()
+        self.round_ends_at = self.round_ends_at + self.span_of_rounds(1);
+        self.judge_round()
     }
 
     /// Lets time pass up to a deadline, and looks at the nodes' states after each event.
-    fn pass_time(&mut self, deadline: SimTime) -> Passage {
-        let enough = self.room.work() + SLICE_WORK;
+    fn pass_time(&mut self, deadline: SimTime) -> TimeOutcome {
+        let work_limit = self.room.work() + WORK_PER_STEP;
         while self.room.simulation.step_until(deadline) {
             self.note_delays();
             if let Some(failure) = self.wrong_state() {
-                return Passage::Failed(failure);
+                return TimeOutcome::Failed(failure);
             }
-            if self.room.work() >= enough {
-                return Passage::OutOfWork;
+            if self.room.work() >= work_limit {
+                return TimeOutcome::OutOfWork;
             }
         }
         self.room.simulation.run_until(deadline, u64::MAX);
-        Passage::Complete
+        TimeOutcome::Complete
     }
 
     /// Returns whether the command was accepted.
     fn apply_next_command(&mut self) -> bool {
-        let index = self.accepted.len();
+        let index = self.was_accepted.len();
         let (_, command) = &self.plan.commands[index];
         let is_fair = !self.is_random_membership() || spares_introducer(&self.room, command);
         // A command that panics is part of the case.
-        self.accepted.push(true);
-        self.accepted[index] = is_fair && self.room.simulation.apply(command).is_ok();
-        if self.accepted[index] {
+        self.was_accepted.push(true);
+        self.was_accepted[index] = is_fair && self.room.simulation.apply(command).is_ok();
+        if self.was_accepted[index] {
             self.last_disturbance_at = self.last_disturbance_at.max(self.room.now());
             self.note_delays();
             self.restart_wait();
         }
-        self.accepted[index]
+        self.was_accepted[index]
     }
 
     /// Returns whether the search has made this run for the question who is alive.
     fn is_random_membership(&self) -> bool {
-        self.plan.is_random && self.subject.is_about_members()
+        self.plan.is_random && self.subject.asks_for_members()
     }
 
-    fn rounds(&self, rounds: u64) -> Span {
+    fn span_of_rounds(&self, rounds: u64) -> Span {
         Span::from_millis(self.subject.round_ms * rounds)
     }
 

@@ -1,7 +1,7 @@
 //! The result of one run of a search.
 
 use super::report::BugKind;
-use super::tables::Change;
+use super::tables::RowChange;
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
 use crate::message::NodeId;
@@ -32,7 +32,7 @@ pub(super) enum Symptom {
     /// A protocol in Rust has panicked with this text.
     Panic(String),
     /// A row is replaced by an older one.
-    OlderRow(Change),
+    OlderRow(RowChange),
     /// The message with the number `first` has caused so many others.
     Cascade { first: u64, caused: u64 },
     /// Timers have sent so many messages that are all in flight.

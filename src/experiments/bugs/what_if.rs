@@ -6,7 +6,7 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::plan::Plan;
-use super::replay::{Replay, Sent};
+use super::replay::{Replay, SentMessage};
 use super::source::{BUILT_IN_FIELDS, Source};
 use super::subject::Subject;
 use crate::base::sort;
@@ -17,15 +17,15 @@ use crate::protocol::script::Condition;
 use crate::scenario::room::Room;
 
 /// The rounds after the faults for which a fork runs.
-const ROUNDS: u64 = 8;
+const FORK_ROUNDS: u64 = 8;
 /// The work of all forks together.
 const WORK_MAX: u64 = 3_000_000;
 /// The most conditions that are reversed.
 const CANDIDATES_MAX: usize = 200;
 /// The most arrivals whose changes are undone.
-const UNDONE_MAX: usize = 12;
+const UNDONE_CHANGES_MAX: usize = 12;
 /// How often a condition is reversed in calls that are alike. Once is too little if the call picks a peer at random.
-const TRIES: u32 = 3;
+const REVERSALS_PER_CONDITION: u32 = 3;
 
 /// A condition whose other result would have led to a goal.
 pub(super) struct CriticalCondition {
@@ -49,11 +49,14 @@ impl CriticalCondition {
     }
 
     /// Returns the messages that the fork sends in its step, and the run does not.
-    pub(super) fn new_messages<'a>(&'a self, replay: &'a Replay) -> impl Iterator<Item = &'a Sent> {
-        let is_new = move |other: &&Sent| {
-            let mut sent = replay.sent(&replay.steps[self.step]);
-            !sent.any(|real| {
-                real.link() == other.link() && real.flight.packet == other.flight.packet
+    pub(super) fn new_messages<'a>(
+        &'a self,
+        replay: &'a Replay,
+    ) -> impl Iterator<Item = &'a SentMessage> {
+        let is_new = move |forked: &&SentMessage| {
+            let mut originals = replay.sent_in(&replay.steps[self.step]);
+            !originals.any(|original| {
+                original.link() == forked.link() && original.flight.packet == forked.flight.packet
             })
         };
         self.fork.messages.values().filter(is_new)
@@ -65,7 +68,8 @@ impl CriticalCondition {
 enum Effect {
     Stores,
     Sends,
-    Unseen,
+    /// Nothing that shows from outside.
+    Invisible,
     /// It takes a message for one of another kind.
     OtherKind,
 }
@@ -76,6 +80,13 @@ struct Candidate {
     condition: Condition,
     /// Whether it still has that result at the end of the run, and so keeps the run as it is.
     is_lasting: bool,
+}
+
+/// How often a condition has had one result in one kind of call.
+#[derive(Default)]
+struct Occurrences {
+    count: u32,
+    last_step: usize,
 }
 
 /// A candidate whose other result was tried for one step.
@@ -90,7 +101,7 @@ impl Reversal {
         match self.critical.effect {
             Effect::OtherKind => (2, Effect::OtherKind),
             effect if self.is_lasting => (0, effect),
-            _ => (1, Effect::Unseen),
+            _ => (1, Effect::Invisible),
         }
     }
 }
@@ -104,7 +115,7 @@ pub(super) struct WhatIf<'a> {
 }
 
 impl<'a> WhatIf<'a> {
-    pub(super) fn of(subject: &'a Subject, plan: &'a Plan, replay: &'a Replay) -> Self {
+    pub(super) fn new(subject: &'a Subject, plan: &'a Plan, replay: &'a Replay) -> Self {
         Self {
             subject,
             plan,
@@ -117,21 +128,22 @@ impl<'a> WhatIf<'a> {
     pub(super) fn critical_condition(
         &self,
         steps: impl Iterator<Item = usize>,
-        is_reached: &dyn Fn(&Room) -> bool,
+        is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<CriticalCondition> {
         let candidates = self.candidates(steps);
-        let before = self.forks_before(candidates.iter().map(|candidate| candidate.step));
+        let forks_before_step =
+            self.forks_before(candidates.iter().map(|candidate| candidate.step));
         let reverse = |Candidate {
                            step,
                            condition,
                            is_lasting,
                        }| {
-            let fork = self.reversed_fork(&before[&step], condition)?;
+            let fork = self.reversed_fork(&forks_before_step[&step], condition)?;
             let mut critical = CriticalCondition {
                 step,
                 condition,
                 fork,
-                effect: Effect::Unseen,
+                effect: Effect::Invisible,
             };
             critical.effect = self.effect(&critical);
             Some(Reversal {
@@ -143,26 +155,27 @@ impl<'a> WhatIf<'a> {
         sort::sort_by_key(&mut reversals, Reversal::rank);
         let slow_arrivals: BTreeSet<usize> = self
             .replay
-            .slow_messages()
-            .filter_map(Sent::arrival)
+            .messages_on_slow_links()
+            .filter_map(SentMessage::arrival_step)
             .collect();
         let helps = |critical: &CriticalCondition| {
-            let reaches = || self.reaches_goal(&mut critical.fork.fork(), None, is_reached);
+            let reaches_once =
+                || self.reaches_goal(&mut critical.fork.fork(), None, is_goal_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
-            let helps_always = || {
+            let reaches_always = || {
                 critical
                     .fork
                     .room
                     .script()
-                    .is_some_and(|script| script.reversing(critical.condition, reaches))
+                    .is_some_and(|script| script.reversing(critical.condition, reaches_once))
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
             let does_help = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
-                reaches() || helps_always()
+                reaches_once() || reaches_always()
             } else {
-                reaches() && (critical.is_direct() || helps_always())
+                reaches_once() && (critical.is_direct() || reaches_always())
             };
-            does_help && self.misses_goal(&before[&critical.step], is_reached)
+            does_help && self.misses_goal(&forks_before_step[&critical.step], is_goal_reached)
         };
         reversals
             .into_iter()
@@ -176,11 +189,12 @@ impl<'a> WhatIf<'a> {
     pub(super) fn harmful_change(
         &self,
         steps: impl Iterator<Item = usize>,
-        is_reached: &dyn Fn(&Room) -> bool,
+        is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<HarmfulChange> {
         let script = self.replay.room.script()?;
         let changes_in = |step: usize| {
-            let arrival = Some(&self.replay.steps[step]).filter(|step| step.arrived.is_some())?;
+            let arrival =
+                Some(&self.replay.steps[step]).filter(|step| step.arrived_number.is_some())?;
             let trace = script.trace(arrival.call.as_ref()?);
             let fields = arrival
                 .changed_fields(&trace)
@@ -195,69 +209,71 @@ impl<'a> WhatIf<'a> {
             .filter(|step| Some(*step) > last_outage)
             .filter_map(changes_in)
             .flatten()
-            .take(UNDONE_MAX)
+            .take(UNDONE_CHANGES_MAX)
             .collect();
-        let before = self.forks_before(changes.iter().map(|change| change.step));
+        let forks_before_step = self.forks_before(changes.iter().map(|change| change.step));
         changes.into_iter().find(|HarmfulChange { step, field }| {
-            let mut fork = before[step].fork();
-            let is_undone = before[step]
+            let mut fork = forks_before_step[step].fork();
+            let is_undone = forks_before_step[step]
                 .room
                 .script()
                 .is_some_and(|script| script.keeping(field, || fork.advance()));
             is_undone
-                && self.reaches_goal(&mut fork, None, is_reached)
-                && self.misses_goal(&before[step], is_reached)
+                && self.reaches_goal(&mut fork, None, is_goal_reached)
+                && self.misses_goal(&forks_before_step[step], is_goal_reached)
         })
     }
 
     /// Returns whether a fork without any change misses a goal. Answers that come and go may reach it by chance.
-    fn misses_goal(&self, before: &Replay, is_reached: &dyn Fn(&Room) -> bool) -> bool {
-        let mut fork = before.fork();
+    fn misses_goal(&self, fork_before: &Replay, is_goal_reached: &dyn Fn(&Room) -> bool) -> bool {
+        let mut fork = fork_before.fork();
         self.subject.question.is_none()
-            || fork.advance() && !self.reaches_goal(&mut fork, None, is_reached)
+            || fork.advance() && !self.reaches_goal(&mut fork, None, is_goal_reached)
     }
 
     /// Returns the conditions that are met in these steps, each a few times for each kind of call.
     fn candidates(&self, steps: impl Iterator<Item = usize>) -> Vec<Candidate> {
         let (replay, mut candidates) = (self.replay, Vec::new());
-        // For each, how often it was met, and the last step.
-        let mut met = BTreeMap::new();
+        let mut occurrences: BTreeMap<_, Occurrences> = BTreeMap::new();
         for step in steps {
-            let arrived = replay.arrived(&replay.steps[step]);
-            let call = (
+            let arrived = replay.arrived_in(&replay.steps[step]);
+            let call_kind = (
                 replay.steps[step].node,
-                arrived.map(|sent| (sent.from, sent.kind())),
+                arrived.map(|message| (message.from, message.kind())),
             );
             for condition in self.conditions(step) {
-                let (times, last) = met.entry((call, condition)).or_insert((0, step));
-                (*times, *last) = (*times + 1, step.max(*last));
-                if *times <= TRIES && candidates.len() < CANDIDATES_MAX {
-                    candidates.push((step, call, condition));
+                let Occurrences { count, last_step } =
+                    occurrences.entry((call_kind, condition)).or_default();
+                (*count, *last_step) = (*count + 1, step.max(*last_step));
+                if *count <= REVERSALS_PER_CONDITION && candidates.len() < CANDIDATES_MAX {
+                    candidates.push((step, call_kind, condition));
                 }
             }
         }
-        let rounds = Span::from_millis(2 * ROUNDS * self.subject.round_ms);
-        let candidate = |(step, call, condition)| Candidate {
+        let recent = Span::from_millis(2 * FORK_ROUNDS * self.subject.round_ms);
+        let candidate = |(step, call_kind, condition)| Candidate {
             step,
             condition,
-            is_lasting: replay.steps[met[&(call, condition)].1].at + rounds > replay.room.now(),
+            is_lasting: replay.steps[occurrences[&(call_kind, condition)].last_step].at + recent
+                > replay.room.now(),
         };
         candidates.into_iter().map(candidate).collect()
     }
 
     fn effect(&self, critical: &CriticalCondition) -> Effect {
-        let stored = |replay: &Replay, step: usize| replay.steps[step].learned().count();
+        let stored_rows = |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
         let has_other_answer =
             critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
-        if self.is_about_kind(critical.condition) {
+        if self.tests_message_kind(critical.condition) {
             Effect::OtherKind
-        } else if stored(&critical.fork, 0) > stored(self.replay, critical.step) || has_other_answer
+        } else if stored_rows(&critical.fork, 0) > stored_rows(self.replay, critical.step)
+            || has_other_answer
         {
             Effect::Stores
         } else if critical.new_messages(self.replay).next().is_some() {
             Effect::Sends
         } else {
-            Effect::Unseen
+            Effect::Invisible
         }
     }
 
@@ -274,13 +290,13 @@ impl<'a> WhatIf<'a> {
                 .iter()
                 .any(|(port, _)| *port == to.port())
         };
-        let is_to_blame = |condition: &Condition| {
-            !self.is_about_kind(*condition) && script.reversing(*condition, sends)
+        let silences = |condition: &Condition| {
+            !self.tests_message_kind(*condition) && script.reversing(*condition, sends)
         };
         // A rumor without any TTL does not leave its node, although the script sends it.
         self.conditions(step)
             .into_iter()
-            .find(is_to_blame)
+            .find(silences)
             .filter(|_| !sends())
     }
 
@@ -289,15 +305,16 @@ impl<'a> WhatIf<'a> {
         &self,
         steps: impl Iterator<Item = usize>,
         at: Option<SimTime>,
-        is_reached: &dyn Fn(&Room) -> bool,
+        is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Vec<usize> {
         let is_harmful = |(step, mut fork): (usize, Replay)| {
-            let (number, action) = (self.replay.steps[step].arrived?, MessageAction::Drop);
+            let (number, action) = (self.replay.steps[step].arrived_number?, MessageAction::Drop);
             fork.room
                 .simulation
                 .apply(&Command::Message { number, action })
                 .ok()?;
-            self.reaches_goal(&mut fork, at, is_reached).then_some(step)
+            self.reaches_goal(&mut fork, at, is_goal_reached)
+                .then_some(step)
         };
         self.forks_before(steps)
             .into_iter()
@@ -315,25 +332,25 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns whether the other result of a condition would take a message for one of another kind.
-    fn is_about_kind(&self, condition: Condition) -> bool {
-        let source = self.replay.room.script().map(|script| Source::of(script));
-        source.is_some_and(|source| source.is_about_kind(condition.line))
+    fn tests_message_kind(&self, condition: Condition) -> bool {
+        let source = self.replay.room.script().map(|script| Source::new(script));
+        source.is_some_and(|source| source.tests_message_kind(condition.line))
     }
 
     /// Returns the run as it was before each of these steps.
     fn forks_before(&self, steps: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
         let steps: BTreeSet<usize> = steps.collect();
-        let mut again = Replay::begin(self.subject, self.plan, self.replay.room.now());
+        let mut replay = Replay::new(self.subject, self.plan, self.replay.room.now());
         let fork = |step: usize| {
-            while again.steps.len() < step && again.advance() {}
-            (step, again.fork())
+            while replay.steps.len() < step && replay.advance() {}
+            (step, replay.fork())
         };
         steps.into_iter().map(fork).collect()
     }
 
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
-    fn reversed_fork(&self, before: &Replay, condition: Condition) -> Option<Replay> {
-        let (script, mut fork) = (before.room.script()?, before.fork());
+    fn reversed_fork(&self, fork_before: &Replay, condition: Condition) -> Option<Replay> {
+        let (script, mut fork) = (fork_before.room.script()?, fork_before.fork());
         script.reversing(condition, || fork.advance());
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
     }
@@ -344,15 +361,19 @@ impl<'a> WhatIf<'a> {
         &self,
         fork: &mut Replay,
         at: Option<SimTime>,
-        is_reached: &dyn Fn(&Room) -> bool,
+        is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> bool {
-        let commanded = self.plan.last_command_at();
-        let time =
-            Span::from_millis(ROUNDS * self.subject.round_ms * self.subject.rounds_per_second());
-        let (work, left) = (fork.room.work(), self.work_left.get());
-        let is_whole = fork.skip_to(at.unwrap_or(fork.room.now().max(commanded) + time), left);
+        let last_command_at = self.plan.last_command_at();
+        let horizon = Span::from_millis(
+            FORK_ROUNDS * self.subject.round_ms * self.subject.rounds_per_second(),
+        );
+        let (work_before, work_left) = (fork.room.work(), self.work_left.get());
+        let has_finished = fork.skip_to(
+            at.unwrap_or(fork.room.now().max(last_command_at) + horizon),
+            work_left,
+        );
         self.work_left
-            .set(left.saturating_sub(fork.room.work() - work));
-        is_whole && fork.room.mistakes() == 0 && is_reached(&fork.room)
+            .set(work_left.saturating_sub(fork.room.work() - work_before));
+        has_finished && fork.room.mistakes() == 0 && is_goal_reached(&fork.room)
     }
 }

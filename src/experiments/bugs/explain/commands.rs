@@ -1,6 +1,6 @@
 //! The sentences about a run's commands, and about the messages that they have stopped.
 
-use super::{Key, Story};
+use super::{Explainer, Position, Slot};
 use crate::base::english::{capital, plural};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Memory, Scope, Setting};
@@ -11,70 +11,87 @@ use crate::network::{Latency, LinkSetting};
 use crate::settings::{GOSSIP, PEERS, REPICK};
 
 /// If partitions and crashes stop so few messages, each of them may matter.
-const BLOCKED_MAX: usize = 2;
+const BLOCKED_MESSAGES_MAX: usize = 2;
 
 /// The latest sentence about new favourites of one node in a row.
-struct Picks {
+struct FavouritesSentence {
     node: NodeId,
-    key: Key,
+    position: Position,
     count: u64,
 }
 
-impl Story<'_> {
-    /// Tells of the commands, and of the messages that they have intercepted.
-    pub(super) fn tell_commands(&mut self) {
+impl Explainer<'_> {
+    /// Narrates the commands, and the messages that they have intercepted.
+    pub(super) fn narrate_commands(&mut self) {
         let replay = self.replay;
-        let blocked = replay.messages.values().filter(|sent| sent.is_blocked());
-        if blocked.clone().count() <= BLOCKED_MAX {
-            blocked.for_each(|sent| self.tell_message(sent.flight.number, 0));
+        let blocked = replay
+            .messages
+            .values()
+            .filter(|message| message.is_blocked());
+        if blocked.clone().count() <= BLOCKED_MESSAGES_MAX {
+            blocked.for_each(|message| self.narrate_message(message.flight.number, 0));
         }
-        let mut picks = None;
+        let mut last_favourites = None;
         for (index, step) in replay.steps.iter().enumerate() {
             if let Some(news) = step
-                .picked()
-                .filter(|news| step.command.is_some() || self.news.contains(news))
+                .new_favourite()
+                .filter(|news| step.command.is_some() || self.relevant_news.contains(news))
             {
-                picks = Some(self.tell_pick(index, news, picks));
+                last_favourites = Some(self.narrate_new_favourite(index, news, last_favourites));
             } else if let Some(command) = &step.command {
-                self.tell_intercepted(command);
+                self.narrate_intercepted(command);
                 if let Some(sentence) = self.command_sentence(command, index) {
-                    self.sentences.insert((index, 0), sentence);
+                    self.sentences
+                        .insert(Slot::Trigger.in_step(index), sentence);
                 }
             }
         }
     }
 
-    /// Tells of a new favourite; in one sentence with the `earlier` ones of its node, if nothing is told between them.
-    fn tell_pick(&mut self, step: usize, news: News, earlier: Option<Picks>) -> Picks {
-        let (key, node) = ((step, 0), news.origin);
-        let last_told = self.sentences.range(..key).next_back().map(|(key, _)| *key);
+    /// Narrates a new favourite; in one sentence with the `earlier` ones of its node, if no other sentence is between them.
+    fn narrate_new_favourite(
+        &mut self,
+        step: usize,
+        news: News,
+        earlier: Option<FavouritesSentence>,
+    ) -> FavouritesSentence {
+        let (position, node) = (Slot::Trigger.in_step(step), news.origin);
+        let previous_position = self
+            .sentences
+            .range(..position)
+            .next_back()
+            .map(|(position, _)| *position);
         let mut count = 1;
-        if let Some(earlier) =
-            earlier.filter(|earlier| earlier.node == node && Some(earlier.key) == last_told)
+        if let Some(earlier) = earlier
+            .filter(|earlier| earlier.node == node && Some(earlier.position) == previous_position)
         {
-            self.sentences.remove(&earlier.key);
+            self.sentences.remove(&earlier.position);
             count += earlier.count;
         }
-        let (name, book) = (self.name(node), self.book(news));
+        let (name, book) = (self.name(node), self.versioned_title(news));
         let sentence = match count {
             1 => format!("{name} gets a new favourite, {book}."),
             _ => format!("{name} gets {count} new favourites, of which the last is {book}."),
         };
-        self.sentences.insert(key, sentence);
-        Picks { node, key, count }
+        self.sentences.insert(position, sentence);
+        FavouritesSentence {
+            node,
+            position,
+            count,
+        }
     }
 
-    fn tell_intercepted(&mut self, command: &Command) {
-        let [first, more @ ..] = &self.replay.intercepted(command)[..] else {
+    fn narrate_intercepted(&mut self, command: &Command) {
+        let [first, later @ ..] = &self.replay.intercepted_by(command)[..] else {
             return;
         };
-        self.tell_message(*first, more.len() as u64);
+        self.narrate_message(*first, later.len() as u64);
         // An answer makes no sense without its question.
-        if let Some(sent) = self.replay.message(*first)
-            && let Some(cause) = self.replay.message(sent.flight.parent)
-            && sent.kind() != cause.kind()
+        if let Some(message) = self.replay.original_message(*first)
+            && let Some(cause) = self.replay.original_message(message.flight.parent)
+            && message.kind() != cause.kind()
         {
-            self.tell_message(cause.flight.number, 0);
+            self.narrate_message(cause.flight.number, 0);
         }
     }
 
@@ -82,7 +99,7 @@ impl Story<'_> {
     fn command_sentence(&self, command: &Command, index: usize) -> Option<String> {
         let (replay, step) = (self.replay, &self.replay.steps[index]);
         let nodes = replay.nodes_of(command);
-        let who = self.names(&nodes);
+        let names = self.names(&nodes);
         let previous = index
             .checked_sub(1)
             .and_then(|previous| replay.steps[previous].command.as_ref());
@@ -92,26 +109,26 @@ impl Story<'_> {
                     value: Some(value), ..
                 },
                 [_],
-            ) => format!("{who} gets the request {value}."),
+            ) => format!("{names} gets the request {value}."),
             (Command::New { name, .. }, _)
-                if step.at > SimTime::ZERO || self.initial_nodes().is_some() =>
+                if step.at > SimTime::ZERO || self.initial_node_count().is_some() =>
             {
                 format!("{} joins.", capital(name))
             }
-            (Command::Kill(_), [_]) => format!("{who} crashes."),
+            (Command::Kill(_), [_]) => format!("{names} crashes."),
             (Command::Restart { memory, .. }, [_]) => {
-                let after = self.outage_duration(index, |begin| {
-                    matches!(begin, Command::Kill(_)) && replay.nodes_of(begin) == nodes
+                let duration = self.outage_duration_phrase(index, |earlier| {
+                    matches!(earlier, Command::Kill(_)) && replay.nodes_of(earlier) == nodes
                 });
                 match memory {
                     Memory::Books => format!(
-                        "{who} restarts{after}, and has forgotten everything but the books and the peers."
+                        "{names} restarts{duration}, and has forgotten everything but the books and the peers."
                     ),
                     Memory::Blank => {
-                        format!("{who} restarts{after}, without the books and the peers.")
+                        format!("{names} restarts{duration}, without the books and the peers.")
                     }
                     Memory::Amnesia => format!(
-                        "{who} restarts{after}, without any memory, and counts versions from 1 again."
+                        "{names} restarts{duration}, without any memory, and counts versions from 1 again."
                     ),
                 }
             }
@@ -134,27 +151,28 @@ impl Story<'_> {
                 ),
                 _,
             ) if link.both_ways => {
-                format!("The link between {who} is slow: its messages take {time}.")
+                format!("The link between {names} is slow: its messages take {time}.")
             }
-            (Command::Freeze(_), [_]) => format!("{who} freezes."),
+            (Command::Freeze(_), [_]) => format!("{names} freezes."),
             (Command::Thaw(_), [_]) => {
-                let after = self.outage_duration(index, |begin| {
-                    matches!(begin, Command::Freeze(_)) && replay.nodes_of(begin) == nodes
+                let duration = self.outage_duration_phrase(index, |earlier| {
+                    matches!(earlier, Command::Freeze(_)) && replay.nodes_of(earlier) == nodes
                 });
                 match step.entries.first().map(|(_, entry)| &entry.what) {
                     Some(&EventKind::Thawed {
                         waiting: waiting @ 1..,
                     }) => {
-                        let waited =
+                        let waiting_messages =
                             plural(waiting.into(), "message that has", "messages that have");
-                        format!("{who} thaws{after}, and gets {waited} waited.")
+                        format!("{names} thaws{duration}, and gets {waiting_messages} waited.")
                     }
-                    _ => format!("{who} thaws{after}."),
+                    _ => format!("{names} thaws{duration}."),
                 }
             }
             (Command::Partition(groups), _) if groups.len() == 2 => {
-                let [one, other] = [0, 1].map(|side| self.names(&replay.find_nodes(&groups[side])));
-                format!("A partition separates {one} from {other}.")
+                let [first_side, second_side] =
+                    [0, 1].map(|side| self.names(&replay.find_nodes(&groups[side])));
+                format!("A partition separates {first_side} from {second_side}.")
             }
             (Command::Cut(link), &[from, to]) if !link.both_ways => {
                 format!(
@@ -164,16 +182,16 @@ impl Story<'_> {
                 )
             }
             (Command::Heal(None), _) => {
-                let after = self.outage_duration(index, |begin| {
-                    matches!(begin, Command::Partition(_) | Command::Cut(_))
+                let duration = self.outage_duration_phrase(index, |earlier| {
+                    matches!(earlier, Command::Partition(_) | Command::Cut(_))
                 });
-                format!("The network heals{after}.")
+                format!("The network heals{duration}.")
             }
-            (&Command::Set(Setting::Number(REPICK, every)), _) => match every {
+            (&Command::Set(Setting::Number(REPICK, period_us)), _) => match period_us {
                 0 => "The favourites stop changing.".to_owned(),
                 _ => format!(
                     "From now on everyone picks a new favourite every {}.",
-                    Span::from_micros(every)
+                    Span::from_micros(period_us)
                 ),
             },
             (&Command::Set(Setting::Number(GOSSIP, round @ 1..)), _)
@@ -193,14 +211,18 @@ impl Story<'_> {
     }
 
     /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it, unless that is none.
-    fn outage_duration(&self, end: usize, is_beginning: impl Fn(&Command) -> bool) -> String {
+    fn outage_duration_phrase(
+        &self,
+        end_step: usize,
+        is_beginning: impl Fn(&Command) -> bool,
+    ) -> String {
         let steps = &self.replay.steps;
-        let beginning = steps[..end]
+        let beginning = steps[..end_step]
             .iter()
             .rfind(|step| step.command.as_ref().is_some_and(&is_beginning));
-        let beginning = beginning.filter(|step| step.at < steps[end].at);
+        let beginning = beginning.filter(|step| step.at < steps[end_step].at);
         beginning.map_or(String::new(), |step| {
-            format!(" after {}", steps[end].at.since(step.at))
+            format!(" after {}", steps[end_step].at.since(step.at))
         })
     }
 }

@@ -1,103 +1,143 @@
 //! The sentences about the condition of a script that keeps news from a node: what it prevents, and how it came to have its result.
 
 use super::disagreement::Gap;
-use super::{AFTER, Story};
-use crate::experiments::bugs::replay::Sent;
+use super::{Explainer, Position, Slot};
+use crate::experiments::bugs::replay::SentMessage;
+use crate::experiments::bugs::tables::News;
 use crate::experiments::bugs::what_if::{CriticalCondition, HarmfulChange};
 use crate::message::NodeId;
 use crate::protocol::script::Call;
 use crate::protocol::script::values::brief;
 
-/// The most characters of a value that is named.
-const VALUE_MAX: usize = 40;
+/// The most characters that a value may have as JSON in order to be shown.
+const VALUE_CHARS_MAX: usize = 40;
+/// Enough for such a value as a script writes it, with `#{` and spaces.
+const WRITTEN_CHARS_MAX: usize = 4 * VALUE_CHARS_MAX;
 
-impl Story<'_> {
-    pub(super) fn tell_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
-        let (at, step) = (critical.step, &self.replay.steps[critical.step]);
-        let (node, arrived) = (step.node.unwrap_or(gap.lacking), self.replay.arrived(step));
-        let value = self.tell_stuck_field(critical, node).unwrap_or_default();
+impl Explainer<'_> {
+    pub(super) fn narrate_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
+        let (step_index, step) = (critical.step, &self.replay.steps[critical.step]);
+        let (node, arrived) = (
+            step.node.unwrap_or(gap.lacking),
+            self.replay.arrived_in(step),
+        );
+        let stuck_field = self.narrate_stuck_field(critical, node).unwrap_or_default();
         let (name, condition) = (
             self.name(node),
-            self.blame_condition(critical.condition, at) + &value,
+            self.blame_condition(critical.condition, step_index) + &stuck_field,
         );
-        self.decisive = at;
-        let is_about_kind = self
+        self.decisive_step = step_index;
+        let tests_message_kind = self
             .source
             .as_ref()
-            .is_some_and(|source| source.is_about_kind(critical.condition.line));
-        let Some(omission) = self.omission(gap, critical).filter(|_| !is_about_kind) else {
-            let when = self.tell_lead_up(at, node, 1);
-            let (lacking, news) = (self.name(gap.lacking), self.with_owner(gap.news));
-            let sentence = format!("{when}, {condition}. Otherwise {lacking} would learn {news}.");
-            self.sentences.insert((at, AFTER), sentence);
+            .is_some_and(|source| source.tests_message_kind(critical.condition.line));
+        let Some(omission) = self
+            .omission_clause(gap, critical)
+            .filter(|_| !tests_message_kind)
+        else {
+            let lead_in = self.narrate_lead_up(step_index, node, 1);
+            let (lacking, news) = (self.name(gap.lacking), self.book_with_owner(gap.news));
+            let sentence =
+                format!("{lead_in}, {condition}. Otherwise {lacking} would learn {news}.");
+            self.sentences
+                .insert(Slot::Effect.in_step(step_index), sentence);
             return;
         };
-        // Nothing is told between the sending of a message and its arrival.
-        let arrives_uneventfully = |sent: &&Sent| {
-            let has_command = self.replay.steps[sent.step + 1..=at]
-                .iter()
-                .any(|step| step.command.is_some());
-            self.fault_clause(sent, 0).is_none()
-                && sent.original.is_none()
-                && !has_command
-                && !self.sentences.contains_key(&(at, 0))
-        };
-        let (key, beginning) = match arrived.filter(arrives_uneventfully) {
-            Some(sent) => {
-                let has_come = |other: &Sent| {
-                    other.is_like(sent) && other.arrival().is_some_and(|arrival| arrival < at)
+
+        let (position, opening) = match (arrived, &step.call) {
+            (Some(message), _) if self.arrives_uneventfully(message, step_index) => {
+                let again = if self.repeats_news(message, gap.news) {
+                    " again"
+                } else {
+                    ""
                 };
-                let is_repeated = self.replay.carries(sent, gap.news)
-                    && self.carriers(gap.news, node).any(has_come);
-                let again = if is_repeated { " again" } else { "" };
                 (
-                    (sent.step, sent.flight.number),
-                    format!("{}{again}, but", self.sending_clause(sent)),
+                    Position::of_sending(message),
+                    format!("{}{again}, but", self.sending_clause(message)),
                 )
             }
-            None => match (arrived, &step.call) {
-                (None, Some(call)) => ((at, AFTER), format!("When {} runs,", call.function)),
-                _ => ((at, AFTER), self.tell_lead_up(at, node, 1) + ","),
-            },
+            (None, Some(call)) => (
+                Slot::Effect.in_step(step_index),
+                format!("When {} runs,", call.function),
+            ),
+            _ => (
+                Slot::Effect.in_step(step_index),
+                self.narrate_lead_up(step_index, node, 1) + ",",
+            ),
         };
-        self.leading_up = Some(key);
+        self.leading_sentence = Some(position);
         self.sentences.insert(
-            key,
-            format!("{beginning} {name} {omission}, because {condition}."),
+            position,
+            format!("{opening} {name} {omission}, because {condition}."),
         );
     }
 
+    /// Returns whether there is nothing to say between the sending of a message and the step in which it arrives.
+    fn arrives_uneventfully(&self, message: &SentMessage, arrival_step: usize) -> bool {
+        let steps_in_flight = &self.replay.steps[message.step + 1..=arrival_step];
+        self.fault_clause(message, 0).is_none()
+            && message.original.is_none()
+            && steps_in_flight.iter().all(|step| step.command.is_none())
+            && !self
+                .sentences
+                .contains_key(&Slot::Trigger.in_step(arrival_step))
+    }
+
+    /// Returns whether a message has news that one like it has brought to its receiver before.
+    fn repeats_news(&self, message: &SentMessage, news: News) -> bool {
+        let has_arrived_before = |other: &SentMessage| {
+            other.has_same_link_and_kind(message)
+                && other
+                    .arrival_step()
+                    .is_some_and(|step| Some(step) < message.arrival_step())
+        };
+        self.replay.carries_news(message, news)
+            && self
+                .messages_with_news(news, message.flight.to)
+                .any(has_arrived_before)
+    }
+
     /// Returns what a node does in the run and not in the fork, or the other way round, if that shows from outside.
-    fn omission(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
+    fn omission_clause(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
         let (replay, fork, news) = (self.replay, &critical.fork, gap.news);
         let step = &replay.steps[critical.step];
-        let arrived = replay.arrived(step);
-        let has_heard = arrived.is_some_and(|sent| replay.carries(sent, news));
-        if fork.steps.first()?.learned().any(|learned| learned == news)
+        let arrived = replay.arrived_in(step);
+        let has_heard = arrived.is_some_and(|message| replay.carries_news(message, news));
+        if fork
+            .steps
+            .first()?
+            .learned_news()
+            .any(|learned| learned == news)
             && step.node == Some(gap.lacking)
         {
             return Some(if has_heard {
                 "ignores it".to_owned()
             } else {
-                format!("does not store {}", self.with_owner(news))
+                format!("does not store {}", self.book_with_owner(news))
             });
         }
         let mut only_in_fork = critical.new_messages(replay);
         let unsent =
-            only_in_fork.find(|sent| [gap.lacking, gap.holder].contains(&sent.flight.to))?;
-        let (to, message) = (
+            only_in_fork.find(|message| [gap.lacking, gap.holder].contains(&message.flight.to))?;
+        let (to, message_name) = (
             self.name(unsent.flight.to),
             self.message_name(&unsent.flight.packet),
         );
         let (has_news, favourite) = (
             fork.shows_news(unsent, news),
-            self.with_owner_unless(news, unsent.from),
+            self.book_as_sent_by(news, unsent.from),
         );
-        let is_answer = arrived.is_some_and(|sent| sent.from == unsent.flight.to);
-        let is_silent = replay.sent(step).all(|sent| sent.link() != unsent.link());
-        let sends_similar = replay.sent(step).any(|sent| sent.is_like(unsent));
+        let is_answer = arrived.is_some_and(|message| message.from == unsent.flight.to);
+        let is_silent = replay
+            .sent_in(step)
+            .all(|message| message.link() != unsent.link());
+        let sends_similar = replay
+            .sent_in(step)
+            .any(|message| message.has_same_link_and_kind(unsent));
         if sends_similar && has_news && unsent.flight.packet.rumor().is_none() {
-            Some(format!("leaves {favourite} out of the {message} for {to}"))
+            Some(format!(
+                "leaves {favourite} out of the {message_name} for {to}"
+            ))
         } else if has_news && has_heard {
             Some(format!("does not pass it on to {to}"))
         } else if is_answer && is_silent {
@@ -105,67 +145,79 @@ impl Story<'_> {
         } else if has_news {
             Some(format!("does not send {favourite} to {to}"))
         } else {
-            (!sends_similar).then(|| format!("does not send {to} {message}"))
+            (!sends_similar).then(|| format!("does not send {to} {message_name}"))
         }
     }
 
-    /// Tells of a message that changes a field, and what would happen otherwise.
-    pub(super) fn tell_harmful_change(
+    /// Narrates a message that changes a field, and what would happen otherwise.
+    pub(super) fn narrate_harmful_change(
         &mut self,
-        HarmfulChange { step: at, field }: &HarmfulChange,
-        otherwise: &str,
+        HarmfulChange {
+            step: step_index,
+            field,
+        }: &HarmfulChange,
+        alternative: &str,
     ) {
-        let step = &self.replay.steps[*at];
+        let step = &self.replay.steps[*step_index];
         let Some(node) = step.node else { return };
         let value = self
             .trace(step)
             .and_then(|trace| trace.state.get(field).cloned());
-        let change = match value.filter(|value| value.to_string().len() <= VALUE_MAX) {
-            Some(value) => format!("becomes {}", brief(&value, 4 * VALUE_MAX)),
+        let change = match value.filter(|value| value.to_string().len() <= VALUE_CHARS_MAX) {
+            Some(value) => format!("becomes {}", brief(&value, WRITTEN_CHARS_MAX)),
             None => "changes".to_owned(),
         };
-        let when = self.tell_lead_up(*at, node, 1);
-        let line = self.blame_line(self.changing_line(step, field), ", at");
-        let sentence =
-            format!("{when}, this.{field} {change}{line}. Without that change, {otherwise}.");
-        self.sentences.insert((*at, AFTER), sentence);
-        self.decisive = *at;
+        let lead_in = self.narrate_lead_up(*step_index, node, 1);
+        let citation = self.blame_line(self.changing_line(step, field), ", at");
+        let sentence = format!(
+            "{lead_in}, this.{field} {change}{citation}. Without that change, {alternative}."
+        );
+        self.sentences
+            .insert(Slot::Effect.in_step(*step_index), sentence);
+        self.decisive_step = *step_index;
     }
 
-    /// Returns `: this.busy stays 6`, if the condition reads a field that is stuck at a short value, and tells when it got that value.
-    fn tell_stuck_field(&mut self, critical: &CriticalCondition, node: NodeId) -> Option<String> {
+    /// Returns `: this.busy stays 6`, if the condition reads a field that is stuck at a short value, and narrates when it got that value.
+    fn narrate_stuck_field(
+        &mut self,
+        critical: &CriticalCondition,
+        node: NodeId,
+    ) -> Option<String> {
         let steps = &self.replay.steps;
         let calls = || {
-            let at_node = steps
+            let steps_of_node = steps
                 .iter()
                 .enumerate()
                 .filter(|(_, step)| step.node == Some(node));
-            at_node.filter_map(|(at, step)| Some((at, step.call.as_ref()?)))
+            steps_of_node.filter_map(|(step_index, step)| Some((step_index, step.call.as_ref()?)))
         };
-        let after = self.trace(&steps[critical.step])?.state;
+        let state_after = self.trace(&steps[critical.step])?.state;
         let source = self.source.as_ref()?;
         let (field, value) = source
             .fields_in_condition(critical.condition.line)
             .filter(|field| source.is_variable(field))
             .find_map(|field| {
-                let value = after.get(field)?;
-                let mut later = calls().filter(|(at, _)| *at >= critical.step);
-                let is_stuck = later.all(|(_, call)| call.field(field).as_ref() == Some(value));
-                (is_stuck && value.to_string().len() <= VALUE_MAX).then_some((field, value))
+                let value = state_after.get(field)?;
+                let mut later_calls =
+                    calls().filter(|(step_index, _)| *step_index >= critical.step);
+                let is_stuck =
+                    later_calls.all(|(_, call)| call.field(field).as_ref() == Some(value));
+                (is_stuck && value.to_string().len() <= VALUE_CHARS_MAX).then_some((field, value))
             })?;
-        let text = brief(value, 4 * VALUE_MAX);
-        let has_other = |(at, call): &(usize, &Call)| {
-            *at < critical.step && call.field(field).as_ref() != Some(value)
+        let value_text = brief(value, WRITTEN_CHARS_MAX);
+        let had_other_value = |(step_index, call): &(usize, &Call)| {
+            *step_index < critical.step && call.field(field).as_ref() != Some(value)
         };
-        if let Some((at, call)) = calls().rfind(has_other)
+        if let Some((step_index, call)) = calls().rfind(had_other_value)
             && call.function != "on_start"
-            && self.trace(&steps[at])?.state.get(field) == Some(value)
+            && self.trace(&steps[step_index])?.state.get(field) == Some(value)
         {
-            let when = self.tell_lead_up(at, node, 1);
-            let line = self.blame_line(self.changing_line(&steps[at], field), ", at");
-            let sentence = format!("{when}, this.{field} becomes {text}{line}.");
-            self.sentences.insert((at, AFTER), sentence);
+            let lead_in = self.narrate_lead_up(step_index, node, 1);
+            let citation = self.blame_line(self.changing_line(&steps[step_index], field), ", at");
+            let sentence = format!("{lead_in}, this.{field} becomes {value_text}{citation}.");
+            self.sentences
+                .insert(Slot::Effect.in_step(step_index), sentence);
         }
-        Some(format!(": this.{field} stays {text}"))
+        Some(format!(": this.{field} stays {value_text}"))
     }
 }

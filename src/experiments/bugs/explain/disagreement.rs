@@ -1,16 +1,17 @@
 //! The explanation of news that never reaches a node.
 //!
 //! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it
-//! there, or else tells what the two nodes [keep doing](super::routine).
+//! there, or else says what the two nodes [keep doing](super::steady_state).
 
-use super::{AFTER, CHAIN_MAX, Story};
+use super::{CHAIN_MAX, Explainer, Position, Slot};
 use crate::base::english::plural;
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::experiments::bugs::fairness::living_nodes;
-use crate::experiments::bugs::replay::{Sent, Step};
-use crate::experiments::bugs::report::roughly;
+use crate::experiments::bugs::replay::{Replay, SentMessage, Step};
+use crate::experiments::bugs::report::rough_duration;
 use crate::experiments::bugs::tables::News;
+use crate::experiments::bugs::what_if::CriticalCondition;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 
@@ -28,17 +29,60 @@ impl Gap {
     }
 
     /// Returns whether a node learns the news in a step, or makes it.
-    fn is_learned(self, node: NodeId, step: &Step) -> bool {
+    fn is_learned_in(self, node: NodeId, step: &Step) -> bool {
         step.node == Some(node)
             && step
-                .learned()
-                .chain(step.picked())
+                .learned_news()
+                .chain(step.new_favourite())
                 .any(|learned| learned == self.news)
     }
 }
 
-/// Returns the number of favourites that nodes lack, and the gaps of the one that is told: one for each peer that could help.
-fn missing_favourites(run: &Simulation) -> (usize, Vec<Gap>) {
+/// The favourite of one node that another lacks, as the explanation follows it.
+struct MissingNews {
+    /// One for each peer that could help. There is at least one.
+    gaps: Vec<Gap>,
+    /// The number of other favourites that some node lacks.
+    other_count: u64,
+}
+
+impl MissingNews {
+    fn first_gap(&self) -> Gap {
+        self.gaps[0]
+    }
+
+    fn gap_at_holder(&self, node: Option<NodeId>) -> Option<Gap> {
+        self.gaps
+            .iter()
+            .copied()
+            .find(|gap| node == Some(gap.holder))
+    }
+
+    /// Returns the step in which the first of the holders gets the news; `None` if one has it from the start.
+    fn first_held_in(&self, steps: &[Step]) -> Option<usize> {
+        let news = self.first_gap().news;
+        if news.version == 1 && self.gap_at_holder(Some(news.origin)).is_some() {
+            return None;
+        }
+        steps.iter().position(|step| {
+            self.gap_at_holder(step.node)
+                .is_some_and(|gap| gap.is_learned_in(gap.holder, step))
+        })
+    }
+
+    /// Returns whether a step is at the node that lacks the news, or at a holder and not about something else.
+    fn concerns(&self, step: &Step, replay: &Replay) -> bool {
+        let Gap { news, lacking, .. } = self.first_gap();
+        let is_relevant =
+            |message: &SentMessage| message.from == lacking || replay.carries_news(message, news);
+        step.node == Some(lacking)
+            || self.gap_at_holder(step.node).is_some()
+                && replay.arrived_in(step).is_none_or(is_relevant)
+    }
+}
+
+/// Returns the missing favourite with the highest version; `None` if none is missing, or no peer has it.
+fn find_missing_news(run: &Simulation) -> Option<MissingNews> {
     let (nodes, mut missing) = (living_nodes(run), Vec::new());
     for &origin in &nodes {
         let Some((book, version)) = run.favourite_of(origin) else {
@@ -67,157 +111,169 @@ fn missing_favourites(run: &Simulation) -> (usize, Vec<Gap>) {
     sort::sort_by_key(&mut missing, |gaps| {
         std::cmp::Reverse(gaps.first().map(|gap| gap.news.version))
     });
-    (
-        missing.len(),
-        missing.into_iter().next().unwrap_or_default(),
-    )
+    let other_count = missing.len().checked_sub(1)? as u64;
+    let gaps = missing.swap_remove(0);
+    (!gaps.is_empty()).then_some(MissingNews { gaps, other_count })
 }
 
-impl<'a> Story<'a> {
-    pub(super) fn tell_disagreement(&mut self, waited: Span) -> String {
-        let (replay, steps) = (self.replay, &self.replay.steps);
-        let (missing, gaps) = missing_favourites(&replay.room);
-        let Some(&first) = gaps.first() else {
+impl<'a> Explainer<'a> {
+    pub(super) fn explain_disagreement(&mut self, waited: Span) -> String {
+        let replay = self.replay;
+        let Some(missing) = find_missing_news(&replay.room) else {
             return "Some nodes never learn all favourites.".to_owned();
         };
-        let Gap { news, lacking, .. } = first;
-        (self.news, self.decisive) = (vec![news], replay.last_fault_step());
-        let learned = steps
+        let gap = missing.first_gap();
+        (self.relevant_news, self.decisive_step) = (vec![gap.news], replay.last_fault_step());
+        let learned_in = replay
+            .steps
             .iter()
-            .rposition(|step| first.is_learned(lacking, step));
-        let forgotten = learned.map(|learned| self.tell_forgetting(first, learned));
-
-        // Before this, any change would also change which messages the commands hit.
-        let since = replay.last_intercepted().max(forgotten.unwrap_or_default());
-        let gap_at =
-            |node: Option<NodeId>| gaps.iter().copied().find(|gap| node == Some(gap.holder));
-        let has_news =
-            |step: &Step| gap_at(step.node).is_some_and(|gap| gap.is_learned(gap.holder, step));
-        let born = if gap_at(Some(news.origin)).is_some() && news.version == 1 {
-            None
-        } else {
-            steps.iter().position(has_news)
-        };
-        let since = since.max(born.unwrap_or_default());
-        let calm = replay.last_fault_step().max(since);
-        if self.tell_overwriting(news) {
-            return self.lack_sentence(first, learned.is_some(), waited, missing as u64 - 1);
+            .rposition(|step| gap.is_learned_in(gap.lacking, step));
+        let lacking_from = learned_in.map(|step| self.narrate_forgetting(gap, step));
+        if !self.try_narrate_own_row_overwritten(gap.news) {
+            // Before the last interception, any change would also change which messages the commands hit.
+            let bounds = [
+                Some(replay.last_intercepted_step()),
+                lacking_from,
+                missing.first_held_in(&replay.steps),
+            ];
+            self.narrate_where_news_stops(
+                &missing,
+                bounds.into_iter().flatten().max().unwrap_or_default(),
+            );
         }
-        let is_about_it = |sent: &Sent| sent.from == lacking || replay.carries(sent, news);
-        let is_near = |at: &usize| {
-            let step = &steps[*at];
-            let is_holder =
-                || gap_at(step.node).is_some() && replay.arrived(step).is_none_or(is_about_it);
-            step.node == Some(lacking) || is_holder()
-        };
-        // A slow link may matter far from where the news stops.
-        let slow = replay
-            .slow_messages()
-            .filter(|sent| replay.carries(sent, news))
-            .filter_map(Sent::arrival);
-        let near = slow.chain(
-            (calm..steps.len())
-                .chain((since..calm).rev())
-                .filter(is_near),
-        );
-        let critical = self
-            .what_if
-            .critical_condition(near, &|run| first.is_closed(run));
+        self.missing_news_sentence(gap, learned_in.is_some(), waited, missing.other_count)
+    }
 
-        let stopped = self.carriers(news, lacking).find(|sent| sent.is_stopped());
-        let deciding = critical.as_ref().map(|critical| &steps[critical.step]);
-        let gap = deciding.and_then(|step| {
-            gap_at(step.node).or(gap_at(replay.arrived(step).map(|sent| sent.from)))
-        });
-        let gap = gap
-            .or(gap_at(stopped.map(|sent| sent.from)))
-            .unwrap_or(first);
-        self.tell_path(gap.holder, news, steps.len());
-        if let Some(sent) = stopped {
-            self.tell_stopped(sent, news);
-        }
+    /// Narrates how far the news comes, and looks for the reason from a step on.
+    fn narrate_where_news_stops(&mut self, missing: &MissingNews, first_step: usize) {
+        let (replay, steps) = (self.replay, &self.replay.steps);
+        let Gap { news, lacking, .. } = missing.first_gap();
+        let calm_from = replay.last_fault_step().max(first_step);
+        let critical = self.find_critical_condition(missing, first_step, calm_from);
         let critical_step = critical.as_ref().map(|critical| critical.step);
-        self.tell_stale_answer(gap, critical_step);
+        let undelivered = self
+            .messages_with_news(news, lacking)
+            .find(|message| message.is_undelivered());
+
+        // Of several holders, the explanation follows the one that has most to do with the bug.
+        let sender = |message: Option<&SentMessage>| message.map(|message| message.from);
+        let involved = [
+            critical_step.and_then(|index| steps[index].node),
+            critical_step.and_then(|index| sender(replay.arrived_in(&steps[index]))),
+            sender(undelivered),
+        ];
+        let gap = involved
+            .into_iter()
+            .find_map(|node| missing.gap_at_holder(node))
+            .unwrap_or(missing.first_gap());
+        self.narrate_path_of_news(gap.holder, news, steps.len());
+        if let Some(message) = undelivered {
+            self.narrate_undelivered(message, news);
+        }
+        self.narrate_stale_answer(gap, critical_step);
+
         // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
-        let after_stop = stopped.map_or(replay.last_intercepted(), |sent| since.max(sent.step + 1));
+        let after_loss = undelivered.map_or(replay.last_intercepted_step(), |message| {
+            first_step.max(message.step + 1)
+        });
+        let candidate_steps =
+            (after_loss..steps.len()).filter(|index| missing.concerns(&steps[*index], replay));
         let change = self
             .what_if
-            .harmful_change((after_stop..steps.len()).filter(is_near), &|run| {
-                first.is_closed(run)
-            });
+            .harmful_change(candidate_steps, &|run| gap.is_closed(run));
         match (
             change.filter(|change| Some(change.step) != critical_step),
             critical,
         ) {
             (Some(change), _) => {
-                let otherwise = format!(
+                let alternative = format!(
                     "{} would learn {}",
                     self.name(lacking),
-                    self.with_owner(news)
+                    self.book_with_owner(news)
                 );
-                self.tell_harmful_change(&change, &otherwise);
+                self.narrate_harmful_change(&change, &alternative);
             }
-            (None, Some(critical)) => self.tell_critical_condition(gap, &critical),
-            (None, None) => self.tell_routine(gap, calm),
+            (None, Some(critical)) => self.narrate_critical_condition(gap, &critical),
+            (None, None) => self.narrate_steady_state(gap, calm_from),
         }
-        self.tell_wrong_row(gap);
-        self.lack_sentence(first, learned.is_some(), waited, missing as u64 - 1)
+        self.narrate_wrong_row(gap);
+    }
+
+    /// Returns the condition that stops the news. It tries the steps after the faults first, and then goes back to `first_step`.
+    fn find_critical_condition(
+        &self,
+        missing: &MissingNews,
+        first_step: usize,
+        calm_from: usize,
+    ) -> Option<CriticalCondition> {
+        let (replay, gap) = (self.replay, missing.first_gap());
+        // A slow link may matter far from where the news stops.
+        let slow_arrivals = replay
+            .messages_on_slow_links()
+            .filter(|message| replay.carries_news(message, gap.news))
+            .filter_map(SentMessage::arrival_step);
+        let steps_at_gap = (calm_from..replay.steps.len())
+            .chain((first_step..calm_from).rev())
+            .filter(|index| missing.concerns(&replay.steps[*index], replay));
+        self.what_if
+            .critical_condition(slow_arrivals.chain(steps_at_gap), &|run| gap.is_closed(run))
     }
 
     /// Returns the last sentence about a favourite that is missing so long after the last fault.
-    pub(super) fn tell_late_favourite(&mut self, after: Span) -> String {
-        let (_, gaps) = missing_favourites(&self.replay.room);
-        let Some(&Gap {
+    pub(super) fn explain_late_favourite(&mut self, delay: Span) -> String {
+        let Some(Gap {
             news,
             lacking,
             holder,
-        }) = gaps.first()
+        }) = find_missing_news(&self.replay.room).map(|missing| missing.first_gap())
         else {
             return format!(
-                "Some favourites are missing {after} after the last fault or new favourite."
+                "Some favourites are missing {delay} after the last fault or new favourite."
             );
         };
-        self.news = vec![news];
-        self.tell_path(holder, news, self.replay.steps.len());
+        self.relevant_news = vec![news];
+        self.narrate_path_of_news(holder, news, self.replay.steps.len());
         format!(
-            "{} has not learned that {}, {after} after the last fault or new favourite.",
+            "{} has not learned that {}, {delay} after the last fault or new favourite.",
             self.name(lacking),
-            self.likes(news)
+            self.likes_clause(news)
         )
     }
 
     /// Returns the messages to a node that contain some news.
-    pub(super) fn carriers(
+    pub(super) fn messages_with_news(
         &self,
         news: News,
         to: NodeId,
-    ) -> impl Iterator<Item = &'a Sent> + use<'a> {
+    ) -> impl Iterator<Item = &'a SentMessage> + use<'a> {
         let replay = self.replay;
-        let is_one = move |sent: &&Sent| sent.flight.to == to && replay.carries(sent, news);
-        replay.messages.values().filter(is_one)
+        let has_news = move |message: &&SentMessage| {
+            message.flight.to == to && replay.carries_news(message, news)
+        };
+        replay.messages.values().filter(has_news)
     }
 
     /// Returns the last sentence.
-    fn lack_sentence(
+    fn missing_news_sentence(
         &self,
         Gap { news, lacking, .. }: Gap,
         has_known: bool,
         waited: Span,
-        others: u64,
+        other_missing: u64,
     ) -> String {
-        let (name, likes) = (self.name(lacking), self.likes(news));
+        let (name, likes) = (self.name(lacking), self.likes_clause(news));
         let member = self.replay.room.members().get(lacking);
-        let lack = match member.and_then(|member| member.node.books().get(news.origin)) {
+        let belief = match member.and_then(|member| member.node.books().get(news.origin)) {
             Some(row) => {
                 let (book, version) = (row.book, row.version);
-                let kept = self.likes(News {
+                let stale_belief = self.likes_clause(News {
                     book,
                     version,
                     ..news
                 });
                 format!(
-                    "{name} keeps believing that {kept}, not {}",
-                    self.book(news)
+                    "{name} keeps believing that {stale_belief}, not {}",
+                    self.versioned_title(news)
                 )
             }
             None if has_known => {
@@ -225,163 +281,174 @@ impl<'a> Story<'a> {
             }
             None => format!("{name} never learns that {likes}"),
         };
-        let others = match others {
+        let other_missing = match other_missing {
             0 => String::new(),
             _ => format!(
                 "; {} missing somewhere too",
-                plural(others, "other favourite is", "other favourites are")
+                plural(other_missing, "other favourite is", "other favourites are")
             ),
         };
         format!(
-            "{lack}, even after {} without a fault{others}.",
-            roughly(waited)
+            "{belief}, even after {} without a fault{other_missing}.",
+            rough_duration(waited)
         )
     }
 
-    /// Tells how a node has learned the news in a step, and lost it again. Returns the step after that.
-    fn tell_forgetting(&mut self, Gap { news, lacking, .. }: Gap, learned: usize) -> usize {
+    /// Narrates how a node has learned the news in a step, and lost it again. Returns the step after that.
+    fn narrate_forgetting(&mut self, Gap { news, lacking, .. }: Gap, learned_in: usize) -> usize {
         let steps = &self.replay.steps;
-        self.tell_path(lacking, news, steps.len());
-        let forgets =
-            |at: &usize| steps[*at].node == Some(lacking) && steps[*at].forgotten.contains(&news);
-        // Otherwise it is a restart, which has a sentence of its own.
-        let Some(step) = (learned..steps.len()).find(forgets) else {
-            return learned + 1;
+        self.narrate_path_of_news(lacking, news, steps.len());
+        let is_forgotten_in = |index: &usize| {
+            steps[*index].node == Some(lacking) && steps[*index].forgotten.contains(&news)
         };
-        let when = self.tell_lead_up(step, lacking, 1);
-        let line = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, news) = (self.name(lacking), self.with_owner(news));
+        // Otherwise it is a restart, which has a sentence of its own.
+        let Some(step) = (learned_in..steps.len()).find(is_forgotten_in) else {
+            return learned_in + 1;
+        };
+        let lead_in = self.narrate_lead_up(step, lacking, 1);
+        let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
+        let (name, news) = (self.name(lacking), self.book_with_owner(news));
         self.sentences.insert(
-            (step, AFTER),
-            format!("{when}, {name} forgets {news}{line}."),
+            Slot::Effect.in_step(step),
+            format!("{lead_in}, {name} forgets {news}{citation}."),
         );
-        self.decisive = step;
+        self.decisive_step = step;
         step + 1
     }
 
-    /// Tells how a node has come by another book with the version of the news, or a higher one, unless that step has its sentence.
-    fn tell_wrong_row(&mut self, Gap { news, lacking, .. }: Gap) {
+    /// Narrates how a node has come by another book with the version of the news, or a higher one, unless that step has its sentence.
+    fn narrate_wrong_row(&mut self, Gap { news, lacking, .. }: Gap) {
         let steps = &self.replay.steps;
-        let stored = |(at, step): (usize, &Step)| {
+        let stored_row = |(index, step): (usize, &Step)| {
             let row = step
-                .learned()
+                .learned_news()
                 .find(|row| row.origin == news.origin && step.node == Some(lacking))?;
-            Some((at, row))
+            Some((index, row))
         };
-        let last = steps.iter().enumerate().rev().find_map(stored);
-        let is_wrong = |(at, row): &(usize, News)| {
+        let last_stored = steps.iter().enumerate().rev().find_map(stored_row);
+        let is_wrong = |(index, row): &(usize, News)| {
             *row != news
                 && row.version >= news.version
-                && !self.sentences.contains_key(&(*at, AFTER))
+                && !self.sentences.contains_key(&Slot::Effect.in_step(*index))
         };
-        let Some((at, row)) = last.filter(is_wrong) else {
+        let Some((index, row)) = last_stored.filter(is_wrong) else {
             return;
         };
-        let (when, deciding) = (self.tell_lead_up(at, lacking, 1), self.line);
-        let line = self.blame_line(self.changing_line(&steps[at], "books"), ", at");
+        let (lead_in, earlier_blame) = (self.narrate_lead_up(index, lacking, 1), self.blamed_line);
+        let citation = self.blame_line(self.changing_line(&steps[index], "books"), ", at");
         let sentence = format!(
-            "{when}, {} stores that {}{line}.",
+            "{lead_in}, {} stores that {}{citation}.",
             self.name(lacking),
-            self.likes(row)
+            self.likes_clause(row)
         );
-        self.sentences.insert((at, AFTER), sentence);
-        self.line = deciding.or(self.line);
+        self.sentences.insert(Slot::Effect.in_step(index), sentence);
+        self.blamed_line = earlier_blame.or(self.blamed_line);
     }
 
-    /// Tells that a script has replaced the news in the row of its own node, which no card shows. Returns whether it has.
-    fn tell_overwriting(&mut self, news: News) -> bool {
+    /// Says that a script has replaced the news in the row of its own node, which no card shows. Returns whether it has.
+    fn try_narrate_own_row_overwritten(&mut self, news: News) -> bool {
         let (steps, port) = (&self.replay.steps, news.origin.to_string());
-        let version = |(at, step): (usize, &Step)| {
+        let own_version_in = |(index, step): (usize, &Step)| {
             let call = step
                 .call
                 .as_ref()
                 .filter(|_| step.node == Some(news.origin))?;
-            Some((at, call.field("books")?[&port]["version"].as_u64()?))
+            Some((index, call.field("books")?[&port]["version"].as_u64()?))
         };
-        let versions: Vec<(usize, u64)> = steps.iter().enumerate().filter_map(version).collect();
-        let last = versions
+        let versions: Vec<(usize, u64)> = steps
+            .iter()
+            .enumerate()
+            .filter_map(own_version_in)
+            .collect();
+        let last_with_news = versions
             .iter()
             .rposition(|(_, version)| *version == news.version);
-        let Some(&[(step, _), (_, older), ..]) = last.map(|last| &versions[last..]) else {
+        let Some(&[(step, _), (_, next_version), ..]) =
+            last_with_news.map(|index| &versions[index..])
+        else {
             return false;
         };
-        if older > news.version {
+        if next_version > news.version {
             return false;
         }
-        let when = self.tell_lead_up(step, news.origin, 1);
-        let line = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, book) = (self.name(news.origin), self.book(news));
-        let sentence =
-            format!("{when}, {name}'s own row goes back from {book} to version {older}{line}.");
-        self.sentences.insert((step, AFTER), sentence);
-        self.decisive = step;
+        let lead_in = self.narrate_lead_up(step, news.origin, 1);
+        let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
+        let (name, book) = (self.name(news.origin), self.versioned_title(news));
+        let sentence = format!(
+            "{lead_in}, {name}'s own row goes back from {book} to version {next_version}{citation}."
+        );
+        self.sentences.insert(Slot::Effect.in_step(step), sentence);
+        self.decisive_step = step;
         true
     }
 
-    /// Tells of a message with the news that does not arrive, and of its repeats that a partition or a crash stops.
-    fn tell_stopped(&mut self, stopped: &Sent, news: News) {
-        self.tell_message(stopped.flight.number, 0);
-        self.decisive = stopped.step;
-        let is_retry = |sent: &&Sent| sent.step > stopped.step && sent.is_like(stopped);
-        let retries: Vec<&Sent> = self
-            .carriers(news, stopped.flight.to)
+    /// Narrates a message with the news that does not arrive, and its repeats that a partition or a crash stops.
+    fn narrate_undelivered(&mut self, undelivered: &SentMessage, news: News) {
+        self.narrate_message(undelivered.flight.number, 0);
+        self.decisive_step = undelivered.step;
+        let is_retry = |message: &&SentMessage| {
+            message.step > undelivered.step && message.has_same_link_and_kind(undelivered)
+        };
+        let retries: Vec<&SentMessage> = self
+            .messages_with_news(news, undelivered.flight.to)
             .filter(is_retry)
             .collect();
         // Messages that a command drops have sentences of their own.
         if let [_, .., last] = retries[..]
-            && retries.iter().all(|sent| sent.is_blocked())
+            && retries.iter().all(|message| message.is_blocked())
         {
-            let (from, times) = (self.name(stopped.from), retries.len());
-            let sentence = format!("{from} sends it {times} more times, but it never arrives.");
+            let (from, retry_count) = (self.name(undelivered.from), retries.len());
+            let sentence =
+                format!("{from} sends it {retry_count} more times, but it never arrives.");
             self.sentences
-                .entry((last.step, last.flight.number))
+                .entry(Position::of_sending(last))
                 .or_insert(sentence);
         }
     }
 
-    /// Tells of an answer to a message from before the news, if the news would get through without that answer. That goes without
-    /// saying in the step whose condition is told.
-    fn tell_stale_answer(&mut self, gap: Gap, told: Option<usize>) {
+    /// Narrates an answer to a message from before the news, if the news would get through without that answer. That goes without
+    /// saying in the step whose condition has a sentence.
+    fn narrate_stale_answer(&mut self, gap: Gap, narrated_step: Option<usize>) {
         let replay = self.replay;
-        let Some(learned) = replay
+        let Some(learned_in) = replay
             .steps
             .iter()
-            .position(|step| gap.is_learned(gap.holder, step))
+            .position(|step| gap.is_learned_in(gap.holder, step))
         else {
             return;
         };
-        let is_stale = |sent: &&Sent| {
-            sent.link() == (gap.lacking, gap.holder)
-                && sent.arrival() > Some(learned)
+        let is_stale = |message: &&SentMessage| {
+            message.link() == (gap.lacking, gap.holder)
+                && message.arrival_step() > Some(learned_in)
                 && replay
-                    .answered_by(sent)
-                    .is_some_and(|asked| asked.step < learned)
+                    .request_of(message)
+                    .is_some_and(|request| request.step < learned_in)
         };
         let stale = replay.messages.values().filter(is_stale).take(CHAIN_MAX);
-        let harmful =
-            self.what_if
-                .harmful_arrivals(stale.filter_map(Sent::arrival), None, &|run| {
-                    gap.is_closed(run)
-                });
-        let Some((&step, Some(sent))) = harmful
+        let harmful = self.what_if.harmful_arrivals(
+            stale.filter_map(SentMessage::arrival_step),
+            None,
+            &|run| gap.is_closed(run),
+        );
+        let Some((&step, Some(message))) = harmful
             .first()
-            .map(|step| (step, replay.arrived(&replay.steps[*step])))
+            .map(|step| (step, replay.arrived_in(&replay.steps[*step])))
         else {
             return;
         };
-        self.tell_message(sent.flight.parent, 0);
+        self.narrate_message(message.flight.parent, 0);
         let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
-        let what = self.message_name(&sent.flight.packet);
+        let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
-            "Only now {holder} gets {what} from {lacking}, the answer to the earlier message."
+            "Only now {holder} gets {message_name} from {lacking}, the answer to the earlier message."
         );
-        if told != Some(step) {
+        if narrated_step != Some(step) {
             sentence += &format!(
                 " Without it, {lacking} would learn {}.",
-                self.with_owner(gap.news)
+                self.book_with_owner(gap.news)
             );
         }
-        self.sentences.insert((step, 0), sentence);
-        self.decisive = step;
+        self.sentences.insert(Slot::Trigger.in_step(step), sentence);
+        self.decisive_step = step;
     }
 }

@@ -1,7 +1,7 @@
 //! Tests of explanations: a right protocol with one change, a scenario that shows the bug, and the sentences that lead to it.
 
 use crate::experiments::bugs::Search;
-use crate::experiments::bugs::tests::{ACKS, bug, judged};
+use crate::experiments::bugs::tests::{ACKS, bug_in, verdict_of};
 
 /// A right protocol that asks a peer for newer rows once a second, unless it still waits for an answer.
 const PULL: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
@@ -34,18 +34,21 @@ fn on_message(m, from) {
 const NEWS: &str = "new 2; at 3s book 8001 \"Emma\"";
 
 #[track_caller]
-fn tells(right: &str, changes: &[(&str, &str)], lines: &str, parts: &[&str]) {
+fn assert_explains(right: &str, changes: &[(&str, &str)], lines: &str, parts: &[&str]) {
     let change = |code: String, (from, to): &(&str, &str)| {
         assert!(code.contains(from), "{from}");
         code.replace(from, to)
     };
-    let told = bug(&changes.iter().fold(right.to_owned(), change), lines).to_string();
-    assert!(parts.iter().all(|part| told.contains(part)), "{told}");
+    let explanation = bug_in(&changes.iter().fold(right.to_owned(), change), lines).to_string();
+    assert!(
+        parts.iter().all(|part| explanation.contains(part)),
+        "{explanation}"
+    );
 }
 
 #[test]
 fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
-    tells(
+    assert_explains(
         PULL,
         &[("wake(500, \"timeout\");", "")],
         "new 2; message 1 of 8002 -> 8001 drop",
@@ -59,7 +62,7 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
 
 #[test]
 fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
-    tells(
+    assert_explains(
         PULL,
         &[("version > (m.have[key] ?? 0)", "version == 1")],
         NEWS,
@@ -67,7 +70,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
             "Kiran leaves Emma (version 2) out of the \"rows\" for Ivo, because the condition in line 16 ",
         ],
     );
-    tells(
+    assert_explains(
         PULL,
         &[("version > known.version", "version > known.version + 1")],
         NEWS,
@@ -81,7 +84,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
 fn a_condition_that_only_helps_by_chance_is_not_blamed() {
     // A sum of ports as the digest. Taking "rows" for a digest would bring the news.
     let sum = "let have = 0; for key in this.books.keys() { have += parse_int(key); }";
-    tells(
+    assert_explains(
         PULL,
         &[
             ("let have = #{};", sum),
@@ -102,7 +105,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
 
 #[test]
 fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
-    tells(
+    assert_explains(
         PULL,
         &[
             (
@@ -118,7 +121,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
         "new 2; message 1 of 8002 -> 8001 drop",
         &["From then on Ivo sends Kiran no \"digest\": on_wake has set no new timer."],
     );
-    tells(
+    assert_explains(
         PULL,
         &[("random_peer()", "this.peers[0]")],
         "set topology line; new 3",
@@ -130,7 +133,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
 
 #[test]
 fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
-    tells(
+    assert_explains(
         PULL,
         &[(
             "for key in this.books.keys() {\n",
@@ -147,7 +150,7 @@ fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
 #[test]
 fn a_row_that_is_lost_again_is_told_with_its_line() {
     let expiry = "fn on_timer() {\n    if this.port == \"8001\" && now() > 20000 { this.books.remove(\"8002\"); }\n}\nfn on_news";
-    tells(
+    assert_explains(
         ACKS,
         &[("fn on_news", expiry)],
         "new 2; run 30s",
@@ -158,7 +161,7 @@ fn a_row_that_is_lost_again_is_told_with_its_line() {
     );
     let push = "fn on_timer() { send(this.peers[0], #{ kind: \"table\", books: this.books }); }
         fn on_message(m, from) { this.books.mixin(m.books); }";
-    tells(
+    assert_explains(
         push,
         &[],
         "new 2; at 2s book 8001 \"Emma\"",
@@ -168,7 +171,7 @@ fn a_row_that_is_lost_again_is_told_with_its_line() {
 
 #[test]
 fn an_old_answer_that_ends_the_repeats_is_told() {
-    tells(
+    assert_explains(
         ACKS,
         &[(" && open.row.version <= m.version", "")],
         "new 2; at 100ms book 8001 \"Emma\"; at 100ms cut 8001 -> 8002; at 200ms heal",
@@ -182,7 +185,7 @@ fn an_old_answer_that_ends_the_repeats_is_told() {
 
 #[test]
 fn repeats_that_a_partition_stops_are_counted() {
-    tells(
+    assert_explains(
         ACKS,
         &[(
             "for m in this.todo.values()",
@@ -198,13 +201,13 @@ fn repeats_that_a_partition_stops_are_counted() {
 
 #[test]
 fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
-    tells(
+    assert_explains(
         ACKS,
         &[("open != () && ", "")],
         "new 2; message 1 of 8002 -> 8001 duplicate",
         &["When Ivo gets Kiran's answer to the other copy too, the script fails at line 22"],
     );
-    tells(
+    assert_explains(
         ACKS,
         &[(
             "] = m.row;",
@@ -213,7 +216,7 @@ fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
         "new 2",
         &["Ivo stores instead that Kiran likes Emma (version 1), at line 28"],
     );
-    tells(
+    assert_explains(
         "fn onMessage(m, from) { this.books[m.port] = m; }",
         &[],
         "new 2",
@@ -229,17 +232,17 @@ fn a_ttl_that_is_too_short_is_told() {
     let code = include_str!("../../../../tests/bugs/ttl-falls-twice.rhai");
     let line = "set peers 0; set topology line";
     let blamed = "does not pass it on to Sembene, because the condition in line 17 ";
-    tells(code, &[], &format!("{line}; new 6"), &[blamed]);
+    assert_explains(code, &[], &format!("{line}; new 6"), &[blamed]);
     let short = Search::of_case(&format!("set ttl 1; {line}; new 3")).and_then(Search::verdict);
-    let told = short.expect("a verdict").expect("a bug").to_string();
+    let explanation = short.expect("a verdict").expect("a bug").to_string();
     for part in [
         "2. The room has the setting `set ttl 1`.",
         ", because its TTL is used up.",
     ] {
-        assert!(told.contains(part), "{told}");
+        assert!(explanation.contains(part), "{explanation}");
     }
     let early = [("m.ttl <= 2", "m.ttl <= 6")];
-    tells(
+    assert_explains(
         code,
         &early,
         &format!("{line}; new 4"),
@@ -252,14 +255,17 @@ fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
     let right = include_str!("../../../../tests/scripts/solution.rhai");
     let claimed = format!("{right}\nconst FLOODS = true;");
     let parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
-    tells(&claimed, &[("m.ttl -= 1;", "")], "new 3", &parts);
-    tells(
+    assert_explains(&claimed, &[("m.ttl -= 1;", "")], "new 3", &parts);
+    assert_explains(
         &claimed,
         &[("this.seen.push(m.uuid);", "")],
         "new 3",
         &["passes it on a second time"],
     );
-    assert_eq!(judged(&right.replace("m.ttl -= 1;", ""), "new 3"), Ok(None));
+    assert_eq!(
+        verdict_of(&right.replace("m.ttl -= 1;", ""), "new 3"),
+        Ok(None)
+    );
 }
 
 #[test]
@@ -267,7 +273,7 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
     let right = include_str!("../../../../tests/scripts/solution.rhai");
     let amnesia = "at 3s kill 8001; at 3s restart 8001 amnesia; at 3s link 8001 8002";
     let lines = format!("new 2; book 8001 \"Emma\"; {amnesia}");
-    tells(
+    assert_explains(
         right,
         &[],
         &lines,
@@ -289,7 +295,7 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
         "{ send(peer, m); }\n    }",
         "{ send(peer, m); break; }\n    }",
     )];
-    tells(
+    assert_explains(
         right,
         &only_first,
         star,
@@ -302,14 +308,14 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
         "m.ttl -= 1;",
         "m.ttl -= 1; m.port = this.port; m.version = 0;",
     )];
-    tells(
+    assert_explains(
         right,
         &renamed,
         line,
         &["but then Ivo tells Alba \"I like The Selfish Gene (version 0)\", at line 21"],
     );
     let wrong_row = [("this.books[m.port] = #{", "this.books[from] = #{")];
-    tells(
+    assert_explains(
         right,
         &wrong_row,
         line,
@@ -319,7 +325,7 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
 
 #[test]
 fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it() {
-    tells(
+    assert_explains(
         include_str!("../../../../tests/bugs/cursor-skips-gap.rhai"),
         &[],
         "new 2; message 1 of 8001 -> 8002 drop; book 8001 \"Emma\"",
@@ -344,7 +350,7 @@ fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
         "kill 8001; at 20s restart 8001",
         "freeze 8001; at 20s thaw 8001",
     ] {
-        let bug = bug(
+        let bug = bug_in(
             never_forgives,
             &format!("new 2; at 1.9s book 8001 \"Emma\"; at 2s {outage}"),
         );
@@ -356,7 +362,7 @@ fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
 fn an_outage_is_told_with_its_duration() {
     let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
         fn on_message(m, from) { this.books[from] = m.books[from]; }";
-    for (outage, told) in [
+    for (outage, explanation) in [
         ("kill 8002; at 8s restart 8002", "Ivo restarts after 8s, "),
         ("freeze 8002; at 6s thaw 8002", "Ivo thaws after 6s, "),
         (
@@ -364,7 +370,7 @@ fn an_outage_is_told_with_its_duration() {
             "The network heals after 7.5s.",
         ),
     ] {
-        tells(gives_up, &[], &format!("new 2; {outage}"), &[told]);
+        assert_explains(gives_up, &[], &format!("new 2; {outage}"), &[explanation]);
     }
 }
 
@@ -372,13 +378,13 @@ fn an_outage_is_told_with_its_duration() {
 fn links_that_are_added_later_are_not_denied() {
     let code = include_str!("../../../../tests/bugs/last-wins.rhai");
     let late = "new 3; message 1 of 8001 -> 8002 delay 9s; at 2s book 8001 \"Emma\"";
-    tells(
+    assert_explains(
         code,
         &[],
         &format!("set topology line; {late}"),
         &["1. At first Kiran, Ivo and Alba form a line"],
     );
-    tells(
+    assert_explains(
         code,
         &[],
         &format!("set peers 0; set topology line; {late}"),

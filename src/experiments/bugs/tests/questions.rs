@@ -1,6 +1,6 @@
 //! Tests of the search in scripts that name their question.
 
-use super::{bug, drawn, judged};
+use super::{bug_in, run_as_random, verdict_of};
 use crate::experiments::bugs::*;
 use crate::protocol::Question;
 
@@ -34,14 +34,14 @@ fn on_message(m, from) {
 }
 fn answer() { this.heard.keys().filter(|port| now() - this.heard[port] < 9000) }"#;
 
-fn searched(code: &str, faults: Faults, runs: u64) -> Search {
+fn finished_search(code: &str, faults: Faults, runs: u64) -> Search {
     Search::of_script(code, faults, runs, Seed(1))
         .expect("a script")
         .finished()
 }
 
 #[track_caller]
-fn changed(code: &str, from: &str, to: &str) -> String {
+fn replaced(code: &str, from: &str, to: &str) -> String {
     assert!(code.contains(from), "{from}");
     code.replace(from, to)
 }
@@ -69,23 +69,23 @@ fn the_usual_faults_depend_on_the_question() {
 
 #[test]
 fn right_solutions_pass_after_requests_crashes_and_joins() {
-    let Search { bug, tried, .. } = searched(COUNTER, Faults::default(), 20);
+    let Search { bug, tried, .. } = finished_search(COUNTER, Faults::default(), 20);
     assert!(
         bug.is_none() && tried.is_telling() && tried.requests >= 20,
         "{bug:?}"
     );
-    let Search { bug, tried, .. } = searched(HEARTBEATS, Faults::default(), 20);
+    let Search { bug, tried, .. } = finished_search(HEARTBEATS, Faults::default(), 20);
     assert_eq!(bug.map(|bug| bug.to_string()), None);
-    let said = tried.to_string();
+    let summary = tried.to_string();
     assert!(
-        tried.is_telling() && said.contains(" crashes") && said.contains(" that joined"),
-        "{said}"
+        tried.is_telling() && summary.contains(" crashes") && summary.contains(" that joined"),
+        "{summary}"
     );
 }
 
 #[test]
 fn the_first_node_crashes_only_when_the_others_no_longer_need_it() {
-    let accepted = |lines| drawn(HEARTBEATS, lines).0.accepted;
+    let accepted = |lines| run_as_random(HEARTBEATS, lines).0.was_accepted;
     assert_eq!(accepted("new 3; kill 8001"), [true, true, false]);
     assert_eq!(
         accepted("new 3; at 9s kill 8001; at 10s new late"),
@@ -95,12 +95,12 @@ fn the_first_node_crashes_only_when_the_others_no_longer_need_it() {
 
 #[test]
 fn a_sum_that_is_too_high_is_a_bug_at_once_with_the_line_that_adds() {
-    let adding = changed(
+    let adding = replaced(
         COUNTER,
         "max(this.counts[port] ?? 0, m.counts[port])",
         "(this.counts[port] ?? 0) + m.counts[port]",
     );
-    let bug = bug(&adding, "new 2; request 8001 7");
+    let bug = bug_in(&adding, "new 2; request 8001 7");
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::ImpossibleAnswer, Some(7)),
@@ -121,7 +121,7 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
         fn on_message(m, from) { if m.value !in this.values { this.add(m.value); } }
         fn add(value) { this.values.push(value); for peer in this.peers { send(peer, #{ kind: "value", value: value }); } }
         fn answer() { this.values }"#;
-    let bug = searched(once, Faults::parse("loss").expect("loss"), 50)
+    let bug = finished_search(once, Faults::parse("loss").expect("loss"), 50)
         .bug
         .expect("a bug");
     assert_eq!(
@@ -129,10 +129,10 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
         (BugKind::WrongAnswers, 2, None),
         "{bug}"
     );
-    let told = bug.to_string();
+    let explanation = bug.to_string();
     assert!(
-        told.contains("the message is lost") && told.contains(" lacks the value "),
-        "{told}"
+        explanation.contains("the message is lost") && explanation.contains(" lacks the value "),
+        "{explanation}"
     );
     assert_eq!(
         Search::of_case(&bug.scenario)
@@ -146,9 +146,9 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
 fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
     let forgets = "this.heard[this.port] = now();
     for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
-    let ghosts = changed(HEARTBEATS, "this.heard[this.port] = now();", forgets);
+    let ghosts = replaced(HEARTBEATS, "this.heard[this.port] = now();", forgets);
     // The others hear the last heartbeat at different times, and so take turns in forgetting it.
-    let bug = bug(
+    let bug = bug_in(
         &ghosts,
         "set gossip 1s; new 3; at 5s cut 8003 -> 8002; at 5s cut 8001 -> 8002; at 9s kill 8003; at 12s heal",
     );
@@ -165,8 +165,8 @@ fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
 
 #[test]
 fn a_mistake_in_the_answer_is_told_with_its_line() {
-    let bug = bug(
-        &changed(COUNTER, "sum + count", "sum + count.value"),
+    let bug = bug_in(
+        &replaced(COUNTER, "sum + count", "sum + count.value"),
         "new 2; request 8001 7",
     );
     assert_eq!((bug.kind, bug.line), (BugKind::Mistake, Some(9)), "{bug}");
@@ -176,12 +176,12 @@ fn a_mistake_in_the_answer_is_told_with_its_line() {
 fn lateness_counts_from_the_end_of_the_last_fault() {
     let delayed = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
     assert_eq!(
-        judged(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
+        verdict_of(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
         Ok(None)
     );
     let crash = "new 3; at 9s kill 8003\n# expect: no bug within";
-    assert_eq!(judged(HEARTBEATS, &format!("{crash} 12s")), Ok(None));
-    let bug = bug(HEARTBEATS, &format!("{crash} 4s"));
+    assert_eq!(verdict_of(HEARTBEATS, &format!("{crash} 12s")), Ok(None));
+    let bug = bug_in(HEARTBEATS, &format!("{crash} 4s"));
     assert_eq!(bug.kind, BugKind::Late);
     assert!(
         bug.to_string()
@@ -190,7 +190,8 @@ fn lateness_counts_from_the_end_of_the_last_fault() {
     );
     assert!(bug.scenario.ends_with("# expect: no bug within 4s\n"));
     assert!(
-        judged(HEARTBEATS, &format!("{crash} reason")).is_err_and(|why| why.contains("is no time"))
+        verdict_of(HEARTBEATS, &format!("{crash} reason"))
+            .is_err_and(|why| why.contains("is no time"))
     );
 }
 
@@ -202,7 +203,7 @@ fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
         "fn invariant() { true }",
         "const QUESTION = \"same\"; fn answer() { 1 }",
     ] {
-        let Search { bug, tried, .. } = searched(code, Faults::default(), 5);
+        let Search { bug, tried, .. } = finished_search(code, Faults::default(), 5);
         assert!(bug.is_none() && !tried.is_telling(), "{code}");
         assert!(
             tried.sentences()[0].contains("const QUESTION = "),
@@ -216,7 +217,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
     let chatty = "fn on_timer() { send(this.peers[0], #{ kind: \"hi\" }); }";
     for (question, answer) in [("set", "[]"), ("sum", "0"), ("same", "1")] {
         let code = format!("const QUESTION = \"{question}\"; fn answer() {{ {answer} }} {chatty}");
-        let Search { bug, tried, .. } = searched(&code, Faults::default(), 5);
+        let Search { bug, tried, .. } = finished_search(&code, Faults::default(), 5);
         assert!(bug.is_none() && !tried.is_telling(), "{code}");
         assert!(
             tried.sentences()[0].contains("fn on_request(request)"),
@@ -228,7 +229,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
         fn on_timer() { for peer in this.peers { send(peer, #{ kind: "leader", leader: this.leader }); } }
         fn on_message(m, from) { if m.leader < this.leader { this.leader = m.leader; } }
         fn answer() { this.leader }"#;
-    let Search { bug, tried, .. } = searched(election, Faults::default(), 5);
+    let Search { bug, tried, .. } = finished_search(election, Faults::default(), 5);
     assert!(bug.is_none() && tried.is_telling(), "{tried}");
 }
 
@@ -236,9 +237,9 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
 fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
     let lines = "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
     let flood = include_str!("../../../../tests/scripts/solution.rhai");
-    let told = bug(flood, lines).to_string();
+    let explanation = bug_in(flood, lines).to_string();
     assert!(
-        told.contains("is slow: its messages take 1s.") && told.contains("this.seen"),
-        "{told}"
+        explanation.contains("is slow: its messages take 1s.") && explanation.contains("this.seen"),
+        "{explanation}"
     );
 }

@@ -1,40 +1,42 @@
 //! Chains of messages, in which each is sent on the arrival of the one before it.
 
-/// The messages that have arrived, by number.
+/// The chain of each message that has arrived.
 #[derive(Debug, Default)]
-pub(super) struct Chains(Vec<Link>);
+pub(super) struct Chains {
+    by_number: Vec<ChainEntry>,
+}
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Link {
+struct ChainEntry {
     /// The first message of its chain; 0 if it has not arrived.
-    first: u64,
-    /// For a first message, the number of others that it has caused.
-    caused: u64,
+    root: u64,
+    /// For a root, the number of others that it has caused.
+    descendants: u64,
 }
 
 impl Chains {
-    /// Returns the first message of the chain that has led to a message.
-    pub(super) fn first(&self, number: u64, parent: u64) -> u64 {
-        let first = self.0.get(parent as usize).map(|link| link.first);
-        first.filter(|first| *first > 0).unwrap_or(number)
+    /// Returns the root, which is the first message, of the chain that has led to a message.
+    pub(super) fn root_of(&self, number: u64, parent: u64) -> u64 {
+        let root = self.by_number.get(parent as usize).map(|link| link.root);
+        root.filter(|root| *root > 0).unwrap_or(number)
     }
 
-    /// Returns the number of messages that the first of a chain has caused.
-    pub(super) fn caused_by(&self, first: u64) -> u64 {
-        self.0[first as usize].caused
+    /// Returns the number of messages that a root has caused.
+    pub(super) fn descendants_of(&self, root: u64) -> u64 {
+        self.by_number[root as usize].descendants
     }
 
-    /// Notes that a message has arrived, and returns the first of its chain. A message with several favourites counts once.
-    pub(super) fn add(&mut self, number: u64, parent: u64) -> u64 {
+    /// Notes that a message has arrived, and returns the root of its chain. A message with several favourites counts once.
+    pub(super) fn record_arrival(&mut self, number: u64, parent: u64) -> u64 {
         let index = number as usize;
-        if self.0.len() <= index {
-            self.0.resize(index + 1, Link::default());
+        if self.by_number.len() <= index {
+            self.by_number.resize(index + 1, ChainEntry::default());
         }
-        if self.0[index].first == 0 {
-            let first = self.first(number, parent);
-            self.0[index].first = first;
-            self.0[first as usize].caused += u64::from(first != number);
+        if self.by_number[index].root == 0 {
+            let root = self.root_of(number, parent);
+            self.by_number[index].root = root;
+            self.by_number[root as usize].descendants += u64::from(root != number);
         }
-        self.0[index].first
+        self.by_number[index].root
     }
 }

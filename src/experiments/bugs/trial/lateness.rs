@@ -8,16 +8,16 @@ use crate::experiments::bugs::verdict::{Failure, Symptom};
 impl Trial {
     /// Returns the instant from which on all nodes have to be right, once the last command is given.
     pub(super) fn deadline(&self) -> Option<SimTime> {
-        let within = self
+        let time_limit = self
             .subject
-            .within
-            .filter(|_| self.accepted.len() == self.plan.commands.len())?;
-        Some(self.last_disturbance_at + within)
+            .time_limit
+            .filter(|_| self.was_accepted.len() == self.plan.commands.len())?;
+        Some(self.last_disturbance_at + time_limit)
     }
 
     /// Notes that a fault lasts until the messages that it has delayed arrive.
     pub(super) fn note_delays(&mut self) {
-        if self.subject.within.is_some() {
+        if self.subject.time_limit.is_some() {
             let delayed = self
                 .room
                 .network()

@@ -1,7 +1,7 @@
 //! The bugs that show in one event.
 
 use super::Trial;
-use crate::experiments::bugs::tables::Change;
+use crate::experiments::bugs::tables::RowChange;
 use crate::experiments::bugs::verdict::{Failure, Symptom};
 use crate::invariants::Invariant;
 use crate::journal::{Entry, EventKind};
@@ -10,8 +10,8 @@ use crate::network::Flight;
 impl Trial {
     /// Returns the earliest failure since the last step; `wrong_state` is one that was seen during the step.
     pub(super) fn first_failure(&mut self, wrong_state: Option<Failure>) -> Option<Failure> {
-        let found = [
-            self.read_log(),
+        let failures = [
+            self.failure_in_new_entries(),
             self.broken_invariant(),
             wrong_state,
             self.too_many_in_flight(),
@@ -19,7 +19,10 @@ impl Trial {
             self.wrong_answer(),
             self.lateness(),
         ];
-        found.into_iter().flatten().min_by_key(|failure| failure.at)
+        failures
+            .into_iter()
+            .flatten()
+            .min_by_key(|failure| failure.at)
     }
 
     /// Returns a bug that shows only in the nodes' states, and may be gone after the next event.
@@ -29,8 +32,10 @@ impl Trial {
     }
 
     fn older_row(&mut self) -> Option<Symptom> {
-        let mut changes = self.tables.compare(&self.room).changes.into_iter();
-        changes.find(Change::goes_back).map(Symptom::OlderRow)
+        let mut changes = self.tables.update(&self.room).changes.into_iter();
+        changes
+            .find(RowChange::is_regression)
+            .map(Symptom::OlderRow)
     }
 
     fn broken_rule(&self) -> Option<Symptom> {
@@ -45,16 +50,16 @@ impl Trial {
     fn broken_invariant(&self) -> Option<Failure> {
         self.room.script()?;
         let finding = self.room.broken_invariant();
-        let of_invariant = finding.map(|finding| Symptom::BrokenInvariant.at(finding.at));
-        let of_claims = [Invariant::Ttl, Invariant::Floods]
+        let invariant_failure = finding.map(|finding| Symptom::BrokenInvariant.at(finding.at));
+        let claim_failures = [Invariant::Ttl, Invariant::Floods]
             .into_iter()
             .filter_map(|rule| {
                 let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
                 Some(Symptom::BrokenClaim(rule).at(*at))
             });
-        of_invariant
+        invariant_failure
             .into_iter()
-            .chain(of_claims)
+            .chain(claim_failures)
             .min_by_key(|failure| failure.at)
     }
 
@@ -80,8 +85,8 @@ impl Trial {
 
     /// Finds messages that multiply by way of timers.
     fn too_many_in_flight(&self) -> Option<Failure> {
-        let (network, most) = (self.room.network(), 20 * self.cascade_max());
-        if network.in_flight() as u64 <= most {
+        let (network, in_flight_max) = (self.room.network(), 20 * self.cascade_max());
+        if network.in_flight() as u64 <= in_flight_max {
             return None;
         }
         // Answers come in bursts when a node thaws, and those that multiply are a cascade.
@@ -89,11 +94,11 @@ impl Trial {
             flight.parent == 0 && !flight.waits() && !flight.is_touched && !flight.is_held()
         };
         let moving = network.flights_unsorted().filter(is_moving).count() as u64;
-        (moving > most).then(|| Symptom::TooManyInFlight(moving).at(self.room.now()))
+        (moving > in_flight_max).then(|| Symptom::TooManyInFlight(moving).at(self.room.now()))
     }
 
     /// Reads the new entries of the log, and returns a mistake or a cascade among them.
-    fn read_log(&mut self) -> Option<Failure> {
+    fn failure_in_new_entries(&mut self) -> Option<Failure> {
         let (cascade_max, mut has_fault) = (self.cascade_max(), false);
         let journal = self.room.simulation.journal();
         for entry in std::mem::replace(&mut self.entries_read, journal.length())..journal.length() {
@@ -112,8 +117,8 @@ impl Trial {
                 _ => {}
             }
             if let Some(transit) = what.arrival() {
-                let first = self.chains.add(transit.number, transit.parent);
-                let caused = self.chains.caused_by(first);
+                let first = self.chains.record_arrival(transit.number, transit.parent);
+                let caused = self.chains.descendants_of(first);
                 if caused > cascade_max {
                     return Some(Symptom::Cascade { first, caused }.at(*at));
                 }

@@ -10,8 +10,8 @@ use crate::network::LinkSetting;
 
 impl Trial {
     /// Returns what the run has tried.
-    pub(in crate::experiments::bugs) fn tried(&self, verdict: &Verdict) -> Tried {
-        let (nodes, tally) = (
+    pub(in crate::experiments::bugs) fn tally(&self, verdict: &Verdict) -> Tried {
+        let (nodes, traffic) = (
             self.room.members().len() as u64,
             self.room.network().tally(),
         );
@@ -29,7 +29,7 @@ impl Trial {
             limit,
             nodes,
             time_us: self.room.now().as_micros(),
-            messages: tally.sent,
+            messages: traffic.sent,
             favourites: self.favourites.len() as u64,
             requests: self.room.requests().taken().len() as u64,
             has_changed_answer: self.has_changed_answer(),
@@ -37,10 +37,10 @@ impl Trial {
             criterion: self.subject.criterion,
             unrepeated: None,
         };
-        tried.faults[Fault::Loss as usize] = tally.lost + tally.dropped;
-        tried.faults[Fault::Duplicate as usize] = tally.duplicated;
-        for given in self.room.commands() {
-            if let Some((fault, count)) = self.faults_of(&given.command) {
+        tried.faults[Fault::Loss as usize] = traffic.lost + traffic.dropped;
+        tried.faults[Fault::Duplicate as usize] = traffic.duplicated;
+        for timed in self.room.commands() {
+            if let Some((fault, count)) = self.faults_caused_by(&timed.command) {
                 tried.faults[fault as usize] += count;
             }
         }
@@ -64,7 +64,7 @@ impl Trial {
     }
 
     /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.
-    fn faults_of(&self, command: &Command) -> Option<(Fault, u64)> {
+    fn faults_caused_by(&self, command: &Command) -> Option<(Fault, u64)> {
         Some(match command {
             Command::New { .. } if self.plan.is_random => (Fault::Join, 1),
             Command::Links(LinkSetting::Latency(_), Scope::Link(_)) => (Fault::Lag, 1),
