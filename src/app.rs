@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
-use crate::components::room::caption::{greeting, narration};
+use crate::components::room::caption::{greeting, story_caption};
 use crate::components::room::command_bar::CommandLine;
 use crate::components::room::context::RoomContext;
 use crate::components::room::node_actions;
@@ -469,7 +469,7 @@ impl Component for App {
                             { self.view_lesson(&scene) }
                         } else {
                             <div class={classes!("narration", self.showcase().map(|_| "explained"))}>
-                                { narration(dispatch, &words, story.unwrap_or(&untold), self.voice.notice.as_ref()) }
+                                { story_caption(dispatch, &words, story.unwrap_or(&untold), self.voice.notice.as_ref()) }
                                 if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
                             </div>
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }

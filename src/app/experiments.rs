@@ -10,7 +10,7 @@ use crate::command::{Statement, Sweep, Until, parse};
 use crate::components::check::SafetyWindow;
 use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
 use crate::components::experiments::papers::papers_page;
-use crate::components::experiments::protocol_comparison::contest_page;
+use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
 use crate::components::widgets::controls::press;
 use crate::components::widgets::lucide::{self, icon};
@@ -130,7 +130,10 @@ impl App {
         let (dispatch, all, look) = (&self.dispatch, &self.experiments, &self.look);
         let content = match page.dialog {
             Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
-            Dialog::Contest => all.contest.as_ref().map(|job| contest_page(dispatch, job)),
+            Dialog::Contest => all
+                .contest
+                .as_ref()
+                .map(|job| protocol_comparison_page(dispatch, job)),
             Dialog::Sweep => all.sweep.as_ref().map(|it| sweep_page(dispatch, it)),
             Dialog::Bugs => Some(self.view_built_in_hunt()),
             _ => all

@@ -101,7 +101,7 @@ impl App {
         if !simulation.is_amid_command() {
             self.snapshotter
                 .update_cards(simulation, &self.snapshot, &self.story.room.open);
-            self.story.room.note_verdicts(&self.snapshotter.cards());
+            self.story.room.update_verdicts(&self.snapshotter.cards());
         }
         if self.stage.view == View::Compare {
             let panel = &mut self.inspector.panel;

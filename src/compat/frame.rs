@@ -7,13 +7,13 @@ use yew::prelude::*;
 use crate::components::check::{SafetyWindow, check_page};
 use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
 use crate::components::experiments::papers::papers_page;
-use crate::components::experiments::protocol_comparison::contest_page;
+use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{CommandLine, Echo};
 use crate::components::room::sliders::Sliders;
 use crate::components::room::tools::{RoomState, RoomTools};
-use crate::components::teaching::learn::failures;
+use crate::components::teaching::learn::failure_gallery;
 use crate::components::widgets::dialogs::{Window, display_window};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
@@ -171,7 +171,7 @@ pub fn papers_dialog(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
 
 /// The comparison of all protocols, in a dialog.
 pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<ProtocolComparison>) -> Html {
-    html! { <Window {dispatch} title="Compare all protocols">{ contest_page(dispatch, job) }</Window> }
+    html! { <Window {dispatch} title="Compare all protocols">{ protocol_comparison_page(dispatch, job) }</Window> }
 }
 
 /// The sweep, in a dialog.
@@ -193,7 +193,7 @@ pub fn crowd_dialog(
 
 /// The real failures, in a dialog.
 pub fn failures_dialog(dispatch: &Callback<Action>) -> Html {
-    html! { <Window {dispatch} title="Real failures">{ failures(dispatch, &[]) }</Window> }
+    html! { <Window {dispatch} title="Real failures">{ failure_gallery(dispatch, &[]) }</Window> }
 }
 
 /// The check of settings, in a dialog.

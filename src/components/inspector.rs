@@ -34,7 +34,7 @@ pub(crate) mod why;
 /// The tabs that have a button.
 const TABS: [Tab; 3] = [Tab::Run, Tab::Log, Tab::Send];
 
-/// Returns the member of [`TABS`] under which a panel is shown.
+/// Returns the one of [`TABS`] under which a panel is shown.
 fn tab_of(panel: Tab) -> Tab {
     match panel {
         Tab::Run | Tab::Faults | Tab::History => Tab::Run,
@@ -47,26 +47,26 @@ fn tab_of(panel: Tab) -> Tab {
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let shown = tab_of(props.tab);
-    let (at, count) = (index_of(TABS, shown), TABS.len());
+    let selected_tab = tab_of(props.tab);
+    let (selected_index, tab_count) = (index_of(TABS, selected_tab), TABS.len());
     let onkeydown = on_key(dispatch, move |event| {
-        let to = match event.key().as_str() {
-            "ArrowRight" => at + 1,
-            "ArrowLeft" => at + count - 1,
+        let target = match event.key().as_str() {
+            "ArrowRight" => selected_index + 1,
+            "ArrowLeft" => selected_index + tab_count - 1,
             _ => return None,
         };
-        Some(Action::Tab(TABS[to % count]))
+        Some(Action::Tab(TABS[target % tab_count]))
     });
     let tabs = TABS.into_iter().map(|tab| {
-        let is_shown = tab == shown;
+        let is_selected = tab == selected_tab;
         html! {
             <button
                 key={tab.slug()}
                 id={format!("tab-{}", tab.slug())}
                 role="tab"
-                aria-selected={is_shown.to_string()}
+                aria-selected={is_selected.to_string()}
                 aria-controls="panel"
-                tabindex={if is_shown { "0" } else { "-1" }}
+                tabindex={if is_selected { "0" } else { "-1" }}
                 onclick={press(dispatch, Action::Tab(tab))}
             >
                 { tab.label() }
@@ -74,15 +74,15 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         }
     });
     // Moves the focus with the selected tab.
-    let list = use_node_ref();
-    use_effect_with((list.clone(), shown), |(list, _)| {
-        let Some(list) = list.cast::<HtmlElement>() else {
+    let tab_list = use_node_ref();
+    use_effect_with((tab_list.clone(), selected_tab), |(tab_list, _)| {
+        let Some(tab_list) = tab_list.cast::<HtmlElement>() else {
             return;
         };
-        let find = |selector| list.query_selector(selector).ok().flatten();
-        if let (Some(_), Some(shown)) = (find(":focus"), find("[aria-selected=true]")) {
+        let find = |selector| tab_list.query_selector(selector).ok().flatten();
+        if let (Some(_), Some(selected_button)) = (find(":focus"), find("[aria-selected=true]")) {
             // A tab is a button, so it can take the focus.
-            let _ = shown.unchecked_into::<HtmlElement>().focus();
+            let _ = selected_button.unchecked_into::<HtmlElement>().focus();
         }
     });
     let panel = match props.tab {
@@ -105,7 +105,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     html! {
         <aside class="inspector" aria-label="Inspector">
             <div class="tabs-line">
-                <div class="tabs" role="tablist" aria-label="Inspector" ref={list} {onkeydown}>{ for tabs }</div>
+                <div class="tabs" role="tablist" aria-label="Inspector" ref={tab_list} {onkeydown}>{ for tabs }</div>
                 <button
                     type="button"
                     class="quiet sign sheet-close"
@@ -120,7 +120,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 id="panel"
                 class="panel"
                 role="tabpanel"
-                aria-labelledby={format!("tab-{}", shown.slug())}
+                aria-labelledby={format!("tab-{}", selected_tab.slug())}
                 tabindex="0"
             >
                 { panel }

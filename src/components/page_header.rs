@@ -20,6 +20,7 @@ pub(crate) struct PageHeaderProps {
     pub(crate) is_lesson: bool,
 }
 
+/// The header.
 #[component]
 pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
     let dispatch = &props.dispatch;
@@ -31,17 +32,21 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 Action::Go(place)
             })
         });
-        let current = (place == props.place).then_some("page");
-        html! { <a href={format!("./{}", place.query(None, ""))} aria-current={current} {onclick}>{ place.label() }</a> }
+        let aria_current = (place == props.place).then_some("page");
+        html! {
+            <a href={format!("./{}", place.query(None, ""))} aria-current={aria_current} {onclick}>{ place.label() }</a>
+        }
     });
-    let share = if props.is_lesson {
+    let share_dialog = if props.is_lesson {
         Dialog::Code
     } else {
         Dialog::Share(Extent::default())
     };
-    let tool = |class: &'static str, path, label: &'static str, dialog| {
+    let dialog_button = |class: &'static str, icon_path, label: &'static str, dialog| {
         let onclick = press(dispatch, Action::Dialog(Some(dialog)));
-        html! { <button type="button" {class} title={label} {onclick}>{ icon(path) }<span>{ label }</span></button> }
+        html! {
+            <button type="button" {class} title={label} {onclick}>{ icon(icon_path) }<span>{ label }</span></button>
+        }
     };
     let tools = html! {
         <>
@@ -55,10 +60,10 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 { icon(lucide::PRESENTATION) }
                 <span>{ "Present" }</span>
             </button>
-            if props.is_presenting { { tool("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
-            { tool("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
-            { tool("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
-            { tool("", lucide::SHARE, "Share", share) }
+            if props.is_presenting { { dialog_button("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
+            { dialog_button("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
+            { dialog_button("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
+            { dialog_button("", lucide::SHARE, "Share", share_dialog) }
         </>
     };
     html! {

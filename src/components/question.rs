@@ -25,6 +25,7 @@ pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
     use_context::<CardViews>().and_then(|views| views.question().cloned())
 }
 
+/// Whether an answer is right, as a tick and a word.
 fn verdict(answer: &AnswerView) -> Html {
     let (class, sign) = if answer.is_right {
         ("verdict-right", "✓ ")
@@ -36,7 +37,7 @@ fn verdict(answer: &AnswerView) -> Html {
 
 /// The meter of the room's question; its children while the question is about books.
 #[component]
-pub(crate) fn MeterOr(props: &FallbackProps) -> Html {
+pub(crate) fn QuestionMeterOr(props: &FallbackProps) -> Html {
     let Some(view) = use_question() else {
         return props.children.clone();
     };
@@ -49,16 +50,16 @@ pub(crate) fn MeterOr(props: &FallbackProps) -> Html {
     }
 }
 
-/// A node's answer on its card: large, or in one line beside a table of books.
+/// A node's answer on its card: large, or in one line if it `is_brief`, as beside a table of books.
 #[inline(never)]
-pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
+pub(crate) fn card_answer(answer: &AnswerView, is_brief: bool) -> Html {
     html! {
-        <div class={classes!("card-answer", has_books.then_some("brief"))} title={answer.detail.clone()}>
+        <div class={classes!("card-answer", is_brief.then_some("brief"))} title={answer.detail.clone()}>
             <span class="answer-lead">{ answer.lead }{ " " }</span>
             <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
             if !answer.items.listed.is_empty() {
-                { items(&answer.items) }
-            } else if !has_books {
+                { item_list(&answer.items) }
+            } else if !is_brief {
                 <span class="answer-detail">{ &answer.detail }</span>
             }
         </div>
@@ -67,17 +68,17 @@ pub(crate) fn answer(answer: &AnswerView, has_books: bool) -> Html {
 
 /// The values or the nodes in an answer, and those that it lacks.
 #[inline(never)]
-fn items(items: &Items) -> Html {
+fn item_list(items: &Items) -> Html {
     let item = |Item { label, state }: &Item| {
-        let (class, word) = match state {
+        let (class, suffix) = match state {
             ItemState::Right => (None, ""),
             ItemState::Missing => (Some("lacking"), " is missing"),
             ItemState::Extra => (Some("extra"), " does not belong"),
         };
         html! {
-            <li {class} title={class.map(|_| format!("{label}{word}"))}>
+            <li {class} title={class.map(|_| format!("{label}{suffix}"))}>
                 { label }
-                <span class="unseen">{ word }</span>
+                <span class="unseen">{ suffix }</span>
             </li>
         }
     };
@@ -95,14 +96,14 @@ fn items(items: &Items) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct RequestProps {
+pub(crate) struct RequestButtonProps {
     pub dispatch: Callback<Action>,
     pub name: Rc<str>,
 }
 
 /// The button that gives a node a request, if its script takes any.
 #[component]
-pub(crate) fn RequestButton(RequestProps { dispatch, name }: &RequestProps) -> Html {
+pub(crate) fn RequestButton(RequestButtonProps { dispatch, name }: &RequestButtonProps) -> Html {
     let takes_requests = use_question().is_some_and(|view| view.takes_requests);
     html! {
         if takes_requests {
@@ -120,27 +121,27 @@ pub(crate) fn RequestButton(RequestProps { dispatch, name }: &RequestProps) -> H
 
 /// The cell that says how a node seems to a failure detector.
 #[inline(never)]
-pub(crate) fn seems(seems: Option<&Seems>) -> Html {
+pub(crate) fn opinion_cell(opinion: Option<&Seems>) -> Html {
     let Some(Seems {
-        is,
+        is: liveness,
         is_mistaken,
         evidence,
         suspected_for,
-    }) = seems
+    }) = opinion
     else {
         return html! { <td class="seems" /> };
     };
-    let time = suspected_for
+    let duration = suspected_for
         .filter(|seconds| *seconds > 0)
         .map(|seconds| format!(" {seconds} s"));
     html! {
         <td
-            class={classes!("seems", format!("seems-{}", is.word()), is_mistaken.then_some("seems-wrong"))}
+            class={classes!("seems", format!("seems-{}", liveness.word()), is_mistaken.then_some("seems-wrong"))}
             title={is_mistaken.then_some("That is wrong")}
         >
             if let Some(evidence) = evidence { <span class="evidence">{ evidence }{ " " }</span> }
-            { is.word() }
-            { for time }
+            { liveness.word() }
+            { for duration }
             if *is_mistaken { { "!" } }
         </td>
     }
@@ -174,7 +175,7 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
     }
 }
 
-/// What a component shows if the question is none of its business.
+/// Properties of the components that show their children unless the room's question needs something else.
 #[derive(PartialEq, Properties)]
 pub(crate) struct FallbackProps {
     pub children: Html,
@@ -182,7 +183,7 @@ pub(crate) struct FallbackProps {
 
 /// The chart of the guesses if the room computes an average, otherwise its children: the picture.
 #[component]
-pub(crate) fn GuessesOr(props: &FallbackProps) -> Html {
+pub(crate) fn AverageChartOr(props: &FallbackProps) -> Html {
     match use_question().map(|view| view.question) {
         Some(Question::Average) => html! { <div class="picture-room"><AnswerChart /></div> },
         _ => props.children.clone(),
@@ -191,9 +192,9 @@ pub(crate) fn GuessesOr(props: &FallbackProps) -> Html {
 
 /// The chart of the answers above its children, if the answers are numbers.
 #[component]
-pub(crate) fn WithAnswers(props: &FallbackProps) -> Html {
-    let latest = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
-    match latest {
+pub(crate) fn WithAnswerChart(props: &FallbackProps) -> Html {
+    let latest_truth = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
+    match latest_truth {
         Some(_) => {
             html! { <div class="matrix-room answers-room"><AnswerChart />{ props.children.clone() }</div> }
         }
@@ -204,17 +205,15 @@ pub(crate) fn WithAnswers(props: &FallbackProps) -> Html {
 /// The answers over time, beside the truth. It fills its parent.
 #[component]
 pub(crate) fn AnswerChart() -> Html {
-    let (room, view) = (use_node_ref(), use_question());
-    let (size, colours) = (
-        use_size(&room),
-        use_context::<Colours>().unwrap_or_default(),
-    );
+    let (container, view) = (use_node_ref(), use_question());
+    let size @ (width, height) = use_size(&container);
+    let colours = use_context::<Colours>().unwrap_or_default();
     let drawing = view
         .as_ref()
-        .filter(|_| size.0 > 0.0 && size.1 > 0.0)
+        .filter(|_| width > 0.0 && height > 0.0)
         .and_then(|view| {
             let answers = view.answers.as_ref()?;
-            Some(drawing(
+            Some(answers_svg(
                 view,
                 answers,
                 &Plot::of(&answers.history, size)?,
@@ -222,10 +221,11 @@ pub(crate) fn AnswerChart() -> Html {
                 &colours,
             ))
         });
-    html! { <div class="answer-chart" ref={room}>{ for drawing }</div> }
+    html! { <div class="answer-chart" ref={container}>{ for drawing }</div> }
 }
 
-fn drawing(
+/// The SVG of the chart: a line for each node's answer, and one for the truth.
+fn answers_svg(
     view: &QuestionView,
     answers: &Answers,
     plot: &Plot,
@@ -241,19 +241,20 @@ fn drawing(
             </>
         }
     });
-    let trace = |trace: &Trace| {
-        let name = answers
+    let trace_line = |trace: &Trace| {
+        let node_initial = answers
             .listed
             .iter()
             .find(|answer| answer.node == trace.node)
             .map(|answer| initial(&answer.name));
+        let ((first_x, first_y), (last_x, last_y)) = (trace.first, trace.last);
         html! {
             <g class={classes!("answer-trace", colours.class(trace.node))}>
                 <path d={trace.path.clone()} />
-                <circle cx={px(trace.last.0)} cy={px(trace.last.1)} r="4" />
+                <circle cx={px(last_x)} cy={px(last_y)} r="4" />
                 if plot.traces.len() <= INITIALS_MAX {
-                    <circle cx={px(trace.first.0)} cy={px(trace.first.1)} r="11" />
-                    <text x={px(trace.first.0)} y={px(trace.first.1 + 4.0)} text-anchor="middle">{ for name }</text>
+                    <circle cx={px(first_x)} cy={px(first_y)} r="11" />
+                    <text x={px(first_x)} y={px(first_y + 4.0)} text-anchor="middle">{ for node_initial }</text>
                 }
             </g>
         }
@@ -267,7 +268,7 @@ fn drawing(
         >
             { for grid }
             <path class="answer-band" d={plot.band.clone()} />
-            { for plot.traces.iter().map(trace) }
+            { for plot.traces.iter().map(trace_line) }
             <path class="answer-truth" d={plot.truth.path.clone()} />
             // Above the plot, where no line runs.
             <path class="answer-truth" d={segment((left, 10.0), (left + 20.0, 10.0))} />

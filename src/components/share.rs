@@ -24,6 +24,10 @@ pub struct ShareData {
     pub copied: Option<Result<(), ()>>,
 }
 
+/// The width of the empty border that scanners need around a QR code, in modules.
+const QUIET_ZONE: i32 = 4;
+
+/// How much of the run a link can contain, with the label and the explanation of each choice.
 const EXTENTS: [(Extent, &str, &str); 3] = [
     (
         Extent::Setup,
@@ -43,33 +47,33 @@ const EXTENTS: [(Extent, &str, &str); 3] = [
 ];
 
 /// The dialog.
-pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, shared: &ShareData) -> Html {
-    let kinds = EXTENTS.map(|(other, label, _)| {
-        let action = Action::Dialog(Some(Dialog::Share(other)));
-        toggle(dispatch, "segment", label, other == extent, Some(action))
+pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareData) -> Html {
+    let extent_buttons = EXTENTS.map(|(option, label, _)| {
+        let action = Action::Dialog(Some(Dialog::Share(option)));
+        toggle(dispatch, "segment", label, option == extent, Some(action))
     });
-    let meaning = EXTENTS.iter().find(|(other, ..)| *other == extent);
-    let choice = html! {
+    let meaning = EXTENTS.iter().find(|(option, ..)| *option == extent);
+    let extent_choice = html! {
         <>
-            <Toolbar class="views" label="How much of the run">{ for kinds }</Toolbar>
+            <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
             { small("note", meaning.map_or("", |(_, _, meaning)| *meaning)) }
         </>
     };
-    dialog(dispatch, choice, shared)
+    link_dialog(dispatch, extent_choice, share)
 }
 
 /// The dialog on the page of a sweep.
-pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
+pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     let meaning = "The room with all your commands, and this sweep over it. The link computes the same results again.";
-    dialog(dispatch, small("note", meaning), shared)
+    link_dialog(dispatch, small("note", meaning), share)
 }
 
 /// The link in all its forms, below a `heading` that says what it contains.
-fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Html {
-    let length = shared.address.chars().count();
+fn link_dialog(dispatch: &Callback<Action>, heading: Html, share: &ShareData) -> Html {
+    let length = share.address.chars().count();
     let is_long = length > CHARS_SAFE;
     // Some programs limit the whole address, browsers only the part after `#`.
-    let is_too_long = shared
+    let is_too_long = share
         .address
         .rsplit('#')
         .next()
@@ -86,21 +90,21 @@ fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Htm
             { heading }
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
-                <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={shared.address.clone()} />
-                <button type="button" class="primary" onclick={press(dispatch, Action::Copy(shared.address.clone()))}>
+                <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={share.address.clone()} />
+                <button type="button" class="primary" onclick={press(dispatch, Action::Copy(share.address.clone()))}>
                     { "Copy link" }
                 </button>
             </div>
             { small("note", format!("{length} characters{advice}.")) }
-            if shared.is_open_ended {
+            if share.is_open_ended {
                 { small("note", "Lines after a “run until” have no time yet. They are in the link once the run has got there.") }
             }
-            if shared.is_beside_another {
+            if share.is_beside_another {
                 { small("note", "The link has only this run, not the one it is compared with.") }
             }
-            <p class="copied" role="status">{ copy_status(shared) }</p>
+            <p class="copied" role="status">{ copy_status(share) }</p>
             <div class="share-more">
-                <div><h3>{ "For phones in the room" }</h3>{ qr_code(&shared.address) }</div>
+                <div><h3>{ "For phones in the room" }</h3>{ qr_code(&share.address) }</div>
                 <div>
                     <h3>{ "In another page" }</h3>
                     <textarea
@@ -109,9 +113,9 @@ fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Htm
                         rows="4"
                         spellcheck="false"
                         aria-label="Embed code"
-                        value={shared.frame.clone()}
+                        value={share.frame.clone()}
                     />
-                    { button(dispatch, "", "Copy embed code", Action::Copy(shared.frame.clone())) }
+                    { button(dispatch, "", "Copy embed code", Action::Copy(share.frame.clone())) }
                     <h3>{ "As a file" }</h3>
                     <p class="share-files">
                         { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
@@ -126,24 +130,25 @@ fn dialog(dispatch: &Callback<Action>, heading: Html, shared: &ShareData) -> Htm
 }
 
 /// The dialog that shows nothing but the QR code.
-pub fn code_dialog(dispatch: &Callback<Action>, shared: &ShareData) -> Html {
+pub fn code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     html! {
         <Window {dispatch} class="code" title="Scan to open this on your phone">
-            { qr_code(&shared.address) }
-            if let Some(address) = typed_form(&shared.address) { <p class="code-address">{ address }</p> }
-            { button(dispatch, "off-projector", "Copy link", Action::Copy(shared.address.clone())) }
-            <p class="copied" role="status">{ copy_status(shared) }</p>
+            { qr_code(&share.address) }
+            if let Some(address) = typeable_address(&share.address) { <p class="code-address">{ address }</p> }
+            { button(dispatch, "off-projector", "Copy link", Action::Copy(share.address.clone())) }
+            <p class="copied" role="status">{ copy_status(share) }</p>
         </Window>
     }
 }
 
 /// Returns an address as people type it, unless it contains a run or a file.
-fn typed_form(address: &str) -> Option<&str> {
+fn typeable_address(address: &str) -> Option<&str> {
     (!address.contains('#')).then(|| address.strip_prefix("https://").unwrap_or(address))
 }
 
-fn copy_status(shared: &ShareData) -> &'static str {
-    match shared.copied {
+/// Returns the sentence that says whether copying has worked.
+fn copy_status(share: &ShareData) -> &'static str {
+    match share.copied {
         None => "",
         Some(Ok(())) => "Copied.",
         Some(Err(())) => {
@@ -167,11 +172,17 @@ fn qr_code(address: &str) -> Html {
             path.push_str(&format!("M{x} {y}h1v1h-1z"));
         }
     }
-    // Scanners need the quiet zone around a code, and dark on light whatever the theme.
-    let view = format!("-4 -4 {0} {0}", size + 8);
+    // Scanners need dark on light, whatever the theme.
+    let view_box = format!("-{QUIET_ZONE} -{QUIET_ZONE} {0} {0}", size + 2 * QUIET_ZONE);
     html! {
-        <svg class="qr" viewBox={view} role="img" aria-label="The link as a QR code" shape-rendering="crispEdges">
-            <rect class="qr-light" x="-4" y="-4" width="100%" height="100%" />
+        <svg class="qr" viewBox={view_box} role="img" aria-label="The link as a QR code" shape-rendering="crispEdges">
+            <rect
+                class="qr-light"
+                x={(-QUIET_ZONE).to_string()}
+                y={(-QUIET_ZONE).to_string()}
+                width="100%"
+                height="100%"
+            />
             <path class="qr-dark" d={path} />
         </svg>
     }

@@ -8,7 +8,7 @@ use super::charts::curves::{CurvesView, Seeds};
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::{GuessesOr, WithAnswers};
+use super::question::{AverageChartOr, WithAnswerChart};
 use super::room::cards::Cards;
 use super::room::picture::StagePicture;
 use super::time::comparison::CompareView;
@@ -105,21 +105,9 @@ pub struct Charts<'a> {
 
 /// The stage.
 pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
-    let (snapshot, moving, lit) = (scene.snapshot, scene.moving, scene.lit);
-    let (view, selected, following) = (scene.view, scene.selected, scene.following);
-    let (layout, text, charts, beside) = (scene.layout, scene.text, &scene.charts, &scene.beside);
-    let (is_still, is_dark, is_presenting) = (scene.is_still, scene.is_dark, scene.is_presenting);
+    let (snapshot, view) = (scene.snapshot, scene.view);
     if snapshot.nodes.is_empty() {
-        let command = |class, label, line: &str| {
-            button(dispatch, class, label, Action::Command(line.to_owned()))
-        };
-        return html! {
-            <div class="stage empty">
-                <p>{ "The room is empty." }</p>
-                <p>{ command("primary", "Five people", "new 5") }{ command("", "Twelve people", "new 12") }</p>
-                <p>{ "Or type: watercooler new jimmy:81" }</p>
-            </div>
-        };
+        return empty_stage(dispatch);
     }
     let class = match view {
         View::Both | View::Cards | View::Picture => classes!(
@@ -130,66 +118,56 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
         _ => classes!("stage", "matrix-stage"),
     };
-    let picture = html! {
-        <StagePicture
-            {dispatch}
-            {snapshot}
-            moving={moving.clone()}
-            {selected}
-            {lit}
-            {layout}
-            {text}
-            {is_still}
-            {is_dark}
-        />
-    };
     let content = match view {
-        View::Matrix => html! {
-            <MatrixView
+        View::Matrix => scene.matrix_view(dispatch),
+        View::Curves => scene.curves_view(dispatch),
+        View::Tree => scene.tree_view(dispatch),
+        View::Compare => scene.compare_view(dispatch),
+        View::Lanes => scene.lanes_view(dispatch),
+        View::Both | View::Cards | View::Picture => scene.room_view(dispatch),
+    };
+    let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
+    html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }
+}
+
+/// The stage of a room without nodes, with buttons that add some.
+fn empty_stage(dispatch: &Callback<Action>) -> Html {
+    let command_button = |class, label, command: &str| {
+        button(dispatch, class, label, Action::Command(command.to_owned()))
+    };
+    html! {
+        <div class="stage empty">
+            <p>{ "The room is empty." }</p>
+            <p>
+                { command_button("primary", "Five people", "new 5") }
+                { command_button("", "Twelve people", "new 12") }
+            </p>
+            <p>{ "Or type: watercooler new jimmy:81" }</p>
+        </div>
+    }
+}
+
+impl Scene<'_> {
+    /// The picture, the cards, or both.
+    fn room_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            snapshot,
+            selected,
+            view,
+            layout,
+            density,
+            text,
+            is_presenting,
+            is_still,
+            is_dark,
+            lit,
+            ..
+        } = *self;
+        let picture = html! {
+            <StagePicture
                 {dispatch}
-                matrix={scene.matrix}
-                order={scene.order}
-                {selected}
-                asked={scene.asked}
-                {lit}
-                {is_dark}
-                {is_presenting}
-            />
-        },
-        View::Curves => html! {
-            <WithAnswers>
-                <CurvesView
-                    {dispatch}
-                    curves={charts.curves}
-                    seeds={charts.seeds.clone()}
-                    retold={charts.retold}
-                    {following}
-                    now={snapshot.now}
-                    {selected}
-                    {lit}
-                />
-            </WithAnswers>
-        },
-        View::Tree => html! {
-            <TreeView
-                {dispatch}
-                tree={charts.tree}
-                rumors={charts.offered}
-                {following}
-                across={charts.across}
-                retold={charts.retold}
-                heard={charts.tree.heard_by(snapshot.now)}
-                {selected}
-                {lit}
-            />
-        },
-        View::Compare => html! {
-            <CompareView
-                {dispatch}
-                comparison={beside.comparison}
-                refused={beside.refused.clone()}
-                current={(Rc::clone(snapshot), moving.clone())}
-                other={beside.other.map(|(snapshot, moving)| (Rc::clone(snapshot), moving.clone()))}
+                {snapshot}
+                moving={self.moving.clone()}
                 {selected}
                 {lit}
                 {layout}
@@ -197,35 +175,132 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
                 {is_still}
                 {is_dark}
             />
-        },
-        View::Lanes => html! {
-            <LanesView
-                {dispatch}
-                lanes={scene.lanes}
-                aspect={scene.lanes_aspect}
-                span={scene.lane_span}
-                range={scene.range}
-                {following}
-                {selected}
-                {lit}
-            />
-        },
-        View::Both | View::Cards | View::Picture => html! {
+        };
+        html! {
             <>
-                if view != View::Cards { if view == View::Both { <GuessesOr>{ picture }</GuessesOr> } else { { picture } } }
+                if view != View::Cards {
+                    if view == View::Both { <AverageChartOr>{ picture }</AverageChartOr> } else { { picture } }
+                }
                 if view != View::Picture {
-                    <Cards {dispatch} {snapshot} {selected} density={scene.density} {text} {lit} {is_presenting} />
+                    <Cards {dispatch} {snapshot} {selected} {density} {text} {lit} {is_presenting} />
                 }
             </>
-        },
-    };
-    let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
-    html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }
+        }
+    }
+
+    fn matrix_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            matrix,
+            order,
+            selected,
+            asked,
+            lit,
+            is_dark,
+            is_presenting,
+            ..
+        } = *self;
+        html! { <MatrixView {dispatch} {matrix} {order} {selected} {asked} {lit} {is_dark} {is_presenting} /> }
+    }
+
+    fn curves_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            following,
+            selected,
+            lit,
+            ..
+        } = *self;
+        let Charts {
+            curves,
+            seeds,
+            retold,
+            ..
+        } = self.charts;
+        html! {
+            <WithAnswerChart>
+                <CurvesView
+                    {dispatch}
+                    {curves}
+                    seeds={seeds.clone()}
+                    {retold}
+                    {following}
+                    now={self.snapshot.now}
+                    {selected}
+                    {lit}
+                />
+            </WithAnswerChart>
+        }
+    }
+
+    fn tree_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            following,
+            selected,
+            lit,
+            ..
+        } = *self;
+        let Charts {
+            tree,
+            offered: rumors,
+            across,
+            retold,
+            ..
+        } = self.charts;
+        let heard = tree.heard_by(self.snapshot.now);
+        html! { <TreeView {dispatch} {tree} {rumors} {following} {across} {retold} {heard} {selected} {lit} /> }
+    }
+
+    fn compare_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            selected,
+            lit,
+            layout,
+            text,
+            is_still,
+            is_dark,
+            ..
+        } = *self;
+        let ComparisonView {
+            comparison,
+            other,
+            refused,
+        } = self.beside;
+        let current = (Rc::clone(self.snapshot), self.moving.clone());
+        let other = other.map(|(snapshot, animation)| (Rc::clone(snapshot), animation.clone()));
+        html! {
+            <CompareView
+                {dispatch}
+                {comparison}
+                refused={refused.clone()}
+                {current}
+                {other}
+                {selected}
+                {lit}
+                {layout}
+                {text}
+                {is_still}
+                {is_dark}
+            />
+        }
+    }
+
+    fn lanes_view(&self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            lanes,
+            lanes_aspect: aspect,
+            lane_span: span,
+            range,
+            following,
+            selected,
+            lit,
+            ..
+        } = *self;
+        html! { <LanesView {dispatch} {lanes} {aspect} {span} {range} {following} {selected} {lit} /> }
+    }
 }
 
 /// Returns the CSS class that gives the picture of a larger room more space.
-fn crowd_class(nodes: usize) -> Option<&'static str> {
-    (nodes > UNFOLLOWED_MAX).then_some(if nodes > FULL_CARDS_MAX {
+fn crowd_class(node_count: usize) -> Option<&'static str> {
+    (node_count > UNFOLLOWED_MAX).then_some(if node_count > FULL_CARDS_MAX {
         "crowd-large"
     } else {
         "crowd-medium"

@@ -1,9 +1,9 @@
 //! Lessons, real failures, and the panel for writing a protocol.
 
 mod figure;
-mod hands;
 pub(crate) mod learn;
 pub(crate) mod lesson;
+mod show_of_hands;
 mod text;
 mod thumbnail;
 mod worksheet;

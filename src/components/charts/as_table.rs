@@ -8,7 +8,7 @@ use crate::components::widgets::toolbar::Toolbar;
 /// Properties of [`AsTable`].
 #[derive(PartialEq, Properties)]
 pub struct AsTableProps {
-    /// The buttons that save it.
+    /// The buttons that save the picture or its data as a file.
     pub saves: Html,
     /// The table's label.
     pub label: AttrValue,
@@ -16,13 +16,13 @@ pub struct AsTableProps {
     pub table: Callback<(), Html>,
 }
 
-/// The table, and the buttons above it.
+/// A closed section below a picture, with the save buttons and the table.
 #[component]
 pub fn AsTable(props: &AsTableProps) -> Html {
-    let root = use_node_ref();
-    let disclosure = use_disclosure(&root);
+    let details = use_node_ref();
+    let disclosure = use_disclosure(&details);
     html! {
-        <details class="chart-more" ref={root} ontoggle={disclosure.ontoggle}>
+        <details class="chart-more" ref={details} ontoggle={disclosure.ontoggle}>
             <summary onclick={disclosure.onclick}>{ "Show as a table, save" }</summary>
             <Toolbar class="saves" label="Save">{ props.saves.clone() }</Toolbar>
             if disclosure.is_open {

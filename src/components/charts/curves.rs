@@ -28,15 +28,18 @@ use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
 
-/// The height of the first chart, in CSS pixels.
-const SHARE_PX: f64 = 176.0;
-const MESSAGES_PX: f64 = 104.0;
-const DOUBT_PX: f64 = 128.0;
-/// The number of steps across the charts for the arrow keys, and for the page keys.
-const STEPS: (u64, u64) = (100, 10);
-/// The number of rows in the table of coverage, and the most in the table of load.
-const SHARE_ROWS: u64 = 20;
-const LOAD_ROWS_MAX: usize = 100;
+/// The heights of the charts, in CSS pixels.
+const TALL_CHART_PX: f64 = 176.0;
+const MEDIUM_CHART_PX: f64 = 128.0;
+const SHORT_CHART_PX: f64 = 104.0;
+/// The number of steps in which the arrow keys move the crosshair across the charts.
+const ARROW_KEY_STEPS: u64 = 100;
+/// The number of steps in which Page Up and Page Down do.
+const PAGE_KEY_STEPS: u64 = 10;
+/// The number of intervals into which the table of coverage divides the time.
+const COVERAGE_INTERVALS: u64 = 20;
+/// The most rows of a table with a row for each node.
+const NODE_ROWS_MAX: usize = 100;
 
 /// The state of the runs with other seeds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,7 +66,7 @@ pub struct CurvesViewProps {
     pub curves: Rc<Curves>,
     /// The state of the runs with other seeds.
     pub seeds: Seeds,
-    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if that is not needed.
+    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
     pub retold: Option<u64>,
     /// The traced rumor.
     pub following: Option<u64>,
@@ -75,82 +78,106 @@ pub struct CurvesViewProps {
     pub lit: Rc<Highlights>,
 }
 
-/// Returns the select for the rumor on display: the first options are `fixed`, the others are rumors.
+/// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. Unless one of those is
+/// followed, the fixed option at `fallback_index` is selected.
 pub fn rumor_choice(
     dispatch: &Callback<Action>,
-    fixed: &[(&'static str, Action)],
-    is_fixed: usize,
+    fixed_options: &[(&'static str, Action)],
+    fallback_index: usize,
     rumors: &[(u64, String)],
     following: Option<u64>,
 ) -> Html {
-    let options = fixed.iter().map(|(words, _)| (*words).into());
-    let options = options.chain(rumors.iter().map(|(_, words)| words.clone().into()));
-    let chosen = following
-        .and_then(|rumor| rumors.iter().position(|(other, _)| *other == rumor))
-        .map_or(is_fixed, |place| place + fixed.len());
+    let options = fixed_options.iter().map(|(label, _)| (*label).into());
+    let options = options.chain(rumors.iter().map(|(_, label)| label.clone().into()));
+    let selected_index = following
+        .and_then(|rumor| rumors.iter().position(|(id, _)| *id == rumor))
+        .map_or(fallback_index, |index| index + fixed_options.len());
     let on_choice = {
-        let actions: Vec<Action> = fixed.iter().map(|(_, action)| action.clone()).collect();
+        let actions: Vec<Action> = fixed_options
+            .iter()
+            .map(|(_, action)| action.clone())
+            .collect();
         let rumors: Vec<u64> = rumors.iter().map(|(rumor, _)| *rumor).collect();
-        dispatch.reform(move |at: usize| match actions.get(at) {
+        dispatch.reform(move |index: usize| match actions.get(index) {
             Some(action) => action.clone(),
-            None => Action::Follow(rumors.get(at - actions.len()).copied()),
+            None => Action::Follow(rumors.get(index - actions.len()).copied()),
         })
     };
     let options = options.collect();
-    choice("rumor", "field follow", "Shows", options, chosen, on_choice)
+    choice(
+        "rumor",
+        "field follow",
+        "Shows",
+        options,
+        selected_index,
+        on_choice,
+    )
 }
 
 /// The Spread view.
 #[component]
 pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
-    let cross = use_state_eq(|| None::<SimTime>);
+    let crosshair = use_state_eq(|| None::<SimTime>);
     // Where no books are spread, the chart of the answers takes the place of those about news.
     let has_news = use_context::<RoomContext>().is_none_or(|room| room.has_books);
-    let here = cross
+    let reading_time = crosshair
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
-    let on_cross = store(&cross);
-    let fixed = [
+    let on_crosshair = store(&crosshair);
+    let fixed_options = [
         ("all news: agreement", Action::AllNews(true)),
         ("the rumor with the latest news", Action::AllNews(false)),
     ];
-    let is_rumor = usize::from(curves.rumor.is_some());
-    let why = curves.prediction.as_ref().map(|it| it.why.clone());
+    let fallback_index = usize::from(curves.rumor.is_some());
+    let theory_note = curves
+        .prediction
+        .as_ref()
+        .map(|prediction| prediction.why.clone());
     let about_serf = "Serf's published formula, with a round as the mean latency and the number of peers as the \
         fanout. It assumes random fanouts, and even then predicts about twice the real time.";
     let time_chart = |chart, height| {
-        html! { <TimeChart {dispatch} {curves} {chart} {height} now={*now} cross={*cross} on_cross={on_cross.clone()} /> }
+        html! {
+            <TimeChart
+                {dispatch}
+                {curves}
+                {chart}
+                {height}
+                now={*now}
+                crosshair={*crosshair}
+                on_crosshair={on_crosshair.clone()}
+            />
+        }
     };
     let node_chart = |chart| {
-        html! { <NodeChart {dispatch} {curves} {chart} selected={props.selected} lit={&props.lit} /> }
+        html! { <NodeChart {dispatch} {curves} {chart} selected={props.selected} highlights={&props.lit} /> }
     };
     html! {
         <div class="matrix-room curves-room">
             if has_news {
                 <Toolbar class="matrix-top" label="Spread">
-                    { rumor_choice(dispatch, &fixed, is_rumor, &curves.rumors, props.following) }
-                    { seeds_part(dispatch, &props.seeds) }
+                    { rumor_choice(dispatch, &fixed_options, fallback_index, &curves.rumors, props.following) }
+                    { seeds_controls(dispatch, &props.seeds) }
                     { replay_progress(props.retold) }
                 </Toolbar>
-                { slider(dispatch, curves, here, &on_cross) }
+                { crosshair_slider(dispatch, curves, reading_time, &on_crosshair) }
             }
             <div
                 class="charts"
             >
                 <div class="charts-time">
                     // Failure detection comes first; only some protocols have it.
-                    if curves.detection.is_some() { { time_chart(Chart::Detection, SHARE_PX) } }
-                    if curves.doubt.is_some() { { time_chart(Chart::Doubt, DOUBT_PX) } }
-                    if curves.alarms.is_some() { { time_chart(Chart::Alarms, MESSAGES_PX) } }
-                    if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, SHARE_PX) } }
-                    if has_news { { time_chart(Chart::Share, SHARE_PX) } }
-                    { time_chart(Chart::Messages, MESSAGES_PX) }
-                    if !curves.costs.is_empty() { { time_chart(Chart::Costs, MESSAGES_PX) } }
+                    if curves.detection.is_some() { { time_chart(Chart::Detection, TALL_CHART_PX) } }
+                    if curves.doubt.is_some() { { time_chart(Chart::Doubt, MEDIUM_CHART_PX) } }
+                    if curves.alarms.is_some() { { time_chart(Chart::Alarms, SHORT_CHART_PX) } }
+                    if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
+                    if has_news { { time_chart(Chart::Share, TALL_CHART_PX) } }
+                    { time_chart(Chart::Messages, SHORT_CHART_PX) }
+                    if !curves.costs.is_empty() { { time_chart(Chart::Costs, SHORT_CHART_PX) } }
                 </div>
                 <div class="charts-side">
-                    if let Some(why) = why {
-                        <p class="why-theory">{ why }</p>
+                    if let Some(theory_note) = theory_note {
+                        <p class="why-theory">{ theory_note }</p>
                         <details class="chart-more">
                             <summary>{ "About Serf's formula" }</summary>
                             { small("note", about_serf) }
@@ -174,8 +201,8 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
 }
 
 /// The progress of finding the rumor's beginning, if that is going on.
-pub fn replay_progress(retold: Option<u64>) -> Html {
-    match retold {
+pub fn replay_progress(replay_percent: Option<u64>) -> Html {
+    match replay_percent {
         None => Html::default(),
         Some(percent) => html! {
             <span class="note retelling" title="The log no longer has it, so the run is replayed while it is paused.">
@@ -186,8 +213,9 @@ pub fn replay_progress(retold: Option<u64>) -> Html {
 }
 
 /// The button that runs other seeds, and their progress.
-fn seeds_part(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
-    let ask = |label: String, on| button(dispatch, "small", label, Action::Seeds(on));
+fn seeds_controls(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
+    let run_button =
+        |label: String, should_run| button(dispatch, "small", label, Action::Seeds(should_run));
     let progress = |done: u64| {
         html! {
             <>
@@ -201,52 +229,59 @@ fn seeds_part(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
             </>
         }
     };
-    let inner = match seeds {
-        Seeds::None => ask(format!("Compare with {RUNS} other seeds"), true),
-        Seeds::Going(done) => html! { <>{ ask("Stop".to_owned(), false) }{ progress(*done) }</> },
-        Seeds::Stopped(done) => html! { <>{ ask("Go on".to_owned(), true) }{ progress(*done) }</> },
-        Seeds::Done => ask("Hide the other seeds".to_owned(), false),
-        Seeds::Refused(why) => {
-            html! { <span class="note">{ format!("Other seeds cannot be compared: {why}.") }</span> }
+    let content = match seeds {
+        Seeds::None => run_button(format!("Compare with {RUNS} other seeds"), true),
+        Seeds::Going(done) => {
+            html! { <>{ run_button("Stop".to_owned(), false) }{ progress(*done) }</> }
+        }
+        Seeds::Stopped(done) => {
+            html! { <>{ run_button("Go on".to_owned(), true) }{ progress(*done) }</> }
+        }
+        Seeds::Done => run_button("Hide the other seeds".to_owned(), false),
+        Seeds::Refused(reason) => {
+            html! { <span class="note">{ format!("Other seeds cannot be compared: {reason}.") }</span> }
         }
     };
-    html! { <div class="seeds-part" role="group" aria-label="Other seeds">{ inner }</div> }
+    html! { <div class="seeds-part" role="group" aria-label="Other seeds">{ content }</div> }
 }
 
-/// The readings at the crosshair, which is also a slider for the keyboard.
-fn slider(
+/// The values at the crosshair. The element is also a slider, which moves the crosshair by keyboard.
+fn crosshair_slider(
     dispatch: &Callback<Action>,
     curves: &Rc<Curves>,
-    here: SimTime,
-    on_cross: &Callback<Option<SimTime>>,
+    time: SimTime,
+    on_crosshair: &Callback<Option<SimTime>>,
 ) -> Html {
-    let reading = curves.reading(here);
+    let reading = curves.reading(time);
     let onkeydown = {
-        let (dispatch, on_cross) = (dispatch.clone(), on_cross.clone());
+        let (dispatch, on_crosshair) = (dispatch.clone(), on_crosshair.clone());
         let (from, until) = (curves.from, curves.until);
         Callback::from(move |event: KeyboardEvent| {
-            let whole = until.since(from).as_micros();
-            let (small, large) = ((whole / STEPS.0).max(1), (whole / STEPS.1).max(1));
-            let to = match event.key().as_str() {
-                "ArrowRight" | "ArrowUp" => here + Span::from_micros(small),
-                "ArrowLeft" | "ArrowDown" => here - Span::from_micros(small),
-                "PageUp" => here + Span::from_micros(large),
-                "PageDown" => here - Span::from_micros(large),
+            let duration_us = until.since(from).as_micros();
+            let (arrow_step_us, page_step_us) = (
+                (duration_us / ARROW_KEY_STEPS).max(1),
+                (duration_us / PAGE_KEY_STEPS).max(1),
+            );
+            let target = match event.key().as_str() {
+                "ArrowRight" | "ArrowUp" => time + Span::from_micros(arrow_step_us),
+                "ArrowLeft" | "ArrowDown" => time - Span::from_micros(arrow_step_us),
+                "PageUp" => time + Span::from_micros(page_step_us),
+                "PageDown" => time - Span::from_micros(page_step_us),
                 "Home" => from,
                 "End" => until,
                 "Enter" => {
                     consume(&event);
-                    dispatch.emit(Action::Time(TimeAction::Seek(here)));
+                    dispatch.emit(Action::Time(TimeAction::Seek(time)));
                     return;
                 }
                 "Escape" => {
-                    on_cross.emit(None);
+                    on_crosshair.emit(None);
                     return;
                 }
                 _ => return,
             };
             consume(&event);
-            on_cross.emit(Some(to.clamp(from, until)));
+            on_crosshair.emit(Some(target.clamp(from, until)));
         })
     };
     html! {
@@ -258,7 +293,7 @@ fn slider(
             aria-label="Instant in the charts"
             aria-valuemin={curves.from.as_micros().to_string()}
             aria-valuemax={curves.until.as_micros().to_string()}
-            aria-valuenow={here.as_micros().to_string()}
+            aria-valuenow={time.as_micros().to_string()}
             aria-valuetext={reading.clone()}
             title="Arrow keys move the crosshair, Enter goes there"
             {onkeydown}
@@ -275,79 +310,81 @@ struct TimeChartProps {
     chart: Chart,
     height: f64,
     now: SimTime,
-    cross: Option<SimTime>,
-    on_cross: Callback<Option<SimTime>>,
+    /// The time at the crosshair, if it is shown.
+    crosshair: Option<SimTime>,
+    on_crosshair: Callback<Option<SimTime>>,
 }
 
 /// A chart whose horizontal axis is time.
 #[component]
 fn TimeChart(props: &TimeChartProps) -> Html {
-    let (dispatch, curves, on_cross) = (&props.dispatch, &props.curves, &props.on_cross);
+    let (dispatch, curves, on_crosshair) = (&props.dispatch, &props.curves, &props.on_crosshair);
     let (chart, height) = (props.chart, props.height);
-    let room = use_node_ref();
-    let (width, _) = use_size(&room);
+    let container = use_node_ref();
+    let (width, _) = use_size(&container);
     let size = (width, height);
-    let drawn = use_memo((Rc::clone(curves), chart, size), |_| {
-        let (plot, drawn) = chart::drawn(curves, chart, size, 0.0);
-        (plot, shapes(&drawn))
+    let memo = use_memo((Rc::clone(curves), chart, size), |_| {
+        let (plot, chart_shapes) = chart::drawn(curves, chart, size, 0.0);
+        (plot, shapes(&chart_shapes))
     });
-    let plot = drawn.0;
+    let (plot, drawing) = (*memo).clone();
     // Two charts have another kind of time on their axis, so a click cannot go there.
-    let is_of_run = !matches!(chart, Chart::Detection | Chart::Aftermath);
-    let cursor = |class, at: Option<SimTime>| plot.cursor(class, at.filter(|_| is_of_run)?);
-    let now = cursor("cursor now", Some(props.now));
-    let cross = cursor("cursor cross", props.cross);
-    let cursors: Vec<Shape> = now.into_iter().chain(cross).collect();
-    let onpointermove = on_cross.reform(move |event: PointerEvent| {
-        is_of_run.then(|| plot.instant(f64::from(event.offset_x())))
+    let has_run_time_axis = !matches!(chart, Chart::Detection | Chart::Aftermath);
+    let cursor =
+        |class, time: Option<SimTime>| plot.cursor(class, time.filter(|_| has_run_time_axis)?);
+    let now_cursor = cursor("cursor now", Some(props.now));
+    let crosshair_cursor = cursor("cursor cross", props.crosshair);
+    let cursors: Vec<Shape> = now_cursor.into_iter().chain(crosshair_cursor).collect();
+    let onpointermove = on_crosshair.reform(move |event: PointerEvent| {
+        has_run_time_axis.then(|| plot.instant(f64::from(event.offset_x())))
     });
-    let onpointerleave = on_cross.reform(|_: PointerEvent| None);
+    let onpointerleave = on_crosshair.reform(|_: PointerEvent| None);
     let onclick = send_some(dispatch, move |event: MouseEvent| {
-        let there = plot.instant(f64::from(event.offset_x()));
-        is_of_run.then_some(Action::Time(TimeAction::Seek(there)))
+        let time = plot.instant(f64::from(event.offset_x()));
+        has_run_time_axis.then_some(Action::Time(TimeAction::Seek(time)))
     });
-    let about = chart::caption(curves, chart);
+    let caption = chart::caption(curves, chart);
     let band = curves.band.as_ref();
-    let notes = band.filter(|band| chart == Chart::Share && !band.notes.is_empty());
+    let band_with_notes = band.filter(|band| chart == Chart::Share && !band.notes.is_empty());
     html! {
         <figure class="chart">
-            { heading(&about) }
-            <div class="chart-room" ref={room} style={format!("height: {}px", px(height))}>
+            { chart_heading(&caption) }
+            <div class="chart-room" ref={container} style={format!("height: {}px", px(height))}>
                 if width > 0.0 {
                     <svg
                         class="chart-drawing"
                         width={px(width)}
                         height={px(height)}
                         role="img"
-                        aria-label={about.said}
+                        aria-label={caption.said}
                         {onpointermove}
                         {onpointerleave}
                         {onclick}
                     >
                         // Makes the space between the lines react to the pointer, too.
                         <rect class="ground" width={px(width)} height={px(height)} />
-                        { drawn.1.clone() }
+                        { drawing }
                         { shapes(&cursors) }
                     </svg>
                 }
             </div>
-            if let Some(band) = notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
-            if !about.explained.is_empty() { { small("note", about.explained) } }
-            { table_and_files(dispatch, chart, about.title, curves) }
+            if let Some(band) = band_with_notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
+            if !caption.explained.is_empty() { { small("note", caption.explained) } }
+            { table_and_files(dispatch, chart, caption.title, curves) }
         </figure>
     }
 }
 
-/// A chart's title and key.
-fn heading(about: &chart::Caption) -> Html {
-    let keyed = about.keys.iter().map(|(class, words)| {
-        html! { <span class={classes!("chart-key", *class)}>{ words }</span> }
+/// A chart's title and legend.
+fn chart_heading(caption: &chart::Caption) -> Html {
+    let legend = caption.keys.iter().map(|(class, label)| {
+        html! { <span class={classes!("chart-key", *class)}>{ label }</span> }
     });
     html! {
         <figcaption>
-            <h2>{ about.title }</h2>
-            { for keyed }
-            if !about.note.is_empty() { <span class="note">{ &about.note }</span> }
+            <h2>{ caption.title }</h2>
+            { for legend }
+            if !caption.note.is_empty() { <span class="note">{ &caption.note }</span> }
         </figcaption>
     }
 }
@@ -358,27 +395,28 @@ struct NodeChartProps {
     curves: Rc<Curves>,
     chart: Chart,
     selected: Option<NodeId>,
-    lit: Rc<Highlights>,
+    highlights: Rc<Highlights>,
 }
 
 /// A bar chart with a bar for each node.
 #[component]
 fn NodeChart(props: &NodeChartProps) -> Html {
     let (dispatch, curves, chart) = (&props.dispatch, &props.curves, props.chart);
-    let room = use_node_ref();
-    let (width, _) = use_size(&room);
+    let container = use_node_ref();
+    let (width, _) = use_size(&container);
     let Some((ranking, counted)) = chart::counted(curves, chart) else {
         return Html::default();
     };
-    let drawn = chart::ranking(ranking, width, 0.0);
-    let about = chart::caption(curves, chart);
+    let drawing = chart::ranking(ranking, width, 0.0);
+    let caption = chart::caption(curves, chart);
     let parts = counted.parts;
-    let rows = drawn
+    let rows = drawing
         .rows
         .iter()
         .zip(&ranking.nodes)
         .map(|(&(y, height), node)| {
-            let is_lit = props.lit.has_node(node.id) || props.selected == Some(node.id);
+            let is_highlighted =
+                props.highlights.has_node(node.id) || props.selected == Some(node.id);
             let counts = parts
                 .iter()
                 .zip(node.parts)
@@ -387,7 +425,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
             html! {
                 <rect
                     key={node.id.0}
-                    class={classes!("load-row", is_lit.then_some("lit"))}
+                    class={classes!("load-row", is_highlighted.then_some("lit"))}
                     data-point={Pointed::Node(node.id).to_string()}
                     x="0.5"
                     y={px(y)}
@@ -401,23 +439,23 @@ fn NodeChart(props: &NodeChartProps) -> Html {
         });
     html! {
         <figure class="chart">
-            { heading(&about) }
-            <div class="chart-room" ref={room} style={format!("height: {}px", px(drawn.height))}>
+            { chart_heading(&caption) }
+            <div class="chart-room" ref={container} style={format!("height: {}px", px(drawing.height))}>
                 if width > 0.0 {
                     <svg
                         class="chart-drawing"
                         width={px(width)}
-                        height={px(drawn.height)}
+                        height={px(drawing.height)}
                         role="img"
-                        aria-label={about.said}
+                        aria-label={caption.said}
                     >
-                        { shapes(&drawn.shapes) }
+                        { shapes(&drawing.shapes) }
                         { for rows }
                     </svg>
                 }
             </div>
-            if !about.explained.is_empty() { { small("note", about.explained) } }
-            { table_and_files(dispatch, chart, about.title, curves) }
+            if !caption.explained.is_empty() { { small("note", caption.explained) } }
+            { table_and_files(dispatch, chart, caption.title, curves) }
         </figure>
     }
 }
@@ -434,13 +472,14 @@ fn table_and_files(
         <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Chart(chart)) }</>
     };
     let curves = Rc::clone(curves);
-    let table = Callback::from(move |()| table(&curves, chart));
+    let table = Callback::from(move |()| chart_table(&curves, chart));
     html! { <AsTable {saves} label={format!("{title}, as a table")} {table} /> }
 }
 
-fn table(curves: &Curves, chart: Chart) -> Html {
+/// The table with a chart's data.
+fn chart_table(curves: &Curves, chart: Chart) -> Html {
     match chart {
-        Chart::Share => share_table(curves),
+        Chart::Share => coverage_table(curves),
         Chart::Messages => messages_table(curves),
         Chart::Detection => plain_table(detection_table(curves)),
         Chart::Doubt => plain_table(doubt_table(curves)),
@@ -455,25 +494,34 @@ fn table(curves: &Curves, chart: Chart) -> Html {
 }
 
 /// Formats an instant with enough digits to tell the table's rows apart.
-fn moment(curves: &Curves, at: SimTime) -> String {
+fn time_label(curves: &Curves, time: SimTime) -> String {
     let is_short = curves.until.since(curves.from) < Span::from_millis(100);
-    if is_short { at.to_string() } else { tenths(at) }
+    if is_short {
+        time.to_string()
+    } else {
+        tenths(time)
+    }
 }
 
-fn share_table(curves: &Curves) -> Html {
-    let whole = curves.until.since(curves.from).as_micros();
-    let mut instants: Vec<SimTime> = (0..=SHARE_ROWS)
-        .map(|i| curves.from + Span::from_micros(whole * i / SHARE_ROWS))
+/// The coverage over time, beside theory and the quantiles of the other seeds.
+fn coverage_table(curves: &Curves) -> Html {
+    let duration_us = curves.until.since(curves.from).as_micros();
+    let mut instants: Vec<SimTime> = (0..=COVERAGE_INTERVALS)
+        .map(|step| curves.from + Span::from_micros(duration_us * step / COVERAGE_INTERVALS))
         .collect();
     instants.dedup();
-    let rows = instants.into_iter().map(|at| {
-        let reading = curves.at(at);
-        let ppm = |ppm: u32| f64::from(ppm) / 1e6;
-        let band = |place: usize| reading.band.map(|band| ppm(band[place]));
-        let shares = [reading.share.map(ppm), reading.theory, reading.serf];
-        let shares = shares.into_iter().chain([0, 1, 2].map(band));
+    let rows = instants.into_iter().map(|time| {
+        let reading = curves.at(time);
+        let share_of_ppm = |ppm: u32| f64::from(ppm) / 1e6;
+        let quantile = |index: usize| reading.band.map(|band| share_of_ppm(band[index]));
+        let shares = [
+            reading.share.map(share_of_ppm),
+            reading.theory,
+            reading.serf,
+        ];
+        let shares = shares.into_iter().chain([0, 1, 2].map(quantile));
         let cells = shares.map(|share| share.map_or("-".to_owned(), percent));
-        number_row(moment(curves, at), cells)
+        number_row(time_label(curves, time), cells)
     });
     html! {
         <table class="numbers">
@@ -483,36 +531,39 @@ fn share_table(curves: &Curves) -> Html {
     }
 }
 
+/// The number of messages over time, by outcome.
 fn messages_table(curves: &Curves) -> Html {
     let rows = curves.bars.iter().map(|bar| {
-        let cells = [bar.news, bar.repeats, bar.lost].map(|n| n.to_string());
-        number_row(moment(curves, bar.from), cells)
+        let cells = [bar.news, bar.repeats, bar.lost].map(|count| count.to_string());
+        number_row(time_label(curves, bar.from), cells)
     });
     html! {
         <table class="numbers">{ heads("", &["From", "news", "repeats", "lost"]) }<tbody>{ for rows }</tbody></table>
     }
 }
 
+/// A row for each node, with a column for each part of its bar.
 fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
-    let rows = ranking.nodes.iter().take(LOAD_ROWS_MAX).map(|node| {
+    let rows = ranking.nodes.iter().take(NODE_ROWS_MAX).map(|node| {
         let numbers = node.parts.iter().take(parts.len());
         let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
         number_row(name, numbers.map(u64::to_string))
     });
-    let left_out = ranking.nodes.len().saturating_sub(LOAD_ROWS_MAX);
-    let all: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
+    let unlisted = ranking.nodes.len().saturating_sub(NODE_ROWS_MAX);
+    let headers: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
     html! {
         <>
-            <table class="numbers">{ heads("", &all) }<tbody>{ for rows }</tbody></table>
-            if left_out > 0 { { small("note", format!("The CSV has {left_out} more nodes.")) } }
+            <table class="numbers">{ heads("", &headers) }<tbody>{ for rows }</tbody></table>
+            if unlisted > 0 { { small("note", format!("The CSV has {unlisted} more nodes.")) } }
         </>
     }
 }
 
-fn plain_table((names, rows): Table) -> Html {
+/// A table whose cells are formatted already; the first of each row is its header.
+fn plain_table((headers, rows): Table) -> Html {
     let rows = rows.into_iter().map(|cells| {
         let mut cells = cells.into_iter();
         number_row(cells.next().unwrap_or_default(), cells)
     });
-    html! { <table class="numbers">{ heads("", names) }<tbody>{ for rows }</tbody></table> }
+    html! { <table class="numbers">{ heads("", headers) }<tbody>{ for rows }</tbody></table> }
 }

@@ -25,12 +25,14 @@ use crate::display::people::Colours;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind};
 
+/// The height of a bar in the chart of hops, in CSS pixels.
+const HOP_BAR_PX: f64 = 22.0;
 /// The height of a name beside its node, in CSS pixels.
-const NAME_PX: f64 = 22.0;
+const NAME_HEIGHT_PX: f64 = 22.0;
 /// The namespace of HTML elements within an SVG.
-const XHTML: &str = "http://www.w3.org/1999/xhtml";
+const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 /// The most rows of the table.
-const ROWS_MAX: usize = 400;
+const TABLE_ROWS_MAX: usize = 400;
 
 /// Properties of [`TreeView`].
 #[derive(PartialEq, Properties)]
@@ -43,7 +45,7 @@ pub struct TreeViewProps {
     pub rumors: Rc<Vec<(u64, String)>>,
     /// The traced rumor.
     pub following: Option<u64>,
-    /// The horizontal axis.
+    /// What the horizontal axis shows: hops or time.
     pub across: Across,
     /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if that is not needed.
     pub retold: Option<u64>,
@@ -60,24 +62,24 @@ pub struct TreeViewProps {
 pub fn TreeView(props: &TreeViewProps) -> Html {
     let (dispatch, tree, rumors) = (&props.dispatch, &props.tree, &props.rumors);
     // The rumor, and the node whose subtree is shown alone.
-    let below = use_state_eq(|| None::<(u64, NodeId)>);
-    let root = below
+    let subtree = use_state_eq(|| None::<(u64, NodeId)>);
+    let root = subtree
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
-    let latest = [("the rumor with the latest news", Action::Follow(None))];
+    let fixed_options = [("the rumor with the latest news", Action::Follow(None))];
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
-                <div class="matrix-top">{ rumor_choice(dispatch, &latest, 0, rumors, props.following) }</div>
+                <div class="matrix-top">{ rumor_choice(dispatch, &fixed_options, 0, rumors, props.following) }</div>
                 <p class="lanes-note">{ tree.in_words() }</p>
             </div>
         };
     }
     let layout = tree.layout(root);
-    let top_tellers = tree.most_children().into_iter().map(|place| {
-        let node = &tree.nodes[place];
-        let is_too_many = node.below as usize > DRAWN_MAX;
-        let onclick = store_on_click(&below, tree.rumor.map(|rumor| (rumor, node.id)));
+    let top_spreaders = tree.most_children().into_iter().map(|index| {
+        let node = &tree.nodes[index];
+        let is_too_large = node.below as usize > DRAWN_MAX;
+        let onclick = store_on_click(&subtree, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
             <li key={node.id.0} data-point={Pointed::Node(node.id).to_string()}>
                 <span>
@@ -86,7 +88,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                 <button
                     type="button"
                     class="small"
-                    disabled={is_too_many}
+                    disabled={is_too_large}
                     {onclick}
                     aria-label={format!("Show the {} nodes that heard it through {}", node.below, node.name)}
                 >
@@ -95,23 +97,23 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             </li>
         }
     });
-    let by = |label, way: Across| {
-        let action = Some(Action::Across(way));
-        toggle(dispatch, "small", label, props.across == way, action)
+    let axis_toggle = |label, axis: Across| {
+        let action = Some(Action::Across(axis));
+        toggle(dispatch, "small", label, props.across == axis, action)
     };
     html! {
         <div class="matrix-room tree-room">
             <Toolbar class="matrix-top" label="Tree">
-                { rumor_choice(dispatch, &latest, 0, rumors, props.following) }
+                { rumor_choice(dispatch, &fixed_options, 0, rumors, props.following) }
                 <div class="across" role="group" aria-label="From left to right">
-                    { by("By hop", Across::Hops) }
-                    { by("By time", Across::Time) }
+                    { axis_toggle("By hop", Across::Hops) }
+                    { axis_toggle("By time", Across::Time) }
                 </div>
                 { replay_progress(props.retold) }
                 if let Some(root) = root {
                     <span>
                         { format!("Heard through {}. ", tree.nodes[root].name) }
-                        <button type="button" class="small" onclick={store_on_click(&below, None)}>
+                        <button type="button" class="small" onclick={store_on_click(&subtree, None)}>
                             { "Show all" }
                         </button>
                     </span>
@@ -125,17 +127,17 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     <span class="tree-key future">{ "in the future" }</span>
                 </p>
             </Toolbar>
-            <p class="lanes-note" id="tree-numbers">{ numbers(tree, props.retold.is_some()) }</p>
+            <p class="lanes-note" id="tree-numbers">{ summary(tree, props.retold.is_some()) }</p>
             <div class="tree-parts">
                 if let Some(layout) = layout {
-                    <Drawing
+                    <TreeDrawing
                         {dispatch}
                         {tree}
                         layout={Rc::new(layout)}
-                        across={props.across}
-                        heard={props.heard}
+                        axis={props.across}
+                        heard_count={props.heard}
                         selected={props.selected}
-                        lit={&props.lit}
+                        highlights={&props.lit}
                     />
                 } else {
                     <div class="tree-scroll">
@@ -143,12 +145,12 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                             { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
                         </p>
                         <h2>{ "Nodes that reached the most others" }</h2>
-                        <ul class="fertile">{ for top_tellers }</ul>
+                        <ul class="fertile">{ for top_spreaders }</ul>
                     </div>
                 }
                 <div class="tree-side">
                     <h2>{ "By hop" }</h2>
-                    <Hops {tree} />
+                    <HopsChart {tree} />
                     <details class="chart-more">
                         <summary>{ "What the numbers mean" }</summary>
                         { small("note", "Last delivery hop (LDH): the most links that any first copy crossed. \
@@ -163,42 +165,43 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     }
 }
 
-fn numbers(tree: &Tree, is_retold: bool) -> String {
+/// Returns the tree's measures in one line, with a warning if its beginning is missing.
+fn summary(tree: &Tree, is_replaying: bool) -> String {
     let numbers = tree.numbers_in_words();
-    let missing = if tree.is_whole || is_retold {
+    let warning = if tree.is_whole || is_replaying {
         ""
     } else {
         " · the log no longer has its beginning"
     };
-    format!("{numbers}{missing}")
+    format!("{numbers}{warning}")
 }
 
 #[derive(PartialEq, Properties)]
-struct HopsProps {
+struct HopsChartProps {
     tree: Rc<Tree>,
 }
 
 /// The number of nodes at each hop, as a bar chart.
 #[component]
-fn Hops(props: &HopsProps) -> Html {
-    let room = use_node_ref();
-    let (width, _) = use_size(&room);
+fn HopsChart(props: &HopsChartProps) -> Html {
+    let container = use_node_ref();
+    let (width, _) = use_size(&container);
     let counts = props.tree.by_hop();
-    let height = counts.len() as f64 * 22.0;
-    let said: Vec<String> = counts
+    let height = counts.len() as f64 * HOP_BAR_PX;
+    let descriptions: Vec<String> = counts
         .iter()
         .enumerate()
         .map(|(hop, count)| format!("hop {hop}: {count}"))
         .collect();
     html! {
-        <div class="chart-room" ref={room} style={format!("height: {}px", px(height))}>
+        <div class="chart-room" ref={container} style={format!("height: {}px", px(height))}>
             if width > 0.0 {
                 <svg
                     class="chart-drawing"
                     width={px(width)}
                     height={px(height)}
                     role="img"
-                    aria-label={format!("Nodes by hop. {}.", said.join(", "))}
+                    aria-label={format!("Nodes by hop. {}.", descriptions.join(", "))}
                 >
                     { shapes(&hops(&props.tree, width, 0.0)) }
                 </svg>
@@ -208,82 +211,95 @@ fn Hops(props: &HopsProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct DrawingProps {
+struct TreeDrawingProps {
     dispatch: Callback<Action>,
     tree: Rc<Tree>,
     layout: Rc<TreeLayout>,
-    across: Across,
-    heard: usize,
+    axis: Across,
+    /// The number of nodes that have heard the rumor by now; the others are drawn hollow.
+    heard_count: usize,
     selected: Option<NodeId>,
-    lit: Rc<Highlights>,
+    highlights: Rc<Highlights>,
 }
 
-/// Returns the node that an arrow key moves the focus to.
-fn seat_after_key(tree: &Tree, layout: &TreeLayout, seat: usize, key: &str) -> Option<usize> {
-    let place = layout.seats[seat].place;
-    let of = |place: usize| layout.seats.iter().position(|seat| seat.place == place);
+/// Returns the index of the seat that a key moves the focus to; `None` if the key leads nowhere.
+fn seat_after_key(tree: &Tree, layout: &TreeLayout, seat_index: usize, key: &str) -> Option<usize> {
+    let node_index = layout.seats[seat_index].place;
+    let seat_index_of = |node_index: usize| {
+        layout
+            .seats
+            .iter()
+            .position(|seat| seat.place == node_index)
+    };
     match key {
-        "ArrowLeft" => of(tree.nodes[place].parent?),
+        "ArrowLeft" => seat_index_of(tree.nodes[node_index].parent?),
         "ArrowRight" => layout
             .seats
             .iter()
-            .position(|seat| tree.nodes[seat.place].parent == Some(place)),
-        "ArrowDown" => (seat + 1 < layout.seats.len()).then_some(seat + 1),
-        "ArrowUp" => seat.checked_sub(1),
+            .position(|seat| tree.nodes[seat.place].parent == Some(node_index)),
+        "ArrowDown" => (seat_index + 1 < layout.seats.len()).then_some(seat_index + 1),
+        "ArrowUp" => seat_index.checked_sub(1),
         "Home" => Some(0),
         "End" => layout.seats.len().checked_sub(1),
         _ => None,
     }
 }
 
+/// The tree as an SVG, whose nodes can be clicked and reached by keyboard.
 #[component]
-fn Drawing(props: &DrawingProps) -> Html {
-    let (dispatch, tree, layout, lit) = (&props.dispatch, &props.tree, &props.layout, &props.lit);
-    let room = use_node_ref();
-    let size = use_size(&room);
+fn TreeDrawing(props: &TreeDrawingProps) -> Html {
+    let (dispatch, tree, layout, highlights) = (
+        &props.dispatch,
+        &props.tree,
+        &props.layout,
+        &props.highlights,
+    );
+    let container = use_node_ref();
+    let size @ (container_width, _) = use_size(&container);
     let colours = use_context::<Colours>().unwrap_or_default();
-    // The node that has the Tab stop.
-    let at = use_state_eq(|| None::<NodeId>);
-    let drawn = Drawn::new(tree, layout, props.across, size, 0.0);
-    let focused = at.or(props.selected);
+    // The node that last had the focus keeps the Tab stop.
+    let focused_node = use_state_eq(|| None::<NodeId>);
+    let drawing = Drawn::new(tree, layout, props.axis, size, 0.0);
+    let (width, height) = drawing.size;
+    let tab_stop_node = focused_node.or(props.selected);
     let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
-    let focused = index_of(ids.map(Some), focused);
-    let branches = (0..layout.seats.len()).filter_map(|seat| {
-        let place = layout.seats[seat].place;
-        let node = &tree.nodes[place];
-        let d = drawn.branch(tree, layout, seat)?;
-        let is_lit = lit.has_message(node.message);
-        let is_future = place >= props.heard;
+    let tab_stop_seat = index_of(ids.map(Some), tab_stop_node);
+    let branches = (0..layout.seats.len()).filter_map(|seat_index| {
+        let node_index = layout.seats[seat_index].place;
+        let node = &tree.nodes[node_index];
+        let path = drawing.branch(tree, layout, seat_index)?;
+        let is_highlighted = highlights.has_message(node.message);
+        let is_future = node_index >= props.heard_count;
         Some(html! {
             <path
                 key={node.id.0}
-                {d}
-                class={classes!("branch", is_lit.then_some("lit"), is_future.then_some("future"))}
+                d={path}
+                class={classes!("branch", is_highlighted.then_some("lit"), is_future.then_some("future"))}
                 data-point={Pointed::Message(node.message).to_string()}
             />
         })
     });
-    let nodes = layout.seats.iter().enumerate().map(|(seat, of)| {
-        let node = &tree.nodes[of.place];
-        let (x, y) = drawn.places[seat];
+    let nodes = layout.seats.iter().enumerate().map(|(seat_index, seat)| {
+        let node = &tree.nodes[seat.place];
+        let (x, y) = drawing.places[seat_index];
         let id = node.id;
         let is_selected = props.selected == Some(id);
         let onkeydown = {
-            let (dispatch, tree, layout, at, room) = (
+            let (dispatch, tree, layout, focused_node, container) = (
                 dispatch.clone(),
                 Rc::clone(tree),
                 Rc::clone(layout),
-                at.clone(),
-                room.clone(),
+                focused_node.clone(),
+                container.clone(),
             );
             Callback::from(move |event: KeyboardEvent| {
                 let key = event.key();
                 if matches!(key.as_str(), "Enter" | " ") {
                     dispatch.emit(Action::Select(Some(id)));
-                } else if let Some(to) = seat_after_key(&tree, &layout, seat, &key) {
-                    let id = tree.nodes[layout.seats[to].place].id;
-                    at.set(Some(id));
-                    focus(&room, id);
+                } else if let Some(target) = seat_after_key(&tree, &layout, seat_index, &key) {
+                    let id = tree.nodes[layout.seats[target].place].id;
+                    focused_node.set(Some(id));
+                    focus_node(&container, id);
                 } else {
                     return;
                 }
@@ -291,9 +307,9 @@ fn Drawing(props: &DrawingProps) -> Html {
             })
         };
         let onclick = {
-            let (dispatch, at) = (dispatch.clone(), at.clone());
+            let (dispatch, focused_node) = (dispatch.clone(), focused_node.clone());
             Callback::from(move |_: MouseEvent| {
-                at.set(Some(id));
+                focused_node.set(Some(id));
                 dispatch.emit(Action::Select(Some(id)));
             })
         };
@@ -301,44 +317,44 @@ fn Drawing(props: &DrawingProps) -> Html {
             "tree-node",
             colours.class(id),
             is_selected.then_some("selected"),
-            lit.has_node(id).then_some("lit"),
-            (of.place >= props.heard).then_some("future"),
+            highlights.has_node(id).then_some("lit"),
+            (seat.place >= props.heard_count).then_some("future"),
         );
-        let said = AttrValue::from(accessible_name(tree, node));
+        let label = AttrValue::from(accessible_name(tree, node));
         html! {
             <g
                 key={id.0}
                 id={format!("tree-{}", id.0)}
                 {class}
                 role="treeitem"
-                aria-level={(of.depth + 1).to_string()}
+                aria-level={(seat.depth + 1).to_string()}
                 aria-selected={is_selected.to_string()}
-                tabindex={if seat == focused { "0" } else { "-1" }}
-                aria-label={&said}
+                tabindex={if seat_index == tab_stop_seat { "0" } else { "-1" }}
+                aria-label={&label}
                 data-point={Pointed::Node(id).to_string()}
                 {onkeydown}
                 {onclick}
             >
-                <title>{ said }</title>
-                <circle cx={px(x)} cy={px(y)} r={if drawn.is_named { "7" } else { "2.6" }} />
-                if drawn.is_named {
+                <title>{ label }</title>
+                <circle cx={px(x)} cy={px(y)} r={if drawing.is_named { "7" } else { "2.6" }} />
+                if drawing.is_named {
                     <rect class="grasp" x={px(x - 12.0)} y={px(y - 12.0)} width="24" height="24" />
-                    { name(&drawn, seat, node) }
+                    { name_label(&drawing, seat_index, node) }
                 }
             </g>
         }
     });
     html! {
-        <div class="tree-scroll" ref={room.clone()}>
-            if size.0 > 0.0 {
+        <div class="tree-scroll" ref={container.clone()}>
+            if container_width > 0.0 {
                 <svg
                     class="tree-drawing"
-                    width={px(drawn.size.0)}
-                    height={px(drawn.size.1)}
+                    width={px(width)}
+                    height={px(height)}
                     role="tree"
                     aria-label={tree.in_words()}
                 >
-                    <g aria-hidden="true">{ shapes(&drawn.behind) }</g>
+                    <g aria-hidden="true">{ shapes(&drawing.behind) }</g>
                     <g aria-hidden="true">{ for branches }</g>
                     { for nodes }
                 </svg>
@@ -347,9 +363,11 @@ fn Drawing(props: &DrawingProps) -> Html {
     }
 }
 
-fn focus(room: &NodeRef, id: NodeId) {
-    let room = room.cast::<Element>();
-    let found = room.and_then(|room| room.query_selector(&format!("#tree-{}", id.0)).ok()?);
+/// Moves the keyboard focus to a node of the drawing.
+fn focus_node(container: &NodeRef, id: NodeId) {
+    let container = container.cast::<Element>();
+    let found = container
+        .and_then(|container| container.query_selector(&format!("#tree-{}", id.0)).ok()?);
     if let Some(node) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
         // It has a tab index, so it can take the focus.
         let _ = node.focus();
@@ -357,12 +375,18 @@ fn focus(room: &NodeRef, id: NodeId) {
 }
 
 /// A node's name, and the number of further copies it received. A name that is too long ends in an ellipsis.
-fn name(drawn: &Drawn, seat: usize, node: &Heard) -> Html {
-    let (x, wide) = drawn.name_room(seat);
-    let (_, y) = drawn.places[seat];
+fn name_label(drawing: &Drawn, seat_index: usize, node: &Heard) -> Html {
+    let (x, width) = drawing.name_room(seat_index);
+    let (_, y) = drawing.places[seat_index];
     html! {
-        <foreignObject class="tree-name" x={px(x)} y={px(y - NAME_PX / 2.0)} width={px(wide)} height={px(NAME_PX)}>
-            <div xmlns={XHTML}>
+        <foreignObject
+            class="tree-name"
+            x={px(x)}
+            y={px(y - NAME_HEIGHT_PX / 2.0)}
+            width={px(width)}
+            height={px(NAME_HEIGHT_PX)}
+        >
+            <div xmlns={XHTML_NAMESPACE}>
                 <span class="whole">{ &*node.name }</span>
                 if node.repeats > 0 { <span class="repeats">{ format!("\u{a0}+{}", node.repeats) }</span> }
             </div>
@@ -374,12 +398,12 @@ fn name(drawn: &Drawn, seat: usize, node: &Heard) -> Html {
 fn accessible_name(tree: &Tree, node: &Heard) -> String {
     let repeats = match node.repeats {
         0 => String::new(),
-        n => format!(", and {} after that", counted(u64::from(n), "repeat")),
+        count => format!(", and {} after that", counted(u64::from(count), "repeat")),
     };
     // The visible text comes first, as it is written.
     let name = match node.repeats {
         0 => node.name.to_string(),
-        n => format!("{} +{n}", node.name),
+        count => format!("{} +{count}", node.name),
     };
     match node.parent {
         None => format!("{name}: began it at {}{repeats}", tenths(node.at)),
@@ -392,33 +416,35 @@ fn accessible_name(tree: &Tree, node: &Heard) -> String {
     }
 }
 
+/// The tree's data as a table and as files.
 fn table_and_files(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
     let csv = Action::Download(FileKind::TreeTable);
     let saves = html! { <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Tree) }</> };
     let tree = Rc::clone(tree);
-    let table = Callback::from(move |()| table(&tree));
+    let table = Callback::from(move |()| tree_table(&tree));
     html! { <AsTable {saves} label="The tree, as a table" {table} /> }
 }
 
-fn table(tree: &Tree) -> Html {
-    let rows = tree.nodes.iter().take(ROWS_MAX).map(|node| {
+/// A row for each node that has heard the rumor.
+fn tree_table(tree: &Tree) -> Html {
+    let rows = tree.nodes.iter().take(TABLE_ROWS_MAX).map(|node| {
         let parent = node.parent.map_or("-".into(), |parent| {
             AttrValue::from(tree.nodes[parent].name.to_string())
         });
         let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
-        let counts =
-            [node.hop, node.repeats, node.children].map(|n| ("number", n.to_string().into()));
+        let counts = [node.hop, node.repeats, node.children]
+            .map(|count| ("number", count.to_string().into()));
         let cells = [("", parent), ("number", tenths(node.at).into())];
         row("", name, cells.into_iter().chain(counts))
     });
-    let left_out = tree.nodes.len().saturating_sub(ROWS_MAX);
+    let unlisted = tree.nodes.len().saturating_sub(TABLE_ROWS_MAX);
     html! {
         <>
             <table class="numbers">
                 { heads("", &["Node", "from", "at", "hop", "repeats", "told"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if left_out > 0 { { small("note", format!("{left_out} more nodes are in the CSV.")) } }
+            if unlisted > 0 { { small("note", format!("{unlisted} more nodes are in the CSV.")) } }
         </>
     }
 }

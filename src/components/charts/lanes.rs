@@ -32,15 +32,17 @@ use crate::message::NodeId;
 use crate::page::action::{Action, Figure, LanesAction, TimeAction};
 
 /// The smallest height of a lane, in CSS pixels: a touch target.
-const LANE_PX: f64 = 24.0;
-/// The largest.
+const LANE_MIN_PX: f64 = 24.0;
+/// The largest height of a lane, in CSS pixels.
 const LANE_MAX_PX: f64 = 64.0;
 /// The height of the time axis, in CSS pixels.
-const TIMES_PX: f64 = 26.0;
+const AXIS_HEIGHT_PX: f64 = 26.0;
+/// The baseline of the labels on the time axis, in CSS pixels from its top.
+const AXIS_BASELINE_PX: f64 = 17.0;
 /// The distance at which a pointer hits a line, in CSS pixels.
-const NEAR_PX: f64 = 9.0;
+const HIT_DISTANCE_PX: f64 = 9.0;
 /// The distance that turns a click into a drag, in CSS pixels.
-const DRAG_PX: f64 = 4.0;
+const DRAG_THRESHOLD_PX: f64 = 4.0;
 
 /// Properties of [`LanesView`].
 #[derive(PartialEq, Properties)]
@@ -66,11 +68,11 @@ pub struct LanesViewProps {
 /// The Messages view.
 #[component]
 pub fn LanesView(props: &LanesViewProps) -> Html {
-    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+    let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.lit);
     html! {
         <div class="lanes-room">
             <Toolbar class="matrix-top" label="Messages">
-                { rumor_choice(props) }
+                { rumor_select(props) }
                 <Popover class="lane-menu" title="Time, order, events and exports" face={html! { { "Tools" } }}>
                     <div data-stays="">{ time_tools(props) }{ event_tools(props) }{ lane_tools(props) }</div>
                     { export_tools(props) }
@@ -79,35 +81,35 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
                 { legend(lanes) }
             </Toolbar>
             <div class="lanes-words">
-                <p class="lanes-note" role="note">{ note(lanes, props.following) }</p>
+                <p class="lanes-note" role="note">{ diagram_note(lanes, props.following) }</p>
                 <p id="lane-event" title={lanes.event.as_ref().map(|event| seconds(event.at))}>
                     { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
                 </p>
             </div>
             if props.aspect.is_table {
-                { table(dispatch, lanes, lit) }
+                { events_table(dispatch, lanes, highlights) }
             } else {
-                <Drawing {dispatch} {lanes} following={props.following} selected={props.selected} {lit} />
+                <Diagram {dispatch} {lanes} following={props.following} selected={props.selected} {highlights} />
             }
         </div>
     }
 }
 
 /// Returns the progress of the followed rumor, or else how to read the diagram, and what is not drawn.
-fn note(lanes: &Lanes, following: Option<u64>) -> String {
-    let left_out = lanes.left_out();
+fn diagram_note(lanes: &Lanes, following: Option<u64>) -> String {
+    let omissions = lanes.left_out();
     match following.and_then(|rumor| followed(lanes, rumor)) {
-        Some(progress) => format!("{progress} {left_out}").trim_end().to_owned(),
-        None if left_out.is_empty() => {
+        Some(progress) => format!("{progress} {omissions}").trim_end().to_owned(),
+        None if omissions.is_empty() => {
             "A line has the colour of the person whose news it carries. \
             Click it to follow that rumor."
                 .to_owned()
         }
-        None => left_out,
+        None => omissions,
     }
 }
 
-/// The kinds of lines that are on the screen. Those that come and go are first, where they move no others.
+/// The legend of the kinds of lines on the screen. Kinds that come and go are first, where they do not move the others.
 fn legend(lanes: &Lanes) -> Html {
     let keys = [
         (MessageOutcome::InFlight, "in flight"),
@@ -118,30 +120,34 @@ fn legend(lanes: &Lanes) -> Html {
     ];
     let present = keys
         .into_iter()
-        .filter(|(fate, _)| lanes.lines.iter().any(|line| line.fate == *fate));
-    let keys = present.map(|(fate, meaning)| html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> });
+        .filter(|(outcome, _)| lanes.lines.iter().any(|line| line.fate == *outcome));
+    let keys = present.map(|(outcome, meaning)| {
+        html! { <span class={classes!("lane-key", outcome.name())}>{ meaning }</span> }
+    });
     html! { <p class="matrix-legend" aria-hidden="true">{ for keys }</p> }
 }
 
 /// The select for the rumor to follow.
-fn rumor_choice(props: &LanesViewProps) -> Html {
+fn rumor_select(props: &LanesViewProps) -> Html {
     let lanes = Rc::clone(&props.lanes);
-    let rumors = lanes.rumors.iter().map(|(_, words)| words.clone().into());
+    let rumors = lanes.rumors.iter().map(|(_, label)| label.clone().into());
     let options = std::iter::once("no rumor".into()).chain(rumors).collect();
-    let chosen = lanes
+    let followed_index = lanes
         .rumors
         .iter()
-        .position(|(key, _)| Some(*key) == props.following);
-    let on_choice = props.dispatch.reform(move |at: usize| {
-        let rumor = at.checked_sub(1).and_then(|at| lanes.rumors.get(at));
-        Action::Follow(rumor.map(|(key, _)| *key))
+        .position(|(id, _)| Some(*id) == props.following);
+    let on_choice = props.dispatch.reform(move |index: usize| {
+        let rumor = index
+            .checked_sub(1)
+            .and_then(|index| lanes.rumors.get(index));
+        Action::Follow(rumor.map(|(id, _)| *id))
     });
     choice(
         "lane-rumor",
         "field follow",
         "Follow",
         options,
-        chosen.map_or(0, |at| at + 1),
+        followed_index.map_or(0, |index| index + 1),
         on_choice,
     )
 }
@@ -149,9 +155,9 @@ fn rumor_choice(props: &LanesViewProps) -> Html {
 /// The tools that choose the time on display.
 fn time_tools(props: &LanesViewProps) -> Html {
     let dispatch = &props.dispatch;
-    let mut spans: Vec<AttrValue> = SPANS.map(|(_, words)| words.into()).to_vec();
+    let mut spans: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
     spans.extend(props.range.map(|_| "a selected range".into()));
-    let shown = props.range.map_or(props.span, |_| SPANS.len());
+    let selected_index = props.range.map_or(props.span, |_| SPANS.len());
     let zoom = [
         ("+", "Zoom in (+)", Zoom::In(None)),
         ("−", "Zoom out (-)", Zoom::Out(None)),
@@ -159,11 +165,12 @@ fn time_tools(props: &LanesViewProps) -> Html {
         ("◂", "Earlier (Shift + ←)", Zoom::Earlier),
         ("▸", "Later (Shift + →)", Zoom::Later),
     ];
-    let zoom =
-        zoom.map(|(sign, words, zoom)| sign_button(dispatch, sign, words, LanesAction::Zoom(zoom)));
+    let zoom = zoom.map(|(symbol, label, zoom)| {
+        symbol_button(dispatch, symbol, label, LanesAction::Zoom(zoom))
+    });
     html! {
         <>
-            { choice("lane-span", "field", "Shows", spans, shown, dispatch.reform(Action::LaneSpan)) }
+            { choice("lane-span", "field", "Shows", spans, selected_index, dispatch.reform(Action::LaneSpan)) }
             <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom }</div>
         </>
     }
@@ -178,8 +185,9 @@ fn event_tools(props: &LanesViewProps) -> Html {
         ("›", "Next event (→)", EventStep::Next),
         ("›|", "Last event (End)", EventStep::Last),
     ];
-    let steps = steps
-        .map(|(sign, words, step)| sign_button(dispatch, sign, words, LanesAction::Step(step)));
+    let steps = steps.map(|(symbol, label, step)| {
+        symbol_button(dispatch, symbol, label, LanesAction::Step(step))
+    });
     html! {
         <div class="field" role="group" aria-label="Events">
             <span>{ "Events" }</span>
@@ -195,27 +203,27 @@ fn lane_tools(props: &LanesViewProps) -> Html {
     let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
     let order = index_of(LaneOrder::ALL, arrangement.order);
     let on_order =
-        dispatch.reform(|at: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[at])));
+        dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
     let seats = [
         (LaneSeat::Pinned, "Pin on top"),
         (LaneSeat::Merged, "Merge with others"),
         (LaneSeat::Hidden, "Hide"),
     ];
-    let moves = props.selected.into_iter().flat_map(|node| {
+    let seat_toggles = props.selected.into_iter().flat_map(|node| {
         seats.map(|(seat, label)| {
-            let is_there = arrangement.seat(node) == Some(seat);
-            let action = LanesAction::Seat(node, (!is_there).then_some(seat));
+            let has_seat = arrangement.seat(node) == Some(seat);
+            let action = LanesAction::Seat(node, (!has_seat).then_some(seat));
             toggle(
                 dispatch,
                 "small",
                 label,
-                is_there,
+                has_seat,
                 Some(Action::Lanes(action)),
             )
         })
     });
-    let (hidden, merged) = (props.lanes.hidden, arrangement.count(LaneSeat::Merged));
-    let take_back = |label: String, seat| {
+    let (hidden_count, merged_count) = (props.lanes.hidden, arrangement.count(LaneSeat::Merged));
+    let restore_button = |label: String, seat| {
         button(
             dispatch,
             "small",
@@ -229,9 +237,9 @@ fn lane_tools(props: &LanesViewProps) -> Html {
             <div class="field" role="group" aria-label="Lanes">
                 <span>{ "Lane" }</span>
                 if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }
-                { for moves }
-                if hidden > 0 { { take_back(format!("Show {hidden} hidden"), LaneSeat::Hidden) } }
-                if merged > 0 { { take_back(format!("Unmerge {merged}"), LaneSeat::Merged) } }
+                { for seat_toggles }
+                if hidden_count > 0 { { restore_button(format!("Show {hidden_count} hidden"), LaneSeat::Hidden) } }
+                if merged_count > 0 { { restore_button(format!("Unmerge {merged_count}"), LaneSeat::Merged) } }
             </div>
         </>
     }
@@ -248,38 +256,40 @@ fn export_tools(props: &LanesViewProps) -> Html {
     }
 }
 
-/// A button with a sign on it; its words are the tooltip and the accessible name.
-fn sign_button(
+/// A button that shows a symbol; `label` is its tooltip and accessible name.
+fn symbol_button(
     dispatch: &Callback<Action>,
-    sign: &'static str,
-    words: &'static str,
+    symbol: &'static str,
+    label: &'static str,
     action: LanesAction,
 ) -> Html {
     html! {
         <button
-            key={words}
+            key={label}
             type="button"
             class="mark-button"
-            title={words}
-            aria-label={words}
+            title={label}
+            aria-label={label}
             onclick={press(dispatch, Action::Lanes(action))}
         >
-            <span aria-hidden="true">{ sign }</span>
+            <span aria-hidden="true">{ symbol }</span>
         </button>
     }
 }
 
 /// The diagram's events as sentences.
-fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
+fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlights) -> Html {
     let rows = lanes.told.iter().map(|event| {
-        let is_lit = event.message.is_some_and(|number| lit.has_message(number));
-        let is_here = lanes.event.as_ref().map(|here| here.number) == Some(event.number);
-        let go = Action::Lanes(LanesAction::Event(Some(event.number)));
+        let is_highlighted = event
+            .message
+            .is_some_and(|number| highlights.has_message(number));
+        let is_current = lanes.event.as_ref().map(|current| current.number) == Some(event.number);
+        let select_event = Action::Lanes(LanesAction::Event(Some(event.number)));
         html! {
             <tr
-                class={classes!(is_lit.then_some("lit"), is_here.then_some("selected"))}
+                class={classes!(is_highlighted.then_some("lit"), is_current.then_some("selected"))}
                 data-point={Pointed::Entry(event.number).to_string()}
-                onclick={press(dispatch, go)}
+                onclick={press(dispatch, select_event)}
             >
                 <td class="at" title={seconds(event.at)}>{ tenths(event.at) }</td>
                 <td class="told">{ &event.sentence }</td>
@@ -310,50 +320,37 @@ fn table(dispatch: &Callback<Action>, lanes: &Lanes, lit: &Highlights) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct DrawingProps {
+struct DiagramProps {
     dispatch: Callback<Action>,
     lanes: Rc<Lanes>,
     following: Option<u64>,
     selected: Option<NodeId>,
-    lit: Rc<Highlights>,
+    highlights: Rc<Highlights>,
 }
 
 /// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.
 #[component]
-fn Drawing(props: &DrawingProps) -> Html {
-    let (dispatch, lanes, lit) = (&props.dispatch, &props.lanes, &props.lit);
+fn Diagram(props: &DiagramProps) -> Html {
+    let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.highlights);
     let (following, selected) = (props.following, props.selected);
-    let (room, scroll) = (use_node_ref(), use_node_ref());
-    let (width, _) = use_size(&room);
-    let (_, height) = use_size(&scroll);
-    let count = lanes.lanes.len().max(1) as f64;
+    let (container, scroll_area) = (use_node_ref(), use_node_ref());
+    let (width, _) = use_size(&container);
+    let (_, height) = use_size(&scroll_area);
+    let lane_count = lanes.lanes.len().max(1) as f64;
     let plan = Plan {
         width: (width - 1.0).max(1.0),
-        lane: ((height - TIMES_PX) / count)
+        lane: ((height - AXIS_HEIGHT_PX) / lane_count)
             .floor()
-            .clamp(LANE_PX, LANE_MAX_PX),
+            .clamp(LANE_MIN_PX, LANE_MAX_PX),
     };
-    {
-        let (dispatch, lanes, room) = (dispatch.clone(), Rc::clone(lanes), room.clone());
-        let on_wheel = move |event: WheelEvent| {
-            let left = room
-                .cast::<Element>()
-                .map(|room| room.get_bounding_client_rect().left());
-            let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
-            let at = Some(lanes.at(x / plan.across()));
-            let zoom = if event.delta_y() < 0.0 {
-                Zoom::In(at)
-            } else {
-                Zoom::Out(at)
-            };
-            dispatch.emit(Action::Lanes(LanesAction::Zoom(zoom)));
-        };
-        use_wheel(&scroll, Callback::from(on_wheel));
-    }
+    use_ctrl_wheel(
+        &scroll_area,
+        zoom_at_pointer(dispatch, lanes, &container, plan),
+    );
     let rumor_colours = use_context::<PageContext>()
         .map(|page| page.rumor_colours)
         .unwrap_or_default();
-    let drawn = use_memo(
+    let drawing = use_memo(
         (Rc::clone(lanes), plan, following, Rc::clone(&rumor_colours)),
         |_| {
             let messages = plan.messages(lanes, following, &|line| rumor_colours.of_line(line));
@@ -363,72 +360,40 @@ fn Drawing(props: &DrawingProps) -> Html {
             html! { <>{ shapes(&plan.background(lanes)) }{ for messages }</> }
         },
     );
-    let at_pointer = {
+    let line_at_pointer = {
         let lanes = Rc::clone(lanes);
         move |event: &MouseEvent| {
-            let place = (
+            let position = (
                 f64::from(event.offset_x()) / plan.across(),
                 f64::from(event.offset_y()) / plan.lane - 0.5,
             );
-            let near = lanes.nearest(place, (plan.across(), plan.lane), NEAR_PX);
-            near.copied()
+            let nearest_line = lanes.nearest(position, (plan.across(), plan.lane), HIT_DISTANCE_PX);
+            nearest_line.copied()
         }
     };
     let onclick = {
-        let (dispatch, at_pointer) = (dispatch.clone(), at_pointer.clone());
+        let (dispatch, line_at_pointer) = (dispatch.clone(), line_at_pointer.clone());
         Callback::from(move |event: MouseEvent| {
-            let near = at_pointer(&event);
-            dispatch.emit(Action::Follow(near.and_then(|line| line.rumor)));
-            let entry = near.and_then(|line| line.entry);
+            let nearest_line = line_at_pointer(&event);
+            dispatch.emit(Action::Follow(nearest_line.and_then(|line| line.rumor)));
+            let entry = nearest_line.and_then(|line| line.entry);
             dispatch.emit(Action::Lanes(LanesAction::Event(entry)));
         })
     };
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
-        Action::Point(at_pointer(&event).map(|line| Pointed::Message(line.number)))
+        Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
     let colours = use_context::<Colours>().unwrap_or_default();
-    let names = lanes.lanes.iter().map(|of| {
-        let style = format!("height: {}px", px(plan.lane));
-        let Some(id) = of.id else {
-            return html! { <li key="others" class="others" {style}><span class="lane-name">{ &*of.name }</span></li> };
-        };
-        let is_selected = selected == Some(id);
-        let class = classes!(
-            word(of.status),
-            colours.class(id),
-            is_selected.then_some("selected"),
-            lit.has_node(id).then_some("lit"),
-        );
-        html! {
-            <li key={id.0} {style} {class} data-point={Pointed::Node(id).to_string()}>
-                <button
-                    type="button"
-                    class="lane-name"
-                    title={of.name.to_string()}
-                    aria-pressed={is_selected.to_string()}
-                    onclick={press(dispatch, Action::Select(Some(id)))}
-                >
-                    { status_mark(of.status) }
-                    <span>{ &*of.name }</span>
-                    if of.is_pinned {
-                        <span class="pinned" title="pinned on top">
-                            { "↑" }
-                            <span class="unseen">{ " pinned" }</span>
-                        </span>
-                    }
-                </button>
-            </li>
-        }
-    });
-    let marks = plan.marks(lanes, &|number| lit.has_message(number));
+    let names = lane_names(props, plan.lane, &colours);
+    let marks = plan.marks(lanes, &|number| highlights.has_message(number));
     html! {
-        <div class="lanes-scroll" ref={scroll}>
+        <div class="lanes-scroll" ref={scroll_area}>
             <div class="lanes-corner" />
-            <Axis {dispatch} {lanes} width={plan.width} />
-            <ol class="lane-names">{ for names }</ol>
+            <TimeAxis {dispatch} {lanes} width={plan.width} />
+            { names }
             <div
                 class="lanes-drawing"
-                ref={room}
+                ref={container}
                 data-point="own"
                 tabindex="0"
                 role="group"
@@ -447,13 +412,74 @@ fn Drawing(props: &DrawingProps) -> Html {
                             The table says the same in \
                             words.", lanes.lanes.len(), lanes.messages, tenths(lanes.from), tenths(lanes.until))}
                     >
-                        { (*drawn).clone() }
+                        { (*drawing).clone() }
                         <g class="lane-marks">{ shapes(&marks) }</g>
                     </svg>
                 }
             </div>
         </div>
     }
+}
+
+/// The names beside the lanes. A click on one selects its node.
+fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html {
+    let names = props.lanes.lanes.iter().map(|lane| {
+        let style = format!("height: {}px", px(lane_height));
+        let Some(id) = lane.id else {
+            return html! { <li key="others" class="others" {style}><span class="lane-name">{ &*lane.name }</span></li> };
+        };
+        let is_selected = props.selected == Some(id);
+        let class = classes!(
+            word(lane.status),
+            colours.class(id),
+            is_selected.then_some("selected"),
+            props.highlights.has_node(id).then_some("lit"),
+        );
+        html! {
+            <li key={id.0} {style} {class} data-point={Pointed::Node(id).to_string()}>
+                <button
+                    type="button"
+                    class="lane-name"
+                    title={lane.name.to_string()}
+                    aria-pressed={is_selected.to_string()}
+                    onclick={press(&props.dispatch, Action::Select(Some(id)))}
+                >
+                    { status_mark(lane.status) }
+                    <span>{ &*lane.name }</span>
+                    if lane.is_pinned {
+                        <span class="pinned" title="pinned on top">
+                            { "↑" }
+                            <span class="unseen">{ " pinned" }</span>
+                        </span>
+                    }
+                </button>
+            </li>
+        }
+    });
+    html! { <ol class="lane-names">{ for names }</ol> }
+}
+
+/// Returns a wheel handler that zooms the time axis around the pointer.
+fn zoom_at_pointer(
+    dispatch: &Callback<Action>,
+    lanes: &Rc<Lanes>,
+    container: &NodeRef,
+    plan: Plan,
+) -> Callback<WheelEvent> {
+    let (lanes, container) = (Rc::clone(lanes), container.clone());
+    dispatch.reform(move |event: WheelEvent| {
+        let left = container
+            .cast::<Element>()
+            .map(|container| container.get_bounding_client_rect().left());
+        let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
+        let time = Some(lanes.at(x / plan.across()));
+        let zoom = if event.delta_y() < 0.0 {
+            Zoom::In(time)
+        } else {
+            Zoom::Out(time)
+        };
+        Action::Lanes(LanesAction::Zoom(zoom))
+    })
 }
 
 /// Handles keys while the diagram has the focus.
@@ -468,9 +494,9 @@ fn on_diagram_key(
             return None;
         }
         let nodes: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
-        let here = nodes.iter().position(|id| Some(*id) == selected);
-        let lane = |at: Option<usize>| {
-            let id = at.and_then(|at| nodes.get(at)).copied();
+        let selected_index = nodes.iter().position(|id| Some(*id) == selected);
+        let select_lane = |index: Option<usize>| {
+            let id = index.and_then(|index| nodes.get(index)).copied();
             Action::Select(id.or(selected))
         };
         let zoom = |zoom| Action::Lanes(LanesAction::Zoom(zoom));
@@ -482,8 +508,8 @@ fn on_diagram_key(
             "ArrowRight" => step(EventStep::Next),
             "Home" => step(EventStep::First),
             "End" => step(EventStep::Last),
-            "ArrowUp" => lane(here.map_or(Some(0), |at| at.checked_sub(1))),
-            "ArrowDown" => lane(here.map_or(Some(0), |at| Some(at + 1))),
+            "ArrowUp" => select_lane(selected_index.map_or(Some(0), |index| index.checked_sub(1))),
+            "ArrowDown" => select_lane(selected_index.map_or(Some(0), |index| Some(index + 1))),
             "+" | "=" => zoom(Zoom::In(None)),
             "-" | "_" => zoom(Zoom::Out(None)),
             "0" => zoom(Zoom::Fit),
@@ -492,26 +518,32 @@ fn on_diagram_key(
     })
 }
 
-/// Makes Ctrl + wheel, which is also what a touchpad sends for a pinch, zoom around the pointer. Without Ctrl, the wheel scrolls.
+/// Calls `on_wheel` for Ctrl + wheel, which is also what a touchpad sends for a pinch. Without Ctrl, the wheel scrolls.
 #[hook]
-fn use_wheel(scroll: &NodeRef, on_wheel: Callback<WheelEvent>) {
-    use_effect_with((scroll.clone(), on_wheel), |(scroll, on_wheel)| {
-        let listener = scroll.cast::<Element>().map(|element| {
-            let on_wheel = on_wheel.clone();
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&element, "wheel", options, move |event| {
-                if let Some(event) = event.dyn_ref::<WheelEvent>().filter(|e| e.ctrl_key()) {
-                    event.prevent_default();
-                    on_wheel.emit(event.clone());
-                }
-            })
-        });
-        move || drop(listener)
-    });
+fn use_ctrl_wheel(scroll_area: &NodeRef, on_wheel: Callback<WheelEvent>) {
+    use_effect_with(
+        (scroll_area.clone(), on_wheel),
+        |(scroll_area, on_wheel)| {
+            let listener = scroll_area.cast::<Element>().map(|element| {
+                let on_wheel = on_wheel.clone();
+                let options = EventListenerOptions::enable_prevent_default();
+                EventListener::new_with_options(&element, "wheel", options, move |event| {
+                    if let Some(event) = event
+                        .dyn_ref::<WheelEvent>()
+                        .filter(|event| event.ctrl_key())
+                    {
+                        event.prevent_default();
+                        on_wheel.emit(event.clone());
+                    }
+                })
+            });
+            move || drop(listener)
+        },
+    );
 }
 
 #[derive(PartialEq, Properties)]
-struct AxisProps {
+struct TimeAxisProps {
     dispatch: Callback<Action>,
     lanes: Rc<Lanes>,
     width: f64,
@@ -519,13 +551,13 @@ struct AxisProps {
 
 /// The time axis. A click goes to that instant, a drag selects a range.
 #[component]
-fn Axis(props: &AxisProps) -> Html {
+fn TimeAxis(props: &TimeAxisProps) -> Html {
     let (dispatch, lanes, width) = (&props.dispatch, &props.lanes, props.width);
     // The start and the end of the drag.
     let drag = use_state_eq(|| None::<(f64, f64)>);
     let plan = Plan {
         width,
-        lane: TIMES_PX,
+        lane: AXIS_HEIGHT_PX,
     };
     let onpointerdown = {
         let drag = drag.clone();
@@ -555,25 +587,25 @@ fn Axis(props: &AxisProps) -> Html {
             let Some((from, _)) = *drag else { return };
             drag.set(None);
             let to = f64::from(event.offset_x());
-            let at = |x: f64| lanes.at(x / plan.across());
-            dispatch.emit(if (from - to).abs() < DRAG_PX {
-                Action::Time(TimeAction::Seek(at(to)))
+            let time_at = |x: f64| lanes.at(x / plan.across());
+            dispatch.emit(if (from - to).abs() < DRAG_THRESHOLD_PX {
+                Action::Time(TimeAction::Seek(time_at(to)))
             } else {
-                Action::Range(Some((at(from.min(to)), at(from.max(to)))))
+                Action::Range(Some((time_at(from.min(to)), time_at(from.max(to)))))
             });
         })
     };
     let onpointercancel = store(&drag).reform(|_: PointerEvent| None);
-    let mut drawn = plan.times(lanes, 17.0);
+    let mut axis_shapes = plan.times(lanes, AXIS_BASELINE_PX);
     if let Some((from, to)) = *drag {
-        let size = ((from - to).abs(), TIMES_PX);
-        drawn.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));
+        let size = ((from - to).abs(), AXIS_HEIGHT_PX);
+        axis_shapes.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));
     }
     html! {
         <svg
             class="lanes-axis"
             width={px(width.max(1.0))}
-            height={px(TIMES_PX)}
+            height={px(AXIS_HEIGHT_PX)}
             aria-hidden="true"
             focusable="false"
             {onpointerdown}
@@ -582,7 +614,7 @@ fn Axis(props: &AxisProps) -> Html {
             {onpointercancel}
         >
             <title>{ "Click to go there, drag to select a range" }</title>
-            { shapes(&drawn) }
+            { shapes(&axis_shapes) }
         </svg>
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{foldable, press, save_picture, toggle, unfold};
-use crate::components::widgets::handlers::{consume, has_modifier, store};
+use crate::components::widgets::handlers::{consume, has_modifier, store, store_on_click};
 use crate::components::widgets::icons::{status_mark, word};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
@@ -15,16 +15,18 @@ use crate::display::people::Colours;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
 use crate::protocol::Question;
-use drawing::Drawing;
+use drawing::MatrixDrawing;
 
 mod drawing;
 
 /// The most nodes for a table, in which each cell is an element that can be read and clicked.
 const TABLE_MAX: usize = 60;
 /// The same on a projector, where the table must be legible from afar and fit without scrolling.
-const TABLE_FROM_AFAR_MAX: usize = 12;
+const PROJECTOR_TABLE_MAX: usize = 12;
+/// The most nodes for which the cells stretch to fill the view.
+const SPARSE_MAX: usize = 20;
 /// The most nodes for which cells are wide enough for titles.
-const ROOMY_MAX: usize = 8;
+const WIDE_CELLS_MAX: usize = 8;
 
 /// Properties of [`MatrixView`].
 #[derive(Clone, PartialEq, Properties)]
@@ -37,7 +39,7 @@ pub struct MatrixViewProps {
     pub order: RowOrder,
     /// The selected node.
     pub selected: Option<NodeId>,
-    /// The cell that "Why?" was asked about.
+    /// The cell that "Why?" was asked about: the node that knows, and the node that it knows about.
     pub asked: Option<(NodeId, NodeId)>,
     /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
@@ -47,66 +49,70 @@ pub struct MatrixViewProps {
     pub is_presenting: bool,
 }
 
-/// The words for a topic, which the table and the drawing share.
-struct TopicWords {
-    /// The contents of the cells.
-    about: &'static str,
-    /// The name of a row's number, and its meaning.
-    lag: &'static str,
-    lag_title: &'static str,
-    /// The rows with the highest numbers, and the sentence for when all are zero.
-    most: &'static str,
-    none: &'static str,
+/// The texts for a topic, which the table and the drawing share.
+struct TopicTexts {
+    /// What the cells contain.
+    description: &'static str,
+    /// The heading of the number that each row has.
+    score_label: &'static str,
+    /// The meaning of that number.
+    score_tooltip: &'static str,
+    /// The heading of the rows with the highest numbers.
+    ranking_title: &'static str,
+    /// The sentence in place of the ranking if all numbers are zero.
+    empty_ranking: &'static str,
 }
 
-impl TopicWords {
+impl TopicTexts {
     fn of(topic: Topic) -> Self {
         match topic {
             Topic::Favourites => Self {
-                about: "The version of each favourite that each node knows",
-                lag: "behind",
-                lag_title: "The number of nodes whose newest favourite it does not know",
-                most: "Most behind",
-                none: "Everyone knows everything.",
+                description: "The version of each favourite that each node knows",
+                score_label: "behind",
+                score_tooltip: "The number of nodes whose newest favourite it does not know",
+                ranking_title: "Most behind",
+                empty_ranking: "Everyone knows everything.",
             },
             Topic::Alive => Self {
-                about: "Each node's opinion of the others",
-                lag: "false alarms",
-                lag_title: "The number of times it suspected a node that was up",
-                most: "Most false alarms",
-                none: "Nobody has raised a false alarm.",
+                description: "Each node's opinion of the others",
+                score_label: "false alarms",
+                score_tooltip: "The number of times it suspected a node that was up",
+                ranking_title: "Most false alarms",
+                empty_ranking: "Nobody has raised a false alarm.",
             },
             Topic::Views => Self {
-                about: "Each node's view of the others",
-                lag: "known by",
-                lag_title: "The number of nodes that have it in view: its in-degree",
-                most: "Best known",
-                none: "Nobody knows anyone yet.",
+                description: "Each node's view of the others",
+                score_label: "known by",
+                score_tooltip: "The number of nodes that have it in view: its in-degree",
+                ranking_title: "Best known",
+                empty_ranking: "Nobody knows anyone yet.",
             },
         }
     }
 }
 
-/// The Knowledge view. It follows the room's question.
+/// The Knowledge view. If the room computes something else than books, it can also show the nodes' answers.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
     let (view, shows_books) = (use_question(), use_state_eq(|| false));
     let question = view.as_ref().map(|view| view.question);
     let dispatch = props.dispatch.clone();
-    use_effect_with(question == Some(Question::Alive), move |is_about_life| {
-        if *is_about_life {
-            dispatch.emit(Action::MatrixTopic(Topic::Alive));
-        }
-    });
+    use_effect_with(
+        question == Some(Question::Alive),
+        move |is_about_liveness| {
+            if *is_about_liveness {
+                dispatch.emit(Action::MatrixTopic(Topic::Alive));
+            }
+        },
+    );
     let Some((view, answers)) = view
         .as_ref()
         .and_then(|view| Some((view, view.answers.as_ref()?)))
     else {
-        return html! { <Grid ..props.clone() /> };
+        return html! { <MatrixWithTools ..props.clone() /> };
     };
-    let switch = |label: &'static str, is_books: bool| {
-        let shown = shows_books.clone();
-        let onclick = move |_: MouseEvent| shown.set(is_books);
+    let mode_button = |label: &'static str, is_books: bool| {
+        let onclick = store_on_click(&shows_books, is_books);
         html! {
             <button type="button" class="segment" aria-pressed={(is_books == *shows_books).to_string()} {onclick}>
                 { label }
@@ -116,39 +122,41 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
     html! {
         <div class="matrix-room answers-room">
             <div class="views" role="group" aria-label="Shown">
-                { switch("Answers", false) }
-                { switch("Tables", true) }
+                { mode_button("Answers", false) }
+                { mode_button("Tables", true) }
             </div>
-            if *shows_books { <Grid ..props.clone() /> } else { { answer_table(view, answers) } }
+            if *shows_books { <MatrixWithTools ..props.clone() /> } else { { answer_table(view, answers) } }
         </div>
     }
 }
 
 /// The matrix with its tools.
 #[component]
-fn Grid(props: &MatrixViewProps) -> Html {
+fn MatrixWithTools(props: &MatrixViewProps) -> Html {
     let (dispatch, matrix) = (&props.dispatch, &props.matrix);
     let topic = matrix.topic;
-    let worst = format!("{} first", TopicWords::of(topic).most);
+    let ranking_label = format!("{} first", TopicTexts::of(topic).ranking_title);
     let orders = [
         (RowOrder::Created, "By creation".to_owned()),
-        (RowOrder::Lag, worst),
+        (RowOrder::Lag, ranking_label),
     ];
-    let orders = orders.map(|(other, label)| {
-        let action = Some(Action::MatrixOrder(other));
-        toggle(dispatch, "segment", label, other == props.order, action)
+    let orders = orders.map(|(option, label)| {
+        let action = Some(Action::MatrixOrder(option));
+        toggle(dispatch, "segment", label, option == props.order, action)
     });
     let topics = [
         (Topic::Favourites, "Favourites", true),
         (Topic::Views, "Membership", matrix.has_views),
         (Topic::Alive, "Who is alive", matrix.keeps_watch),
     ];
-    let topics = topics.into_iter().filter(|(.., is_there)| *is_there);
-    let topics = topics.map(|(other, label, _)| {
-        let action = Some(Action::MatrixTopic(other));
-        toggle(dispatch, "segment", label, other == topic, action)
+    let topics = topics
+        .into_iter()
+        .filter(|(.., is_available)| *is_available);
+    let topics = topics.map(|(option, label, _)| {
+        let action = Some(Action::MatrixTopic(option));
+        toggle(dispatch, "segment", label, option == topic, action)
     });
-    let (legend, key): (_, &[_]) = match topic {
+    let (legend_lead, legend_keys): (_, &[_]) = match topic {
         Topic::Favourites => (
             "Each cell is a version: ",
             &[
@@ -178,7 +186,7 @@ fn Grid(props: &MatrixViewProps) -> Html {
             ],
         ),
     };
-    let key = key.iter().map(|&(cell, meaning)| {
+    let legend_keys = legend_keys.iter().map(|&(cell, meaning)| {
         html! {
             <span class="matrix-key">
                 <span class={classes!("cell-key", cell.name())}>{ cell.text() }</span>
@@ -186,53 +194,64 @@ fn Grid(props: &MatrixViewProps) -> Html {
             </span>
         }
     });
+    let table_max = if props.is_presenting {
+        PROJECTOR_TABLE_MAX
+    } else {
+        TABLE_MAX
+    };
     let is_unfolded = use_state_eq(|| false);
     html! {
         <div class={foldable("matrix-room", *is_unfolded)}>
             <Toolbar class="matrix-top" label="Knowledge">
                 if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topics }</div> }
                 <div class="views" role="group" aria-label="Order of the rows">{ for orders }</div>
-                <p class="matrix-legend">{ legend }{ for key }</p>
+                <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
                 { unfold(&is_unfolded) }
                 { save_picture(dispatch, Figure::Matrix) }
             </Toolbar>
-            if matrix.rows.len() <= if props.is_presenting { TABLE_FROM_AFAR_MAX } else { TABLE_MAX } {
-                <Table ..props.clone() />
-            } else {
-                <Drawing ..props.clone() />
-            }
+            if matrix.rows.len() <= table_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
         </div>
     }
 }
 
-/// A cell: the indexes of its row and its column.
-type Place = (usize, usize);
+/// The position of a cell in the matrix.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct CellIndex {
+    row: usize,
+    column: usize,
+}
 
 /// The number of cells that Page Up and Page Down skip.
-const LEAP: usize = 10;
+const PAGE_KEY_CELLS: usize = 10;
 
-/// Returns the cell that a key leads to in a matrix of `rows` by `columns`; `None` if the key does not move.
-fn cell_after_key(key: &str, (row, column): Place, (rows, columns): Place) -> Option<Place> {
-    let (last_row, last) = (rows.saturating_sub(1), columns.saturating_sub(1));
-    Some(match key {
+/// Returns the cell that a key moves the cursor to; `None` for other keys.
+fn cell_after_key(
+    key: &str,
+    CellIndex { row, column }: CellIndex,
+    matrix: &Matrix,
+) -> Option<CellIndex> {
+    let last_row = matrix.rows.len().saturating_sub(1);
+    let last_column = matrix.columns.len().saturating_sub(1);
+    let (row, column) = match key {
         "ArrowUp" => (row.saturating_sub(1), column),
         "ArrowDown" => ((row + 1).min(last_row), column),
         "ArrowLeft" => (row, column.saturating_sub(1)),
-        "ArrowRight" => (row, (column + 1).min(last)),
-        "PageUp" => (row.saturating_sub(LEAP), column),
-        "PageDown" => ((row + LEAP).min(last_row), column),
+        "ArrowRight" => (row, (column + 1).min(last_column)),
+        "PageUp" => (row.saturating_sub(PAGE_KEY_CELLS), column),
+        "PageDown" => ((row + PAGE_KEY_CELLS).min(last_row), column),
         "Home" => (row, 0),
-        "End" => (row, last),
+        "End" => (row, last_column),
         _ => return None,
-    })
+    };
+    Some(CellIndex { row, column })
 }
 
 /// Handles keys while the matrix has the focus.
-fn keys(
+fn on_matrix_key(
     dispatch: &Callback<Action>,
     matrix: &Rc<Matrix>,
-    cursor: Place,
-    go: Callback<Place>,
+    cursor: CellIndex,
+    on_move: Callback<CellIndex>,
 ) -> Callback<KeyboardEvent> {
     let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
     Callback::from(move |event: KeyboardEvent| {
@@ -240,15 +259,16 @@ fn keys(
             return;
         }
         let key = event.key();
-        let size = (matrix.rows.len(), matrix.columns.len());
+
         if let "Enter" | " " = key.as_str() {
-            if let Some((node, origin)) = who(&matrix, cursor) {
+            if let Some((node, origin)) = cell_nodes(&matrix, cursor) {
                 dispatch.emit(Action::Ask(node, origin));
             }
-        } else if let Some(to) = cell_after_key(&key, cursor, size) {
-            let pointed = who(&matrix, to).map(|(node, origin)| Pointed::Cell(node, origin));
+        } else if let Some(target) = cell_after_key(&key, cursor, &matrix) {
+            let pointed =
+                cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
             dispatch.emit(Action::Point(pointed));
-            go.emit(to);
+            on_move.emit(target);
         } else {
             return;
         }
@@ -257,49 +277,58 @@ fn keys(
 }
 
 /// Returns the two nodes of a cell: the one that knows, and the one it knows about.
-fn who(matrix: &Matrix, (row, column): Place) -> Option<(NodeId, NodeId)> {
+fn cell_nodes(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Option<(NodeId, NodeId)> {
     Some((matrix.rows.get(row)?.id, matrix.columns.get(column)?.id))
 }
 
-/// The matrix as numbers, for the arrow keys too.
+/// The matrix as a table of numbers, with a cursor that the arrow keys move.
 #[component]
-fn Table(props: &MatrixViewProps) -> Html {
-    let (dispatch, matrix, lit) = (&props.dispatch, &props.matrix, &props.lit);
+fn MatrixTable(props: &MatrixViewProps) -> Html {
+    let (dispatch, matrix, highlights) = (&props.dispatch, &props.matrix, &props.lit);
     // The keyboard's cell: the whole grid is one Tab stop.
-    let cursor = use_state_eq(|| (0_usize, 0_usize));
-    let size = matrix.rows.len();
-    let TopicWords {
-        about,
-        lag,
-        lag_title,
+    let cursor = use_state_eq(CellIndex::default);
+    let node_count = matrix.rows.len();
+    let TopicTexts {
+        description,
+        score_label,
+        score_tooltip,
         ..
-    } = TopicWords::of(matrix.topic);
-    let go = store(&cursor);
-    let onkeydown = keys(dispatch, matrix, *cursor, go);
-    let heads = matrix.columns.iter().map(|column| {
+    } = TopicTexts::of(matrix.topic);
+    let on_move = store(&cursor);
+    let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move);
+    let class = classes!(
+        "matrix",
+        if node_count > SPARSE_MAX {
+            "dense"
+        } else {
+            "fills"
+        },
+        (node_count <= WIDE_CELLS_MAX).then_some("roomy")
+    );
+    let column_headers = matrix.columns.iter().map(|column| {
         let title = format!(
             "{}: {} (version {})",
             column.name, column.title, column.version
         );
-        let is_lit = lit.has_node(column.id).then_some("lit");
+        let highlight_class = highlights.has_node(column.id).then_some("lit");
         html! {
             <th
                 key={column.id.0}
                 scope="col"
                 {title}
-                class={classes!(is_lit)}
+                class={classes!(highlight_class)}
                 data-point={Pointed::Node(column.id).to_string()}
             >
                 <span>{ &*column.name }</span>
             </th>
         }
     });
-    let rows = matrix.rows.iter().enumerate().map(|(at, row)| {
+    let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
         let asked = props
             .asked
             .filter(|(node, _)| *node == row.id)
             .map(|(_, origin)| origin);
-        let lit_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
+        let highlighted_columns = highlights.cells.iter().filter(|(node, _)| *node == row.id);
         html! {
             <TableRow
                 topic={matrix.topic}
@@ -308,26 +337,30 @@ fn Table(props: &MatrixViewProps) -> Html {
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
                 {asked}
-                cursor={(cursor.0 == at).then_some(cursor.1)}
+                cursor={(cursor.row == index).then_some(cursor.column)}
                 is_selected={props.selected == Some(row.id)}
-                is_lit={lit.has_node(row.id)}
-                lit_cells={lit_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
+                is_highlighted={highlights.has_node(row.id)}
+                highlighted_columns={highlighted_columns.map(|(_, origin)| *origin).collect::<Vec<_>>()}
             />
         }
     });
     html! {
         <div class="matrix-scroll">
             <table
-                class={classes!("matrix", if size > 20 { "dense" } else { "fills" }, (size <= ROOMY_MAX).then_some("roomy"))}
+                {class}
                 role="grid"
                 tabindex="0"
                 aria-activedescendant="matrix-cursor"
-                style={format!("--rows: {size}")}
-                aria-label={format!("{about}; Enter asks why")}
+                style={format!("--rows: {node_count}")}
+                aria-label={format!("{description}; Enter asks why")}
                 {onkeydown}
             >
                 <thead>
-                    <tr><td /><th scope="col" class="lag" title={lag_title}><span>{ lag }</span></th>{ for heads }</tr>
+                    <tr>
+                        <td />
+                        <th scope="col" class="lag" title={score_tooltip}><span>{ score_label }</span></th>
+                        { for column_headers }
+                    </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
             </table>
@@ -343,26 +376,31 @@ struct TableRowProps {
     columns: Rc<Vec<Column>>,
     /// The keyboard's column.
     cursor: Option<usize>,
+    /// The column of the cell that "Why?" was asked about, if it is in this row.
     asked: Option<NodeId>,
     is_selected: bool,
-    is_lit: bool,
-    lit_cells: Vec<NodeId>,
+    is_highlighted: bool,
+    /// The columns of the highlighted cells.
+    highlighted_columns: Vec<NodeId>,
 }
 
-/// A row of its own component, so that pointing at a cell redraws one or two rows, not all.
+/// A row of the table. It is a component, so that pointing at a cell redraws one or two rows, not all.
 #[component]
 fn TableRow(props: &TableRowProps) -> Html {
     let (dispatch, row, columns) = (&props.dispatch, &props.row, &props.columns);
     let colours = use_context::<Colours>().unwrap_or_default();
-    let cells = columns.iter().enumerate().map(|(at, column)| {
-        let cell = row.cell(at, column.version);
-        let is_cursor = props.cursor == Some(at);
+    let cells = columns.iter().enumerate().map(|(index, column)| {
+        let cell = row.cell(index, column.version);
+        let is_cursor = props.cursor == Some(index);
         let onclick = press(dispatch, Action::Ask(row.id, column.id));
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
             (props.asked == Some(column.id)).then_some("asked"),
-            props.lit_cells.contains(&column.id).then_some("lit"),
+            props
+                .highlighted_columns
+                .contains(&column.id)
+                .then_some("lit"),
         );
         let book = match cell {
             Cell::Own(_) | Cell::Newest(_) => Some(column.title.to_string()),
@@ -387,7 +425,7 @@ fn TableRow(props: &TableRowProps) -> Html {
         word(row.status),
         colours.class(row.id),
         props.is_selected.then_some("selected"),
-        props.is_lit.then_some("lit-row")
+        props.is_highlighted.then_some("lit-row")
     );
     html! {
         <tr {class}>

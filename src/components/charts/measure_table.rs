@@ -6,15 +6,18 @@ use crate::analysis::measures::{Values, rows};
 use crate::components::widgets::controls::number_row;
 
 /// The measures that some of the runs have, with a column for each run.
-pub fn measure_table(runs: &[String], values: &[Values]) -> Html {
-    let heads = runs.iter().map(|run| {
-        html! { <th scope="col">{ run }</th> }
+pub fn measure_table(run_names: &[String], values: &[Values]) -> Html {
+    let column_headers = run_names.iter().map(|name| {
+        html! { <th scope="col">{ name }</th> }
     });
     let rows = rows(values).into_iter();
     let rows = rows.map(|(measure, cells)| number_row(measure.label, cells));
     html! {
         <div class="table-room" tabindex="0" role="region" aria-label="Measures">
-            <table class="numbers"><thead><tr><td />{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>
+            <table class="numbers">
+                <thead><tr><td />{ for column_headers }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
         </div>
     }
 }

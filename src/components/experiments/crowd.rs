@@ -14,7 +14,7 @@ use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
 use crate::page::action::{Action, CrowdAction};
-use picture::{Picture, colours};
+use picture::{CrowdPicture, colours};
 
 mod picture;
 
@@ -26,21 +26,21 @@ const GUESSES: [&str; 3] = [
     "100 times as long",
     "10,000 times as long",
 ];
-/// The numbers of others that a node can tell.
+/// The choices for the number of others that each node tells.
 const FANOUTS: [u32; 4] = [1, 2, 3, 4];
 /// The shares of lost messages, in percent.
-const LOSSES: [u32; 5] = [0, 10, 20, 30, 50];
+const LOSS_PERCENTS: [u32; 5] = [0, 10, 20, 30, 50];
 /// The numbers of rounds for which the room can be split.
-const SPLITS: [u32; 4] = [0, 10, 20, 40];
+const SPLIT_ROUNDS: [u32; 4] = [0, 10, 20, 40];
 
-/// The page's data.
+/// The state of the page.
 #[derive(Debug, Default)]
 pub struct CrowdWindow {
     /// The three rooms, with their results so far.
     pub job: Option<Job<Crowds>>,
 }
 
-/// The content of the page.
+/// The page. If it `is_still`, the rumor is shown at its end and does not play by itself.
 pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
     window: &CrowdWindow,
@@ -48,200 +48,289 @@ pub(crate) fn crowd_page(
     is_still: bool,
 ) -> Html {
     let job = window.job.as_ref();
-    let done = job.filter(|job| job.is_over());
-    let outcomes = done.map_or_else(Vec::new, |job| job.work.outcomes.clone());
-    let given = job.map(|job| job.work.given);
-    html! { <div class="crowds"><Experiment {dispatch} {given} {outcomes} {is_dark} {is_still} /></div> }
+    let finished_job = job.filter(|job| job.is_over());
+    let spreads = finished_job.map_or_else(Vec::new, |job| job.work.outcomes.clone());
+    let conditions = job.map(|job| job.work.given);
+    html! { <div class="crowds"><Experiment {dispatch} {conditions} {spreads} {is_dark} {is_still} /></div> }
 }
 
 #[derive(PartialEq, Properties)]
 struct ExperimentProps {
     dispatch: Callback<Action>,
     /// What happens in the rooms; `None` before the start.
-    given: Option<CrowdConditions>,
+    conditions: Option<CrowdConditions>,
     /// The results, once there are all three.
-    outcomes: Vec<Rc<CrowdSpread>>,
+    spreads: Vec<Rc<CrowdSpread>>,
     is_dark: bool,
     is_still: bool,
 }
 
+/// The index of the largest room among [`SIZES`].
+const LARGEST_ROOM: usize = SIZES.len() - 1;
+
+/// The spread of the rumor in one room.
+#[derive(Clone, PartialEq)]
+struct Room {
+    spread: Rc<CrowdSpread>,
+    /// The number of people who had heard after each round.
+    heard_by_round: Vec<u32>,
+}
+
+impl Room {
+    fn new(spread: &Rc<CrowdSpread>) -> Self {
+        Self {
+            spread: Rc::clone(spread),
+            heard_by_round: spread.heard(),
+        }
+    }
+
+    /// Returns the rooms before the first run: only the first person has the news.
+    fn all_before_start() -> Vec<Self> {
+        let before_start = |size| {
+            let mut spread = CrowdSpread::before(size);
+            spread.rounds[0] = 0;
+            Self::new(&Rc::new(spread))
+        };
+        SIZES.iter().map(before_start).collect()
+    }
+
+    fn population(&self) -> usize {
+        self.spread.rounds.len()
+    }
+
+    /// Returns the last round in which anyone heard.
+    fn last_round(&self) -> usize {
+        self.heard_by_round.len() - 1
+    }
+
+    /// Returns the number of people who have heard in the end.
+    fn reached(&self) -> u32 {
+        self.heard_by_round[self.last_round()]
+    }
+
+    /// Returns a sentence on how many have heard after a round, which may be later than this room's last.
+    fn progress_text(&self, round: usize) -> String {
+        let last_round = self.last_round();
+        let ending = if last_round < round {
+            format!(", the last in round {last_round}")
+        } else {
+            String::new()
+        };
+        format!(
+            "Round {round}: {} of {} have heard{ending}",
+            grouped(self.heard_by_round[round.min(last_round)].into()),
+            grouped(self.population() as u64)
+        )
+    }
+}
+
+/// The playback of the rumor, round by round.
+#[derive(Clone)]
+struct Playback {
+    /// The current round; it may be beyond the last.
+    round: UseStateHandle<usize>,
+    is_playing: UseStateHandle<bool>,
+    /// The rumor has been watched to its end at least once.
+    has_finished: bool,
+}
+
+/// Returns a playback that advances by a round every [`ROUND_MS`] while it plays, and stops at `last_round`.
+#[hook]
+fn use_playback(last_round: usize) -> Playback {
+    let has_finished = use_state_eq(|| false);
+    let playback = Playback {
+        round: use_state_eq(|| 0),
+        is_playing: use_state_eq(|| false),
+        has_finished: *has_finished,
+    };
+    let handles = playback.clone();
+    use_effect_with(
+        (*playback.round, *playback.is_playing, last_round),
+        move |&(round, is_playing, last_round)| {
+            let is_at_end = round >= last_round && last_round > 0;
+            if is_at_end {
+                handles.is_playing.set(false);
+                has_finished.set(true);
+            }
+            let advance = move || handles.round.set(round + 1);
+            let timer = (is_playing && !is_at_end).then(|| Timeout::new(ROUND_MS, advance));
+            move || drop(timer)
+        },
+    );
+    playback
+}
+
+/// The picture of a room with its playback, and beside it the question or the answer.
 #[component]
 fn Experiment(props: &ExperimentProps) -> Html {
-    let (dispatch, is_dark) = (&props.dispatch, &props.is_dark);
+    let (dispatch, is_dark) = (&props.dispatch, props.is_dark);
     let guess = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
-    let shown = use_state_eq(|| {
-        let before = |size| {
-            let mut room = CrowdSpread::before(size);
-            room.rounds[0] = 0;
-            Rc::new(room)
-        };
-        SIZES.iter().map(before).collect::<Vec<_>>()
-    });
-    let rooms = use_memo((*shown).clone(), |shown| {
-        let room = |outcome: &Rc<CrowdSpread>| (outcome.rounds.len(), outcome.heard());
-        shown.iter().map(room).collect::<Vec<_>>()
-    });
-    let last = rooms.iter().map(|(_, heard)| heard.len() - 1);
-    let last = last.max().unwrap_or(0);
-    let (now, is_playing) = (use_state_eq(|| 0_usize), use_state_eq(|| false));
-    // The answer is told once the rumor has been watched to its end.
-    let is_told = use_state_eq(|| false);
-    let (size, chosen) = (use_state_eq(|| SIZES.len() - 1), use_state_eq(|| None));
-    {
-        let (shown, now, is_playing) = (shown.clone(), now.clone(), is_playing.clone());
-        let (is_still, chosen) = (props.is_still, chosen.clone());
-        use_effect_with(props.outcomes.clone(), move |outcomes| {
-            if !outcomes.is_empty() {
-                shown.set(outcomes.clone());
-                chosen.set(None);
-                now.set(if is_still { usize::MAX } else { 0 });
-                is_playing.set(!is_still);
-            }
-        });
-    }
-    {
-        let (now, is_playing, is_told) = (now.clone(), is_playing.clone(), is_told.clone());
-        use_effect_with((*now, *is_playing, last), move |(at, plays, last)| {
-            let (at, is_over) = (*at, at >= last && *last > 0);
-            if is_over {
-                is_playing.set(false);
-                is_told.set(true);
-            }
-            let next = move || now.set(at + 1);
-            let next = (*plays && !is_over).then(|| Timeout::new(ROUND_MS, next));
-            move || drop(next)
-        });
-    }
-    let outcome = &shown[*size];
-    let (given, is_asked) = (props.given.unwrap_or_default(), props.given.is_some());
-    let round = (*now).min(last);
-    let is_waiting = is_asked && props.outcomes.is_empty();
-    let heard = |at: usize| {
-        let (_, heard) = &rooms[at];
-        heard[round.min(heard.len() - 1)]
-    };
+    let rooms = use_state_eq(Room::all_before_start);
+    let room_index = use_state_eq(|| LARGEST_ROOM);
+    let selected_node = use_state_eq(|| None);
     // The slider is as long as the slowest room needs.
-    let latest = match rooms[*size].1.len() - 1 {
-        latest if latest < round => format!(", the last in round {latest}"),
-        _ => String::new(),
-    };
-    let reading = format!(
-        "Round {round}: {} of {} have heard{latest}",
-        grouped(heard(*size).into()),
-        grouped(outcome.rounds.len() as u64)
+    let last_round = rooms.iter().map(Room::last_round).max().unwrap_or(0);
+    let playback = use_playback(last_round);
+    {
+        let (rooms, selected_node, playback) =
+            (rooms.clone(), selected_node.clone(), playback.clone());
+        let is_still = props.is_still;
+        use_effect_with(props.spreads.clone(), move |spreads| {
+            if !spreads.is_empty() {
+                rooms.set(spreads.iter().map(Room::new).collect());
+                selected_node.set(None);
+                playback.round.set(if is_still { usize::MAX } else { 0 });
+                playback.is_playing.set(!is_still);
+            }
+        });
+    }
+    let room = &rooms[*room_index];
+    let (conditions, has_started) = (
+        props.conditions.unwrap_or_default(),
+        props.conditions.is_some(),
     );
-    let sizes = SIZES.iter().enumerate().map(|(at, people)| {
-        let (size, chosen) = (size.clone(), chosen.clone());
-        let is_on = at == *size;
+    let is_simulating = has_started && props.spreads.is_empty();
+    let round = (*playback.round).min(last_round);
+    let progress_text = room.progress_text(round);
+    let size_buttons = SIZES.iter().enumerate().map(|(index, size)| {
+        let (room_index, selected_node) = (room_index.clone(), selected_node.clone());
+        let is_pressed = index == *room_index;
         let onclick = move |_: MouseEvent| {
-            size.set(at);
-            chosen.set(None);
+            room_index.set(index);
+            selected_node.set(None);
         };
         html! {
-            <button type="button" class="segment" aria-pressed={is_on.to_string()} {onclick}>
-                { grouped(people.nodes.into()) }
+            <button type="button" class="segment" aria-pressed={is_pressed.to_string()} {onclick}>
+                { grouped(size.nodes.into()) }
             </button>
         }
     });
-    let on_play = {
-        let (now, is_playing) = (now.clone(), is_playing.clone());
-        move |_: MouseEvent| {
-            if round == last {
-                now.set(0);
-            }
-            is_playing.set(!*is_playing);
-        }
-    };
-    let on_round = {
-        let (now, is_playing) = (now.clone(), is_playing.clone());
-        move |event: InputEvent| {
-            is_playing.set(false);
-            now.set(typed(&event).parse().unwrap_or(0));
-        }
-    };
-    let key = colours(outcome, round, &[], *is_dark).key().into_iter();
-    let key = key.map(
-        |(colour, is)| html! { <span><i style={format!("background: {colour}")} />{ is }</span> },
-    );
-    let choose = store(&chosen).reform(Some);
+    let legend = colours(&room.spread, round, &[], is_dark).key().into_iter();
+    let legend = legend.map(|(colour, meaning)| {
+        html! { <span><i style={format!("background: {colour}")} />{ meaning }</span> }
+    });
+    let on_select = store(&selected_node).reform(Some);
     html! {
         <>
             <div class="crowd-stage">
                 <div class="crowd-main">
-                    <Picture
-                        outcome={Rc::clone(outcome)}
-                        now={round}
-                        heard={rooms[*size].1.clone()}
+                    <CrowdPicture
+                        spread={Rc::clone(&room.spread)}
+                        {round}
+                        heard_by_round={room.heard_by_round.clone()}
                         {is_dark}
-                        chosen={*chosen}
-                        on_choice={choose.clone()}
+                        selected={*selected_node}
+                        on_select={on_select.clone()}
                     />
-                    <div class="crowd-time">
-                        <button
-                            type="button"
-                            class={classes!(is_asked.then_some("primary"))}
-                            disabled={last == 0}
-                            onclick={on_play}
-                        >
-                            { if *is_playing { "Pause" } else { "Play" } }
-                        </button>
-                        <input
-                            type="range"
-                            min="0"
-                            max={last.to_string()}
-                            value={round.to_string()}
-                            disabled={last == 0}
-                            aria-label="Round"
-                            aria-valuetext={reading.clone()}
-                            oninput={on_round}
-                        />
-                    </div>
-                    <p class="crowd-now" aria-hidden="true">{ for key }</p>
+                    { playback_controls(&playback, last_round, has_started, &progress_text) }
+                    <p class="crowd-now" aria-hidden="true">{ for legend }</p>
                 </div>
                 <div class="crowd-side">
-                    if is_asked {
-                        <p class="crowd-caption" aria-hidden="true">{ reading }</p>
-                        <div class="views" role="group" aria-label="Number of people in the picture">{ for sizes }</div>
-                        <svg
-                            class="chart"
-                            viewBox={format!("0 0 {} {}", CHART.0, CHART.1)}
-                            role="img"
-                            aria-label="The share of people who have heard, round by round, in the three rooms"
-                        >
-                            { shapes(&curves(&rooms, round)) }
-                        </svg>
+                    if has_started {
+                        <p class="crowd-caption" aria-hidden="true">{ progress_text }</p>
+                        <div class="views" role="group" aria-label="Number of people in the picture">
+                            { for size_buttons }
+                        </div>
+                        { spread_chart(&rooms, round) }
                     } else {
                         { question(dispatch, &guess) }
                     }
                     <div role="status" class="crowd-answer">
-                        if is_waiting {
+                        if is_simulating {
                             <p>{ "Simulating 100,000 people…" }</p>
-                        } else if *is_told {
-                            { answer(*guess, given, &rooms, shown[SIZES.len() - 1].goes_on) }
+                        } else if playback.has_finished {
+                            { answer(*guess, conditions, &rooms) }
                         }
                     </div>
-                    if let Some(node) = chosen.filter(|_| last > 0) {
-                        { card(outcome, node, round, &choose) }
-                    } else if last > 0 {
+                    if let Some(node) = selected_node.filter(|_| last_round > 0) {
+                        { person_card(&room.spread, node, round, &on_select) }
+                    } else if last_round > 0 {
                         <p class="note">
                             { "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }
                         </p>
                     }
-                    if *is_told { <h3>{ "What if…" }</h3>{ condition_controls(dispatch, given) } }
+                    if playback.has_finished { <h3>{ "What if…" }</h3>{ condition_controls(dispatch, conditions) } }
                 </div>
             </div>
-            if *is_told { { figures(&shown, &rooms) }{ commands(dispatch, given, *size) } }
+            if playback.has_finished { { results_table(&rooms) }{ room_commands(dispatch, conditions, *room_index) } }
         </>
+    }
+}
+
+/// The play button and the slider of rounds. Screen readers announce `progress_text` as the slider's value.
+fn playback_controls(
+    playback: &Playback,
+    last_round: usize,
+    is_primary: bool,
+    progress_text: &str,
+) -> Html {
+    let round = (*playback.round).min(last_round);
+    let onclick = {
+        let playback = playback.clone();
+        move |_: MouseEvent| {
+            if round == last_round {
+                playback.round.set(0);
+            }
+            playback.is_playing.set(!*playback.is_playing);
+        }
+    };
+    let oninput = {
+        let playback = playback.clone();
+        move |event: InputEvent| {
+            playback.is_playing.set(false);
+            playback.round.set(typed(&event).parse().unwrap_or(0));
+        }
+    };
+    html! {
+        <div class="crowd-time">
+            <button
+                type="button"
+                class={classes!(is_primary.then_some("primary"))}
+                disabled={last_round == 0}
+                {onclick}
+            >
+                { if *playback.is_playing { "Pause" } else { "Play" } }
+            </button>
+            <input
+                type="range"
+                min="0"
+                max={last_round.to_string()}
+                value={round.to_string()}
+                disabled={last_round == 0}
+                aria-label="Round"
+                aria-valuetext={progress_text.to_owned()}
+                {oninput}
+            />
+        </div>
+    }
+}
+
+/// The share of people who have heard, up to `round`, as a curve for each room.
+fn spread_chart(rooms: &[Room], round: usize) -> Html {
+    let (width, height) = CHART;
+    let series: Vec<_> = rooms
+        .iter()
+        .map(|room| (room.population(), room.heard_by_round.clone()))
+        .collect();
+    html! {
+        <svg
+            class="chart"
+            viewBox={format!("0 0 {width} {height}")}
+            role="img"
+            aria-label="The share of people who have heard, round by round, in the three rooms"
+        >
+            { shapes(&curves(&series, round)) }
+        </svg>
     }
 }
 
 /// The question, with the answers to choose from.
 fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) -> Html {
-    let guesses = GUESSES.iter().enumerate().map(|(at, text)| {
-        let is_on = **guess == Some(at);
-        let onclick = store_on_click(guess, Some(at));
-        html! { <button type="button" class="guess" aria-pressed={is_on.to_string()} {onclick}>{ *text }</button> }
+    let guesses = GUESSES.iter().enumerate().map(|(index, text)| {
+        let is_pressed = **guess == Some(index);
+        let onclick = store_on_click(guess, Some(index));
+        html! { <button type="button" class="guess" aria-pressed={is_pressed.to_string()} {onclick}>{ *text }</button> }
     });
     let start = CrowdAction::Begin(CrowdConditions::default());
     html! {
@@ -257,19 +346,14 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
     }
 }
 
-/// The answer to the question, and the idea by its name.
-fn answer(
-    guess: Option<usize>,
-    given: CrowdConditions,
-    rooms: &[(usize, Vec<u32>)],
-    goes_on: bool,
-) -> Html {
-    let rounds = |at: usize| rooms[at].1.len() - 1;
-    let (few, many) = (rounds(0), rounds(SIZES.len() - 1));
-    let reached = grouped(rooms[SIZES.len() - 1].1[many].into());
-    if given != CrowdConditions::default() {
-        let rounds = counted(many as u64, "round");
-        let said = if goes_on {
+/// The answer to the question, with the names of the ideas behind it; under other conditions, what the rumor did then.
+fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[Room]) -> Html {
+    let largest = &rooms[LARGEST_ROOM];
+    let (rounds_in_smallest, rounds_in_largest) = (rooms[0].last_round(), largest.last_round());
+    let reached = grouped(largest.reached().into());
+    if conditions != CrowdConditions::default() {
+        let rounds = counted(rounds_in_largest as u64, "round");
+        let sentence = if largest.spread.goes_on {
             format!(
                 "After {rounds} the rumor is still spreading. So far it has reached {reached} of 100,000 people."
             )
@@ -278,16 +362,23 @@ fn answer(
                 "Now the rumor lasts {rounds} among 100,000 people, and reaches {reached} of them."
             )
         };
-        return html! { <p>{ said }</p> };
+        return html! { <p>{ sentence }</p> };
     }
-    let guessed = match guess {
+    let guess_verdict = match guess {
         None => format!("About {}. ", GUESSES[0]),
         Some(0) => format!("Right: about {}. ", GUESSES[0]),
-        Some(at) => format!("You guessed {}; it is about {}. ", GUESSES[at], GUESSES[0]),
+        Some(index) => format!(
+            "You guessed {}; it is about {}. ",
+            GUESSES[index], GUESSES[0]
+        ),
     };
     html! {
         <>
-            <p><strong>{ format!("{guessed}It took {many} rounds instead of {few}.") }</strong></p>
+            <p>
+                <strong>
+                    { format!("{guess_verdict}It took {rounds_in_largest} rounds instead of {rounds_in_smallest}.") }
+                </strong>
+            </p>
             <p>
                 { format!("At first, each round triples those who know: exponential spread. Ten times as many people \
                     need only a few more rounds: logarithmic time. It reached {reached} of 100,000; \
@@ -299,22 +390,22 @@ fn answer(
 }
 
 /// The numbers of the three rooms.
-fn figures(shown: &[Rc<CrowdSpread>], rooms: &[(usize, Vec<u32>)]) -> Html {
-    let rows = shown.iter().zip(rooms).map(|(outcome, (nodes, heard))| {
-        let reached = heard[heard.len() - 1];
-        let each = |number: u64| format!("{:.1}", number as f64 / *nodes as f64);
+fn results_table(rooms: &[Room]) -> Html {
+    let rows = rooms.iter().map(|room| {
+        let (spread, population, reached) = (&room.spread, room.population(), room.reached());
+        let per_person = |number: u64| format!("{:.1}", number as f64 / population as f64);
         // Rounded down, so that 100% means everyone.
-        let tenths = u64::from(reached) * 1_000 / *nodes as u64;
-        let arrived = outcome.sent - outcome.lost;
+        let reached_permille = u64::from(reached) * 1_000 / population as u64;
+        let arrived = spread.sent - spread.lost;
         let repeats = arrived.saturating_sub(u64::from(reached) - 1);
         html! {
             <tr>
-                <th scope="row">{ grouped(*nodes as u64) }</th>
-                <td>{ outcome.goes_on.then_some("over ") }{ heard.len() - 1 }</td>
-                <td>{ format!("{}.{}%", tenths / 10, tenths % 10) }</td>
-                <td>{ each(outcome.sent) }</td>
-                <td>{ each(repeats) }</td>
-                <td>{ format!("{} B", outcome.bytes / *nodes as u64) }</td>
+                <th scope="row">{ grouped(population as u64) }</th>
+                <td>{ spread.goes_on.then_some("over ") }{ room.last_round() }</td>
+                <td>{ format!("{}.{}%", reached_permille / 10, reached_permille % 10) }</td>
+                <td>{ per_person(spread.sent) }</td>
+                <td>{ per_person(repeats) }</td>
+                <td>{ format!("{} B", spread.bytes / population as u64) }</td>
             </tr>
         }
     });
@@ -328,53 +419,62 @@ fn figures(shown: &[Rc<CrowdSpread>], rooms: &[(usize, Vec<u32>)]) -> Html {
 }
 
 /// The controls that change the rooms.
-fn condition_controls(dispatch: &Callback<Action>, given: CrowdConditions) -> Html {
-    let begin = |change: fn(&mut CrowdConditions, usize)| {
-        dispatch.reform(move |at| {
-            let mut given = given;
-            change(&mut given, at);
-            Action::Crowd(CrowdAction::Begin(given))
+fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) -> Html {
+    let restart_with = |change: fn(&mut CrowdConditions, usize)| {
+        dispatch.reform(move |index| {
+            let mut conditions = conditions;
+            change(&mut conditions, index);
+            Action::Crowd(CrowdAction::Begin(conditions))
         })
     };
     let fanouts = FANOUTS.map(|fanout| counted(fanout.into(), "other").into());
-    let losses = LOSSES.map(|loss| match loss {
+    let losses = LOSS_PERCENTS.map(|loss| match loss {
         0 => "none".into(),
         loss => format!("{loss}%").into(),
     });
-    let splits = SPLITS.map(|rounds| match rounds {
+    let splits = SPLIT_ROUNDS.map(|rounds| match rounds {
         0 => "no".into(),
         rounds => format!("for {rounds} rounds").into(),
     });
-    let other = CrowdConditions {
-        seed: given.seed + 1,
-        ..given
+    let with_next_seed = CrowdConditions {
+        seed: conditions.seed + 1,
+        ..conditions
     };
-    let on_fanout = begin(|given, at| given.fanout = FANOUTS[at]);
-    let on_loss = begin(|given, at| given.loss = LOSSES[at]);
-    let on_split = begin(|given, at| given.split = SPLITS[at]);
-    let crash = begin(|given, at| given.has_crash = at == 1);
+    let on_fanout = restart_with(|conditions, index| conditions.fanout = FANOUTS[index]);
+    let on_loss = restart_with(|conditions, index| conditions.loss = LOSS_PERCENTS[index]);
+    let on_split = restart_with(|conditions, index| conditions.split = SPLIT_ROUNDS[index]);
+    let on_crash = restart_with(|conditions, index| conditions.has_crash = index == 1);
+    let (fanout_index, loss_index) = (
+        index_of(FANOUTS, conditions.fanout),
+        index_of(LOSS_PERCENTS, conditions.loss),
+    );
+    let split_index = index_of(SPLIT_ROUNDS, conditions.split);
     html! {
         <div class="crowd-choices">
-            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), index_of(FANOUTS, given.fanout), on_fanout) }
-            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), index_of(LOSSES, given.loss), on_loss) }
-            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), index_of(SPLITS, given.split), on_split) }
-            { check("crowd-crash", "A tenth has crashed", given.has_crash, crash.reform(usize::from)) }
-            <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(other)))}>
+            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), fanout_index, on_fanout) }
+            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), loss_index, on_loss) }
+            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), split_index, on_split) }
+            { check("crowd-crash", "A tenth has crashed", conditions.has_crash, on_crash.reform(usize::from)) }
+            <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(with_next_seed)))}>
                 { "Pick others at random" }
             </button>
         </div>
     }
 }
 
-/// The commands of a room, and the way to open it.
-fn commands(dispatch: &Callback<Action>, given: CrowdConditions, size: usize) -> Html {
-    let room = &SIZES[size];
+/// The commands that set up a room, and a button that opens it if the page can hold it.
+fn room_commands(
+    dispatch: &Callback<Action>,
+    conditions: CrowdConditions,
+    room_index: usize,
+) -> Html {
+    let room = &SIZES[room_index];
     html! {
         <details>
             <summary>{ format!("Commands of the room of {}", grouped(room.nodes.into())) }</summary>
-            <pre>{ given.commands(room) }</pre>
+            <pre>{ conditions.commands(room) }</pre>
             if room.nodes <= NODES_MAX {
-                <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Open(size)))}>
+                <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Open(room_index)))}>
                     { "Open this run" }
                 </button>
             } else {
@@ -388,31 +488,36 @@ fn commands(dispatch: &Callback<Action>, given: CrowdConditions, size: usize) ->
 }
 
 /// What happened to a node, with the nodes that it heard from and told.
-fn card(outcome: &CrowdSpread, node: usize, now: usize, choose: &Callback<usize>) -> Html {
-    let name = |node: usize| {
-        let onclick = choose.reform(move |_: MouseEvent| node);
-        html! { <button type="button" class="small" {onclick}>{ outcome.person(node) }</button> }
+fn person_card(
+    spread: &CrowdSpread,
+    node: usize,
+    current_round: usize,
+    on_select: &Callback<usize>,
+) -> Html {
+    let name_button = |node: usize| {
+        let onclick = on_select.reform(move |_: MouseEvent| node);
+        html! { <button type="button" class="small" {onclick}>{ spread.person(node) }</button> }
     };
-    let (way, told) = (outcome.way(node), outcome.told_by(node));
-    let said = match outcome.rounds[node] {
+    let (route, recipients) = (spread.way(node), spread.told_by(node));
+    let history = match spread.rounds[node] {
         0 => "had the news first".to_owned(),
         DEAD => "had crashed".to_owned(),
         NEVER => "never heard: no message reached this one".to_owned(),
-        round if usize::from(round) > now => format!("will hear in round {round}"),
+        round if usize::from(round) > current_round => format!("will hear in round {round}"),
         round => format!("heard in round {round}"),
     };
     html! {
         <section class="crowd-card" aria-label="One person">
-            <p aria-live="polite"><strong>{ outcome.person(node) }</strong>{ format!(" {said}.") }</p>
-            if way.len() > 1 {
+            <p aria-live="polite"><strong>{ spread.person(node) }</strong>{ format!(" {history}.") }</p>
+            if route.len() > 1 {
                 <p>
                     { "The way of the news: " }
-                    { for way[1..].iter().rev().map(|node| html! { <>{ name(*node) }{ "→ " }</> }) }
-                    { outcome.person(node) }
+                    { for route[1..].iter().rev().map(|node| html! { <>{ name_button(*node) }{ "→ " }</> }) }
+                    { spread.person(node) }
                 </p>
             }
-            if !told.is_empty() {
-                <p>{ "Told first: " }{ for told.iter().map(|node| name(*node)) }</p>
+            if !recipients.is_empty() {
+                <p>{ "Told first: " }{ for recipients.iter().map(|node| name_button(*node)) }</p>
             }
         </section>
     }

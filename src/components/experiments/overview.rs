@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::sweep::EXAMPLE;
+use super::sweep::EXAMPLE_SWEEP;
 use crate::components::widgets::controls::{button, press_all};
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, TimeAction, View};
 
 /// The setting with which the example compares the run.
-const OTHER_RUN: &str = "loss 30%";
+const COMPARED_SETTING: &str = "loss 30%";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct OverviewProps {
@@ -17,39 +17,44 @@ pub(crate) struct OverviewProps {
     pub(crate) title: AttrValue,
 }
 
+/// The list of experiments.
 #[component]
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let dispatch = &props.dispatch;
-    let open = |class, label: &'static str, dialog| {
+    let dialog_button = |class, label: &'static str, dialog| {
         button(dispatch, class, label, Action::Dialog(Some(dialog)))
     };
     // The time shows the price of loss; the share of runs that converge in the end would hide it.
-    let sweep = [
-        SweepAction::Begin(EXAMPLE.to_owned()),
+    let sweep_actions = [
+        SweepAction::Begin(EXAMPLE_SWEEP.to_owned()),
         SweepAction::Show(Gauge::TIME),
     ]
     .map(Action::Sweep);
-    let compare = [
+    let compare_actions = [
         Action::View(View::Compare),
-        Action::Runs(RunAction::Vary(Side::Other, OTHER_RUN.to_owned())),
+        Action::Runs(RunAction::Vary(Side::Other, COMPARED_SETTING.to_owned())),
         Action::Time(TimeAction::Play),
     ];
     let experiments = [
         Experiment {
             title: "Sweep settings",
-            about: "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
-            example: "How much time does loss cost, and does a higher TTL win it back?",
+            description: "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
+            example_question: "How much time does loss cost, and does a higher TTL win it back?",
             buttons: vec![
-                html! { <button type="button" class="primary" onclick={press_all(dispatch, sweep)}>{ "Run this sweep" }</button> },
-                open("quiet", "Try many settings", Dialog::Sweep),
+                html! { <button type="button" class="primary" onclick={press_all(dispatch, sweep_actions)}>{ "Run this sweep" }</button> },
+                dialog_button("quiet", "Try many settings", Dialog::Sweep),
             ],
         },
         Experiment {
             title: "Compare two runs",
-            about: "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
-            example: "What changes if three messages in ten are lost?",
+            description: "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
+            example_question: "What changes if three messages in ten are lost?",
             buttons: vec![
-                html! { <button type="button" onclick={press_all(dispatch, compare)}>{ format!("Compare with {OTHER_RUN}") }</button> },
+                html! {
+                    <button type="button" onclick={press_all(dispatch, compare_actions)}>
+                        { format!("Compare with {COMPARED_SETTING}") }
+                    </button>
+                },
                 button(
                     dispatch,
                     "quiet",
@@ -60,21 +65,25 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         },
         Experiment {
             title: "Compare protocols",
-            about: "Lets every protocol spread the same news among forty people, or in your room once you have changed it.",
-            example: "Which is the fastest, and which needs the fewest messages?",
-            buttons: vec![open("", "Compare all protocols", Dialog::Contest)],
+            description: "Lets every protocol spread the same news among forty people, or in your room once you have changed it.",
+            example_question: "Which is the fastest, and which needs the fewest messages?",
+            buttons: vec![dialog_button("", "Compare all protocols", Dialog::Contest)],
         },
         Experiment {
             title: "Published results",
-            about: "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
-            example: "How many never hear a rumor, if its tellers lose interest?",
-            buttons: vec![open("", "Check against published results", Dialog::Papers)],
+            description: "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
+            example_question: "How many never hear a rumor, if its tellers lose interest?",
+            buttons: vec![dialog_button(
+                "",
+                "Check against published results",
+                Dialog::Papers,
+            )],
         },
         Experiment {
             title: "Find a bug",
-            about: "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
-            example: "Can infect and die miss a node?",
-            buttons: vec![open("", "Find a bug", Dialog::Bugs)],
+            description: "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
+            example_question: "Can infect and die miss a node?",
+            buttons: vec![dialog_button("", "Find a bug", Dialog::Bugs)],
         },
     ];
     html! {
@@ -93,9 +102,9 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
 /// An entry of the overview.
 struct Experiment {
     title: &'static str,
-    about: &'static str,
+    description: &'static str,
     /// The question that its first button answers.
-    example: &'static str,
+    example_question: &'static str,
     buttons: Vec<Html>,
 }
 
@@ -104,8 +113,8 @@ impl Experiment {
         html! {
             <li>
                 <h3>{ self.title }</h3>
-                <p>{ self.about }</p>
-                <p class="example">{ self.example }</p>
+                <p>{ self.description }</p>
+                <p class="example">{ self.example_question }</p>
                 <div>{ for self.buttons }</div>
             </li>
         }

@@ -11,27 +11,27 @@ use crate::experiments::lab::published::{Cell, Row, TABLES};
 use crate::experiments::papers::{Papers, RUNS};
 use crate::page::action::{Action, PapersAction};
 
-/// The content of the page.
+/// The page: the choice of a published table, the progress, and our results beside the printed ones.
 pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
     let papers = &job.work;
     let table = papers.published();
     let titles = TABLES.iter().map(|table| table.title.into()).collect();
     let on_table = dispatch.reform(|table| Action::Papers(PapersAction::Choose(table)));
-    let (done, whole) = papers.progress();
+    let (done, total) = papers.progress();
     let measures = table.rows.first().map_or(&[][..], |row| row.cells);
     let headings = measures.iter().map(|cell| {
         let measure = measure_called(cell.measure);
         html! { <th scope="col" title={measure.is}>{ measure.brief }</th> }
     });
-    let rows = table.rows.iter().enumerate().map(|(at, row)| {
+    let rows = table.rows.iter().enumerate().map(|(row_index, row)| {
         let cells = row.cells.iter();
         html! {
-            <tr key={at}>
+            <tr key={row_index}>
                 <th scope="row">
-                    { setting(row) }
-                    { button(dispatch, "", "Open one run", Action::Papers(PapersAction::Open(at))) }
+                    { setting_label(row) }
+                    { button(dispatch, "", "Open one run", Action::Papers(PapersAction::Open(row_index))) }
                 </th>
-                { for cells.map(|cell| result_cell(cell, &papers.found(at, cell))) }
+                { for cells.map(|cell| result_cell(cell, &papers.found(row_index, cell))) }
             </tr>
         }
     });
@@ -40,16 +40,16 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
             { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
-                if done < whole {
-                    { stop_or_continue(dispatch, job.is_running, |goes| Action::Papers(PapersAction::Run(goes))) }
+                if done < total {
+                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Papers(PapersAction::Run(should_run))) }
                 }
                 <span
                     role="status"
                 >
-                    { progress(job, done, whole) }
+                    { progress_text(job, done, total) }
                 </span>
             </p>
-            { conclusion((done == whole).then(|| verdict(papers))) }
+            { conclusion((done == total).then(|| verdict(papers))) }
             <table>
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
                 <tbody>{ for rows }</tbody>
@@ -61,60 +61,63 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
     }
 }
 
-/// Says how many of our results agree with the exact model of the paper.
+/// Returns a sentence on how many of our results agree with the paper's exact model.
 fn verdict(papers: &Papers) -> String {
     let rows = papers.published().rows.iter().enumerate();
-    let cells = rows.flat_map(|(at, row)| row.cells.iter().map(move |cell| (at, cell)));
-    let all = cells.clone().count();
+    let cells =
+        rows.flat_map(|(row_index, row)| row.cells.iter().map(move |cell| (row_index, cell)));
+    let total = cells.clone().count();
     match cells
-        .filter(|(at, cell)| papers.found(*at, cell).agrees(&cell.truth) == Some(true))
+        .filter(|(row_index, cell)| {
+            papers.found(*row_index, cell).agrees(&cell.truth) == Some(true)
+        })
         .count()
     {
-        agreeing if agreeing == all => format!(
-            "Our protocols behave as the paper's model predicts: {all} of {all} results agree with it."
+        agreeing if agreeing == total => format!(
+            "Our protocols behave as the paper's model predicts: {total} of {total} results agree with it."
         ),
         agreeing => format!(
-            "Only {agreeing} of {all} results agree with the paper's model; the others have no tick."
+            "Only {agreeing} of {total} results agree with the paper's model; the others have no tick."
         ),
     }
 }
 
 /// Returns the setting of a row: `k = 1`.
-fn setting(row: &Row) -> String {
-    let set = row
+fn setting_label(row: &Row) -> String {
+    let assignments = row
         .set
         .iter()
         .map(|(name, value)| match value.parse::<u32>() {
             Ok(_) => format!("{name} = {value}"),
             Err(_) => (*value).to_owned(),
         });
-    let set: Vec<String> = set.collect();
-    if set.is_empty() {
+    let assignments: Vec<String> = assignments.collect();
+    if assignments.is_empty() {
         "1000 nodes".to_owned()
     } else {
-        set.join(", ")
+        assignments.join(", ")
     }
 }
 
 /// Returns a cell with our result, its verdict, and the printed result.
-fn result_cell(cell: &Cell, found: &Estimate) -> Html {
-    let (class, mark, says) = match found.agrees(&cell.truth) {
+fn result_cell(cell: &Cell, estimate: &Estimate) -> Html {
+    let (class, mark, verdict_text) = match estimate.agrees(&cell.truth) {
         None => ("early", "", "not enough runs yet"),
         Some(true) => ("agrees", "✓", "agrees"),
         Some(false) => ("differs", "✗", "differs"),
     };
-    let exact = format!(
-        "{says}; the exact value is {}",
-        digits(cell.truth.mean, cell)
+    let tooltip = format!(
+        "{verdict_text}; the exact value is {}",
+        format_result(cell.truth.mean, cell)
     );
     html! {
-        <td {class} title={exact}>
-            if found.count > 0 {
-                <strong>{ digits(found.mean, cell) }</strong>
+        <td {class} title={tooltip}>
+            if estimate.count > 0 {
+                <strong>{ format_result(estimate.mean, cell) }</strong>
                 { " " }
                 <span aria-hidden="true">{ mark }</span>
-                <span class="unseen">{ says }</span>
-                <small>{ format!("± {}", digits(found.error(), cell)) }</small>
+                <span class="unseen">{ verdict_text }</span>
+                <small>{ format!("± {}", format_result(estimate.error(), cell)) }</small>
             } else {
                 <strong>{ "…" }</strong>
                 <small>{ "not yet run" }</small>
@@ -125,36 +128,41 @@ fn result_cell(cell: &Cell, found: &Estimate) -> Html {
 }
 
 /// Formats a number with as many digits as the mean of this many trials justifies.
-fn digits(number: f64, cell: &Cell) -> String {
-    let places = match cell.truth.deviation {
-        wide if wide > 0.5 => 2,
-        wide if wide > 0.005 => 4,
-        wide if wide > 0.0005 => 5,
+fn format_result(number: f64, cell: &Cell) -> String {
+    let decimals = match cell.truth.deviation {
+        deviation if deviation > 0.5 => 2,
+        deviation if deviation > 0.005 => 4,
+        deviation if deviation > 0.0005 => 5,
         _ => 6,
     };
-    format!("{number:.places$}")
+    format!("{number:.decimals$}")
 }
 
-/// Says how many runs are done, and whether any has found a bug in Watercooler.
-fn progress(job: &Job<Papers>, done: u64, whole: u64) -> String {
-    let faults = match job.work.violations() {
+/// Returns a sentence on how many runs are done, and whether any has found a bug in Watercooler.
+fn progress_text(job: &Job<Papers>, done: u64, total: u64) -> String {
+    let bug_warning = match job.work.violations() {
         0 => "",
         _ => " A consistency check failed: this is a bug in Watercooler.",
     };
-    if done == whole {
-        return format!("All {whole} runs are done.{faults}");
+    if done == total {
+        return format!("All {total} runs are done.{bug_warning}");
     }
-    let left = time_left(job.is_running, job.spent_ms, done, whole);
-    format!("{done} of {whole} runs{left}.{faults}")
+    let estimate = time_left_clause(job.is_running, job.spent_ms, done, total);
+    format!("{done} of {total} runs{estimate}.{bug_warning}")
 }
 
-/// Returns the estimated time until all runs are done, to follow the count; empty while the job is stopped, or there are too few to tell.
-pub(super) fn time_left(is_running: bool, spent_ms: f64, done: u64, whole: u64) -> String {
-    const FEW: u64 = 5;
-    let left = spent_ms / done.max(1) as f64 * (whole - done) as f64 / 1e3;
-    match left {
-        _ if !is_running || done < FEW => String::new(),
-        left if left < 90.0 => format!(", about {left:.0} s left"),
-        left => format!(", about {:.0} minutes left", left / 60.0),
+/// Returns the estimated time until all runs are done, as a clause that begins with a comma. It is empty while the job is stopped, or too
+/// few runs are done.
+pub(super) fn time_left_clause(is_running: bool, spent_ms: f64, done: u64, total: u64) -> String {
+    /// The fewest finished runs that an estimate is based on.
+    const SAMPLES_MIN: u64 = 5;
+    if !is_running || done < SAMPLES_MIN {
+        return String::new();
+    }
+    let seconds_left = spent_ms / done as f64 * (total - done) as f64 / 1e3;
+    if seconds_left < 90.0 {
+        format!(", about {seconds_left:.0} s left")
+    } else {
+        format!(", about {:.0} minutes left", seconds_left / 60.0)
     }
 }

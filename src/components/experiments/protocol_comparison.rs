@@ -7,39 +7,46 @@ use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
 use crate::components::widgets::shapes::shapes;
-use crate::display::chart::protocol_comparison::{Mark, contest as plot};
+use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
 use crate::experiments::job::Job;
 use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
 
 /// The size of the plot's coordinate system; the plot is scaled to fit the page.
-const SIZE: (f64, f64) = (560.0, 280.0);
+const PLOT_SIZE: (f64, f64) = (560.0, 280.0);
 
-/// The content of the page.
-pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolComparison>) -> Html {
-    let entrants = contest.work.entrants();
-    let done = entrants
+/// The page: the progress, a plot of messages against time, and a table with a row for each protocol.
+pub(crate) fn protocol_comparison_page(
+    dispatch: &Callback<Action>,
+    job: &Job<ProtocolComparison>,
+) -> Html {
+    let candidates = job.work.entrants();
+    let finished = candidates
         .iter()
-        .filter_map(|entrant| Some((entrant, entrant.figures?)));
-    let marks: Vec<Mark> = done
-        .map(|(entrant, figures)| Mark {
-            name: entrant.choice.about().name,
-            all_after: figures.all_after,
-            messages: figures.messages,
+        .filter_map(|candidate| Some((candidate, candidate.figures?)));
+    let marks: Vec<Mark> = finished
+        .map(|(candidate, metrics)| Mark {
+            name: candidate.choice.about().name,
+            all_after: metrics.all_after,
+            messages: metrics.messages,
         })
         .collect();
-    let progress = if marks.len() == entrants.len() {
+    let progress = if marks.len() == candidates.len() {
         "Every protocol has run.".to_owned()
     } else {
-        format!("{} of {} protocols have run.", marks.len(), entrants.len())
+        format!(
+            "{} of {} protocols have run.",
+            marks.len(),
+            candidates.len()
+        )
     };
-    let words = marks.iter().map(|mark| {
-        let after = time_until_all_heard(mark.all_after);
-        format!("{}: {after}, {} messages", mark.name, mark.messages)
+    let plot_description = marks.iter().map(|mark| {
+        let duration = time_until_all_heard(mark.all_after);
+        format!("{}: {duration}, {} messages", mark.name, mark.messages)
     });
-    let words = words.collect::<Vec<_>>().join("; ");
-    let rows = entrants.iter().enumerate();
-    let (width, height) = SIZE;
+    let plot_description = plot_description.collect::<Vec<_>>().join("; ");
+    let rows = candidates.iter().enumerate();
+    let (width, height) = PLOT_SIZE;
     html! {
         <div class="papers contest">
             <p>
@@ -47,8 +54,8 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                    one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
             </p>
             <p class="option">
-                if marks.len() < entrants.len() {
-                    { stop_or_continue(dispatch, contest.is_running, |goes| Action::Contest(ContestAction::Run(goes))) }
+                if marks.len() < candidates.len() {
+                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -56,14 +63,14 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                     { progress }
                 </span>
             </p>
-            { conclusion(contest.work.conclusion()) }
+            { conclusion(job.work.conclusion()) }
             <svg
                 class="chart-drawing"
                 viewBox={format!("0 0 {width} {height}")}
                 role="img"
-                aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {words}")}
+                aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {plot_description}")}
             >
-                { shapes(&plot(&marks, SIZE)) }
+                { shapes(&comparison_plot(&marks, PLOT_SIZE)) }
             </svg>
             <p class="axes"><small>{ "Low and to the left is best." }</small></p>
             <div class="wide">
@@ -100,7 +107,7 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
                             </th>
                         </tr>
                     </thead>
-                    <tbody>{ for rows.map(|(at, entrant)| row(dispatch, at, entrant)) }</tbody>
+                    <tbody>{ for rows.map(|(index, candidate)| protocol_row(dispatch, index, candidate)) }</tbody>
                 </table>
             </div>
             { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
@@ -111,15 +118,15 @@ pub(crate) fn contest_page(dispatch: &Callback<Action>, contest: &Job<ProtocolCo
 }
 
 /// The table row of a protocol, with the button that compares the run with it.
-fn row(dispatch: &Callback<Action>, at: usize, entrant: &Candidate) -> Html {
-    let name = entrant.choice.about().name;
-    let cells = entrant.figures.map_or_else(
+fn protocol_row(dispatch: &Callback<Action>, index: usize, candidate: &Candidate) -> Html {
+    let name = candidate.choice.about().name;
+    let cells = candidate.figures.map_or_else(
         || vec!["…".to_owned()],
-        |figures| cells(&figures, entrant.was_stopped),
+        |metrics| metric_cells(&metrics, candidate.was_stopped),
     );
     html! {
-        <tr key={at}>
-            <th scope="row">{ button(dispatch, "", name, Action::Contest(ContestAction::Open(at))) }</th>
+        <tr key={index}>
+            <th scope="row">{ button(dispatch, "", name, Action::Contest(ContestAction::Open(index))) }</th>
             { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
         </tr>
     }
@@ -130,26 +137,26 @@ fn time_until_all_heard(all_after: Option<Span>) -> String {
     all_after.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
 }
 
-/// Formats the figures of a protocol, one for each column.
-fn cells(figures: &RumorMetrics, was_stopped: bool) -> Vec<String> {
-    let all_after = match (figures.all_after, was_stopped) {
+/// Formats the metrics of a protocol, one for each column.
+fn metric_cells(metrics: &RumorMetrics, was_stopped: bool) -> Vec<String> {
+    let all_after = match (metrics.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
         (all_after, _) => time_until_all_heard(all_after),
     };
-    let [half, most, _] = figures
+    let [median, percentile_90, _] = metrics
         .arrivals
         .map(|span| format!("{:.1}", span.as_micros() as f64 / 1e6));
     vec![
         all_after,
-        format!("{half}, {most} s"),
-        match figures.missing {
+        format!("{median}, {percentile_90} s"),
+        match metrics.missing {
             0 => "nobody".to_owned(),
-            missing => format!("{missing} of {}", figures.up),
+            missing => format!("{missing} of {}", metrics.up),
         },
-        figures.messages.to_string(),
-        figures.control.to_string(),
-        format!("{:.1}", figures.redundancy),
-        figures.hops.to_string(),
-        format!("{:.1}×", figures.busiest),
+        metrics.messages.to_string(),
+        metrics.control.to_string(),
+        format!("{:.1}", metrics.redundancy),
+        metrics.hops.to_string(),
+        format!("{:.1}×", metrics.busiest),
     ]
 }

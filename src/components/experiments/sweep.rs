@@ -3,25 +3,29 @@
 use yew::prelude::*;
 
 use super::conclusion;
-use super::papers::time_left;
+use super::papers::time_left_clause;
 use crate::base::english::{capital, counted};
 use crate::command::between;
 use crate::components::widgets::controls::{button, choice, press, small, stop_or_continue};
 use crate::components::widgets::handlers::{on_submit, value_of};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
-use crate::display::chart::sweep::{SweepPoint, sweep as plot, up_to};
+use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
 use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
 use crate::page::action::{Action, FileKind, SweepAction};
 
 /// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.
-const SIZE: (f64, f64) = (520.0, 200.0);
+const PLOT_WIDTH_MAX: f64 = 520.0;
+const PLOT_HEIGHT: f64 = 200.0;
+
+/// The strongest shading of a cell, which leaves its text readable.
+const HEAT_MAX_PERCENT: f64 = 45.0;
 
 /// The sweep that Experiments offers, and that the form has at first.
-pub(super) const EXAMPLE: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20";
+pub(super) const EXAMPLE_SWEEP: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20";
 
-/// The page's data.
+/// The state of the page.
 #[derive(Debug)]
 pub struct SweepWindow {
     /// The settings to vary, as written after the word `sweep`.
@@ -32,18 +36,18 @@ pub struct SweepWindow {
     pub job: Option<Job<SweepJob>>,
     /// The address of a link to the sweep.
     pub address: String,
-    /// Repeats the sweep with ever smaller steps until the limit is found.
+    /// Whether the sweep is repeated with ever smaller steps until the limit is found.
     pub finds: bool,
     /// The result on display.
     pub outcome: Gauge,
-    /// The run it belongs to, and that run's number of commands.
+    /// The id of the run that the sweep is based on, and that run's number of commands.
     pub of: (u32, usize),
 }
 
 impl Default for SweepWindow {
     fn default() -> Self {
         Self {
-            text: EXAMPLE.to_owned(),
+            text: EXAMPLE_SWEEP.to_owned(),
             trouble: None,
             job: None,
             finds: false,
@@ -54,7 +58,7 @@ impl Default for SweepWindow {
     }
 }
 
-/// The content of the page.
+/// The page: the form for the settings to vary, and the results.
 pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
     html! {
         <div class="papers sweep">
@@ -63,11 +67,11 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> H
                    A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }
             </p>
             <SweepForm {dispatch} text={window.text.clone()} />
-            if let Some(trouble) = &window.trouble {
-                <p class="trouble" role="alert">{ format!("{}.", capital(trouble)) }</p>
+            if let Some(error) = &window.trouble {
+                <p class="trouble" role="alert">{ format!("{}.", capital(error)) }</p>
             }
             if let Some(job) = &window.job {
-                { results(dispatch, window, job) }
+                { sweep_results(dispatch, window, job) }
             }
             { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
                 loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
@@ -82,6 +86,7 @@ struct SweepFormProps {
     text: String,
 }
 
+/// The field for the settings to vary, and the button that runs the sweep.
 #[component]
 fn SweepForm(props: &SweepFormProps) -> Html {
     let field = use_node_ref();
@@ -106,42 +111,45 @@ fn SweepForm(props: &SweepFormProps) -> Html {
 }
 
 /// The progress of a sweep, its conclusion, its curve and its table.
-fn results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
+fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
     let job = &sweep.work;
-    let (done, all) = job.progress();
+    let (done, total) = job.progress();
     let gauges = job.gauges();
-    let names = gauges.iter().map(|gauge| gauge.about().0.into());
+    let names = gauges.iter().map(|gauge| gauge_name(*gauge).into());
     let names: Vec<AttrValue> = names.collect();
-    let place = gauges.iter().position(|gauge| *gauge == window.outcome);
-    let shown = place.map_or(Gauge::Share, |place| gauges[place]);
-    let on_outcome = dispatch.reform(move |at: usize| Action::Sweep(SweepAction::Show(gauges[at])));
-    let said = match &job.trouble {
-        Some(trouble) => format!("{}.", capital(trouble)),
-        None if done == all => format!("All {} are done.", counted(all, "run")),
+    let selected_index = gauges.iter().position(|gauge| *gauge == window.outcome);
+    let gauge = selected_index.map_or(Gauge::Share, |selected_index| gauges[selected_index]);
+    let on_gauge =
+        dispatch.reform(move |index: usize| Action::Sweep(SweepAction::Show(gauges[index])));
+    let status = match &job.trouble {
+        Some(error) => format!("{}.", capital(error)),
+        None if done == total => format!("All {} are done.", counted(total, "run")),
         None => {
-            let left = time_left(sweep.is_running, sweep.spent_ms, done, all);
-            format!("{done} of {} are done{left}.", counted(all, "run"))
+            let estimate = time_left_clause(sweep.is_running, sweep.spent_ms, done, total);
+            format!("{done} of {} are done{estimate}.", counted(total, "run"))
         }
     };
     let axes = &job.grid.sweep().axes;
     html! {
         <>
             <p class="option">
-                if done < all && job.trouble.is_none() {
-                    { stop_or_continue(dispatch, sweep.is_running, |goes| Action::Sweep(SweepAction::Run(goes))) }
+                if done < total && job.trouble.is_none() {
+                    { stop_or_continue(dispatch, sweep.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
                 }
                 <span
                     role="status"
                 >
-                    { said }
+                    { status }
                 </span>
             </p>
-            { conclusion(job.conclusion(shown)) }
-            { choice("outcome", "field", "Show", names, place.unwrap_or(0), on_outcome) }
-            if let [axis] = &axes[..] { { curve(axis.name, shown, job) } }
-            if let Some((one, other)) = job.limit() { { limit(dispatch, job, one, other) } }
-            if let Some(why) = job.why_no_contrast().filter(|_| shown == Gauge::Share) {
-                <p class="contrast">{ format!("{}.", capital(&why)) }</p>
+            { conclusion(job.conclusion(gauge)) }
+            { choice("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
+            if let [axis] = &axes[..] { { sweep_curve(axis.name, gauge, job) } }
+            if let Some((first_value, second_value)) = job.limit() {
+                { limit_note(dispatch, job, first_value, second_value) }
+            }
+            if let Some(reason) = job.why_no_contrast().filter(|_| gauge == Gauge::Share) {
+                <p class="contrast">{ format!("{}.", capital(&reason)) }</p>
             }
             if job.refused() > 0 {
                 <p class="note">
@@ -149,24 +157,31 @@ fn results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJ
                         counted.", counted(job.refused(), "run")) }
                 </p>
             }
-            { table(dispatch, shown, job) }
-            <p class="option">
+            { heat_table(dispatch, gauge, job) }
+            <p
+                class="option"
+            >
                 <button type="button" onclick={press(dispatch, Action::Copy(window.address.clone()))}>
                     { "Copy link" }
                 </button>
                 if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
             </p>
-            <p class="note">{ how_to_read(shown) }</p>
+            <p class="note">{ how_to_read(gauge) }</p>
         </>
     }
 }
 
 /// The two values between which the limit is, with a button that finds it more precisely.
-fn limit(dispatch: &Callback<Action>, job: &SweepJob, one: &str, other: &str) -> Html {
+fn limit_note(
+    dispatch: &Callback<Action>,
+    job: &SweepJob,
+    first_value: &str,
+    second_value: &str,
+) -> Html {
     let sweep = job.grid.sweep();
     let name = sweep.axes[0].name;
     let is_found = job.closer().is_none();
-    let more = if is_found && between(one, other).is_some() {
+    let precision_note = if is_found && between(first_value, second_value).is_some() {
         format!(
             " {} cannot narrow it down further; more might.",
             counted(sweep.seeds.into(), "seed")
@@ -177,107 +192,117 @@ fn limit(dispatch: &Callback<Action>, job: &SweepJob, one: &str, other: &str) ->
     html! {
         <p class="option">
             <span>
-                { format!("The limit is between {name} {one} and {other}: only on one side of it do at least {:.0}% of \
-                    the runs reach agreement.{more}", SAFE * 100.0) }
+                { format!("The limit is between {name} {first_value} and {second_value}: only on one side of it do at least {:.0}% of \
+                    the runs reach agreement.{precision_note}", SAFE * 100.0) }
             </span>
             if !is_found { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
         </p>
     }
 }
 
-/// Explains the numbers in a cell.
-fn how_to_read(shown: Gauge) -> String {
-    let numbers = match shown {
+fn gauge_name(gauge: Gauge) -> &'static str {
+    let (name, _) = gauge.about();
+    name
+}
+
+/// Returns the explanation of the numbers in a cell.
+fn how_to_read(gauge: Gauge) -> String {
+    let cell_legend = match gauge {
         Gauge::Share => "The smaller numbers are the 95% confidence interval.",
         Gauge::Measure(_) => {
             "The large number is the median of all runs that have a value; below it are the 90th and 99th percentiles."
         }
     };
-    let about = capital(shown.about().1);
+    let (_, meaning) = gauge.about();
+    let meaning = capital(meaning);
     format!(
-        "{about}. {numbers} Press a cell to open one of its runs: one that did not converge, if there is one."
+        "{meaning}. {cell_legend} Press a cell to open one of its runs: one that did not converge, if there is one."
     )
 }
 
 /// The results as a curve, if a single setting is varied.
-fn curve(varied: &'static str, shown: Gauge, job: &SweepJob) -> Html {
-    let value = |at| job.grid.values(at).next().unwrap_or("");
+fn sweep_curve(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html {
+    let value_at = |index| job.grid.values(index).next().unwrap_or("");
     let points = job.points().iter().zip(0..);
-    let tried = points.map(|(point, at)| (value(at).to_owned(), shown.drawn(point)));
-    html! { <Curve {varied} {shown} tried={tried.collect::<Vec<_>>()} /> }
+    let results_by_value =
+        points.map(|(point, index)| (value_at(index).to_owned(), gauge.drawn(point)));
+    html! { <Curve {setting_name} {gauge} results_by_value={results_by_value.collect::<Vec<_>>()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct CurveProps {
-    varied: &'static str,
-    shown: Gauge,
-    tried: Vec<(String, Option<[f64; 3]>)>,
+    /// The name of the varied setting.
+    setting_name: &'static str,
+    gauge: Gauge,
+    /// Each value of the setting, with the lower end, the middle and the upper end of its results, if it has any.
+    results_by_value: Vec<(String, Option<[f64; 3]>)>,
 }
 
+/// The plot of the results against the varied setting.
 #[component]
 fn Curve(props: &CurveProps) -> Html {
-    let (varied, shown, figure) = (props.varied, props.shown, use_node_ref());
+    let (setting_name, gauge, figure) = (props.setting_name, props.gauge, use_node_ref());
     let width = match use_size(&figure) {
-        (0.0, _) => SIZE.0,
-        (width, _) => width.min(SIZE.0),
+        (0.0, _) => PLOT_WIDTH_MAX,
+        (width, _) => width.min(PLOT_WIDTH_MAX),
     };
-    let size @ (_, height) = (width, SIZE.1);
-    let tried = props
-        .tried
+    let size @ (_, height) = (width, PLOT_HEIGHT);
+    let results_by_value = props
+        .results_by_value
         .iter()
         .map(|(value, numbers)| (&**value, *numbers));
-    let tried: Vec<SweepPoint<'_>> = tried.collect();
-    let (name, write) = (shown.about().0, |number| shown.write(number));
-    let (drawing, line, band) = match shown {
+    let results_by_value: Vec<SweepPoint<'_>> = results_by_value.collect();
+    let (name, format_value) = (gauge_name(gauge), |number| gauge.write(number));
+    let (drawing, line_label, band_label) = match gauge {
         Gauge::Share => (
-            up_to(1.0, &tried, &write, size),
+            up_to(1.0, &results_by_value, &format_value, size),
             name,
             "95% confidence interval",
         ),
         Gauge::Measure(_) => (
-            plot(&tried, &write, size),
+            sweep_plot(&results_by_value, &format_value, size),
             "Median",
             "Up to the 99th percentile",
         ),
     };
     html! {
         <figure ref={figure}>
-            <p><span class="chart-key">{ line }</span><span class="chart-key seeds">{ band }</span></p>
+            <p><span class="chart-key">{ line_label }</span><span class="chart-key seeds">{ band_label }</span></p>
             <svg
                 class="chart-drawing"
                 viewBox={format!("0 0 {width} {height}")}
                 role="img"
-                aria-label={format!("{name}, by {varied}; the table below has the same numbers")}
+                aria-label={format!("{name}, by {setting_name}; the table below has the same numbers")}
             >
                 { shapes(&drawing) }
             </svg>
-            <p>{ varied }</p>
+            <p>{ setting_name }</p>
         </figure>
     }
 }
 
 /// The results as a grid: the last varied setting from left to right, all combinations of the others from top to bottom.
-fn table(dispatch: &Callback<Action>, shown: Gauge, job: &SweepJob) -> Html {
+fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, job: &SweepJob) -> Html {
     let sweep = job.grid.sweep();
-    let Some((across, down)) = sweep.axes.split_last() else {
+    let Some((column_axis, row_axes)) = sweep.axes.split_last() else {
         return Html::default();
     };
-    let width = across.values.len();
-    let values = job.points().iter().filter_map(|point| shown.drawn(point));
-    let most = values.map(|[_, middle, _]| middle).fold(0.0, f64::max);
-    let corner: Vec<&str> = down.iter().map(|axis| axis.name).collect();
-    let heads = across.values.iter().map(|value| {
+    let column_count = column_axis.values.len();
+    let values = job.points().iter().filter_map(|point| gauge.drawn(point));
+    let largest_value = values.map(|[_, middle, _]| middle).fold(0.0, f64::max);
+    let row_axis_names: Vec<&str> = row_axes.iter().map(|axis| axis.name).collect();
+    let column_headers = column_axis.values.iter().map(|value| {
         html! { <th scope="col">{ &value.text }</th> }
     });
-    let rows = job.points().chunks(width).zip(0_u64..).map(|(points, row)| {
-        let first = row * width as u64;
-        let name: Vec<&str> = job.grid.values(first).take(down.len()).collect();
-        let cells = points.iter().zip(first..).map(|(point, at)| {
-            cell(dispatch, shown, point, (at, &job.grid.called(at)), most)
+    let rows = job.points().chunks(column_count).zip(0_u64..).map(|(points, row)| {
+        let first_index = row * column_count as u64;
+        let row_values: Vec<&str> = job.grid.values(first_index).take(row_axes.len()).collect();
+        let cells = points.iter().zip(first_index..).map(|(point, index)| {
+            heat_cell(dispatch, gauge, point, index, &job.grid.called(index), largest_value)
         });
         html! {
             <tr key={row.to_string()}>
-                <th scope="row">{ if down.is_empty() { String::new() } else { name.join(", ") } }</th>
+                <th scope="row">{ if row_axes.is_empty() { String::new() } else { row_values.join(", ") } }</th>
                 { for cells }
             </tr>
         }
@@ -286,8 +311,8 @@ fn table(dispatch: &Callback<Action>, shown: Gauge, job: &SweepJob) -> Html {
         <div class="wide">
             <table class="heat">
                 <thead>
-                    <tr><td /><th scope="colgroup" colspan={width.to_string()}>{ across.name }</th></tr>
-                    <tr><th scope="col">{ corner.join(", ") }</th>{ for heads }</tr>
+                    <tr><td /><th scope="colgroup" colspan={column_count.to_string()}>{ column_axis.name }</th></tr>
+                    <tr><th scope="col">{ row_axis_names.join(", ") }</th>{ for column_headers }</tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
             </table>
@@ -295,39 +320,40 @@ fn table(dispatch: &Callback<Action>, shown: Gauge, job: &SweepJob) -> Html {
     }
 }
 
-/// The results of a point, shaded by their size relative to `most`, as a button that opens one of its runs.
-fn cell(
+/// The results of a point, shaded by their size relative to `largest_value`, as a button that opens one of its runs.
+fn heat_cell(
     dispatch: &Callback<Action>,
-    shown: Gauge,
+    gauge: Gauge,
     point: &GridPoint,
-    (at, called): (u64, &str),
-    most: f64,
+    index: u64,
+    settings_label: &str,
+    largest_value: f64,
 ) -> Html {
-    let Some(numbers) = shown.of(point) else {
-        let said = match (point.runs, point.refused) {
+    let Some(numbers) = gauge.of(point) else {
+        let placeholder = match (point.runs, point.refused) {
             (0, 0) => "…",
             (0, _) => "not counted",
             _ => "never",
         };
-        return html! { <td class="early">{ said }</td> };
+        return html! { <td class="early">{ placeholder }</td> };
     };
-    let [first, second, third] = numbers.map(|number| shown.write(number));
-    let (large, little, heat) = match shown {
+    let [first, second, third] = numbers.map(|number| gauge.write(number));
+    let (main_text, detail_text, heat) = match gauge {
         Gauge::Share => (second, format!("{first} to {third}"), numbers[1]),
         Gauge::Measure(_) => (
             first,
             format!("{second}, {third}"),
-            numbers[0] / most.max(1e-9),
+            numbers[0] / largest_value.max(1e-9),
         ),
     };
-    let runs = format!("{} of {} runs converged", point.agreed(), point.runs);
-    let shade = format!("--heat: {:.0}%", heat.clamp(0.0, 1.0) * 45.0);
+    let convergence = format!("{} of {} runs converged", point.agreed(), point.runs);
+    let shade = format!("--heat: {:.0}%", heat.clamp(0.0, 1.0) * HEAT_MAX_PERCENT);
     html! {
-        <td style={shade} title={format!("{called}: {runs}")}>
-            <button type="button" onclick={press(dispatch, Action::Sweep(SweepAction::Open(at)))}>
-                <span class="unseen">{ format!("{called}: ") }</span>
-                <strong>{ large }</strong>
-                <small>{ little }</small>
+        <td style={shade} title={format!("{settings_label}: {convergence}")}>
+            <button type="button" onclick={press(dispatch, Action::Sweep(SweepAction::Open(index)))}>
+                <span class="unseen">{ format!("{settings_label}: ") }</span>
+                <strong>{ main_text }</strong>
+                <small>{ detail_text }</small>
             </button>
         </td>
     }

@@ -1,4 +1,4 @@
-//! Data that the app passes to components past their properties, because released properties can get no new field.
+//! Data that the app passes to components through a context, because released properties cannot get new fields.
 
 use std::rc::Rc;
 
@@ -10,9 +10,9 @@ use crate::display::snapshot::Snapshot;
 #[derive(Clone)]
 pub(crate) struct PageContext {
     pub(crate) snapshot: Rc<Snapshot>,
-    /// Its list of runs is up to date while Compare is open.
+    /// The inspector's data. Its list of runs is up to date while Compare is open.
     pub(crate) panel: Panel,
-    /// Up to date while Messages is open.
+    /// The colours of the lines in the space-time diagram; up to date while Messages is open.
     pub(crate) rumor_colours: Rc<RumorColours>,
 }
 

@@ -16,7 +16,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 
 /// The most nodes for which splitting the room by clicking is offered.
-const SPLIT_MAX: usize = 60;
+const PARTITION_CHIPS_MAX: usize = 60;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct NetworkFaultsProps {
@@ -26,22 +26,23 @@ pub(crate) struct NetworkFaultsProps {
 /// The faults in a menu, which stays open while they are changed.
 #[component]
 pub(crate) fn NetworkFaults(props: &NetworkFaultsProps) -> Html {
-    let faults = use_context::<PageContext>().map(|page| faults(&props.dispatch, &page.snapshot));
+    let faults =
+        use_context::<PageContext>().map(|page| fault_controls(&props.dispatch, &page.snapshot));
     html! { <div class="network-faults" data-stays="">{ for faults }</div> }
 }
 
 /// The faults as a panel of the inspector.
 pub fn faults_panel(props: &InspectorProps) -> Html {
-    faults(&props.dispatch, &props.snapshot)
+    fault_controls(&props.dispatch, &props.snapshot)
 }
 
 /// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
-fn faults(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
+fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
     let (nodes, settings) = (&snapshot.nodes, &snapshot.settings);
     html! {
         <>
             { fold("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
-            { fold("Partition", html! { <Split {dispatch} nodes={nodes.clone()} /> }) }
+            { fold("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
             <NemesisPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
                 { small("group", "Current faults") }
@@ -70,14 +71,14 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
         Some(Statement::Do(Command::Heal { .. })) => "Heal",
         _ => "Undo",
     };
-    let name = format!("{label}: {}", fault.what);
+    let accessible_name = format!("{label}: {}", fault.what);
     html! {
         <li key={fault.what.clone()}>
             <span>{ &fault.what }</span>
             <button
                 type="button"
                 class="small"
-                aria-label={name}
+                aria-label={accessible_name}
                 onclick={press(dispatch, Action::Command(fault.undo.clone()))}
             >
                 { label }
@@ -87,42 +88,46 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct NodesProps {
+struct PartitionFormProps {
     dispatch: Callback<Action>,
     nodes: Vec<Rc<NodeView>>,
 }
 
+/// Returns the ports of nodes, separated by commas.
+fn port_list(nodes: &[&Rc<NodeView>]) -> String {
+    let ports: Vec<String> = nodes.iter().map(|node| node.port.to_string()).collect();
+    ports.join(",")
+}
+
 /// The form that splits the room: one button per node.
 #[component]
-fn Split(props: &NodesProps) -> Html {
-    let chosen = use_state_eq(Vec::<NodeId>::new);
+fn PartitionForm(props: &PartitionFormProps) -> Html {
+    let selected = use_state_eq(Vec::<NodeId>::new);
     let nodes = &props.nodes;
-    let side = |is_chosen: bool| {
-        let side = nodes
-            .iter()
-            .filter(|node| chosen.contains(&node.id) == is_chosen);
-        let ports: Vec<String> = side.map(|node| node.port.to_string()).collect();
-        ports.join(",")
-    };
-    let (on_side, others) = (side(true), side(false));
-    let can_split = !on_side.is_empty() && !others.is_empty();
-    let line = format!("partition {on_side} | {others}");
-    let onsubmit = on_submit(&props.dispatch, move || Action::Command(line.clone()));
-    let chips = nodes.iter().take(SPLIT_MAX).map(|node| {
-        let is_on = chosen.contains(&node.id);
+    let (first_side, second_side): (Vec<_>, Vec<_>) =
+        nodes.iter().partition(|node| selected.contains(&node.id));
+    let can_split = !first_side.is_empty() && !second_side.is_empty();
+    let command = format!(
+        "partition {} | {}",
+        port_list(&first_side),
+        port_list(&second_side)
+    );
+    let onsubmit = on_submit(&props.dispatch, move || Action::Command(command.clone()));
+    let chips = nodes.iter().take(PARTITION_CHIPS_MAX).map(|node| {
+        let is_selected = selected.contains(&node.id);
         let onclick = {
-            let (chosen, id) = (chosen.clone(), node.id);
+            let (selected, id) = (selected.clone(), node.id);
             Callback::from(move |_: MouseEvent| {
-                let mut side = (*chosen).clone();
-                match side.iter().position(|other| *other == id) {
-                    Some(at) => drop(side.remove(at)),
+                let mut side = (*selected).clone();
+                match side.iter().position(|member| *member == id) {
+                    Some(index) => drop(side.remove(index)),
                     None => side.push(id),
                 }
-                chosen.set(side);
+                selected.set(side);
             })
         };
         html! {
-            <button key={node.id.0} type="button" class="chip" aria-pressed={is_on.to_string()} {onclick}>
+            <button key={node.id.0} type="button" class="chip" aria-pressed={is_selected.to_string()} {onclick}>
                 { &*node.name }
             </button>
         }

@@ -12,6 +12,9 @@ use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
 
+/// The deepest indentation in the tree of runs.
+const INDENT_MAX: usize = 6;
+
 /// The one-click variations of a run: the same seed and commands with another setting.
 pub(crate) const VARIATIONS: [&str; 8] = [
     "loss 30%",
@@ -37,24 +40,26 @@ pub(crate) fn RunsMenu(props: &RunsMenuProps) -> Html {
     };
     html! {
         <Popover class="runs-menu" title="Open, rename or delete a run" face={html! { { "All runs" } }}>
-            { runs(&props.dispatch, &page.panel) }
+            { run_list(&props.dispatch, &page.panel) }
         </Popover>
     }
 }
 
 /// The runs as a panel of the inspector, with buttons that begin again with another setting.
 pub fn history_panel(props: &InspectorProps) -> Html {
-    html! { <>{ runs(&props.dispatch, &props.panel) }{ variations(&props.dispatch, Side::Current) }</> }
+    html! { <>{ run_list(&props.dispatch, &props.panel) }{ variation_buttons(&props.dispatch, Side::Current) }</> }
 }
 
 /// A button for each of the [`VARIATIONS`]. The new run takes that side of the comparison.
-pub(crate) fn variations(dispatch: &Callback<Action>, side: Side) -> Html {
-    let vary = |line: &str| Action::Runs(RunAction::Vary(side, line.to_owned()));
-    html! { <p class="variations">{ for VARIATIONS.map(|line| button(dispatch, "chip", line, vary(line))) }</p> }
+pub(crate) fn variation_buttons(dispatch: &Callback<Action>, side: Side) -> Html {
+    let vary = |command: &str| Action::Runs(RunAction::Vary(side, command.to_owned()));
+    html! {
+        <p class="variations">{ for VARIATIONS.map(|command| button(dispatch, "chip", command, vary(command))) }</p>
+    }
 }
 
 /// The runs of this session, the field that renames the open one, and the stored runs.
-fn runs(dispatch: &Callback<Action>, panel: &Panel) -> Html {
+fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
     let rows = &panel.runs;
     let current = rows.iter().find(|row| row.is_current);
     html! {
@@ -83,20 +88,20 @@ fn runs(dispatch: &Callback<Action>, panel: &Panel) -> Html {
 }
 
 /// A run of this session, with buttons that open, compare and delete it.
-fn session_run(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> Html {
+fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> Html {
     // A run that was only compared has not moved itself: Compare works on a copy.
-    let facts = if run.live_at == SimTime::ZERO && run.sent == 0 {
+    let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {
-        let (at, known) = (tenths(run.live_at), percent(run.coverage));
-        format!("up to {at}, {known} known, {} sent", run.sent)
+        let (time, coverage) = (tenths(run.live_at), percent(run.coverage));
+        format!("up to {time}, {coverage} known, {} sent", run.sent)
     };
     let name = format!("Run {}", run.name);
     html! {
         <li
             key={run.id.0}
             class={classes!("run-row", run.is_current.then_some("current"))}
-            style={format!("--depth: {}", run.depth.min(6))}
+            style={format!("--depth: {}", run.depth.min(INDENT_MAX))}
         >
             <div class="run-top">
                 <strong>{ &name }</strong>
@@ -120,7 +125,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> H
                         { "Compare" }
                     </button>
                 }
-                if has_others {
+                if can_delete {
                     <button
                         type="button"
                         class="small quiet"
@@ -133,7 +138,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, has_others: bool) -> H
                 }
             </div>
             { small("note", run.origin.clone()) }
-            { small("note", facts) }
+            { small("note", progress) }
         </li>
     }
 }

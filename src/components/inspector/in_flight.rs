@@ -5,20 +5,23 @@ use yew::prelude::*;
 use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
+use crate::components::widgets::controls::{
+    BAR_LEVELS, button, cell, filter, heads, press, small, toggle,
+};
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
 use crate::page::action::{Action, BarAction, RoomAction, Tab};
 
-/// The button that switches between the log and the messages in flight.
-pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, is_on: bool) -> Html {
-    let other = if is_on { Tab::Log } else { Tab::Flights };
+/// The button that switches from the `current` list, the log or the messages in flight, to the other.
+pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current: Tab) -> Html {
+    let is_on = current == Tab::Flights;
+    let other_tab = if is_on { Tab::Log } else { Tab::Flights };
     toggle(
         dispatch,
         "small",
         "In flight",
         is_on,
-        Some(Action::Tab(other)),
+        Some(Action::Tab(other_tab)),
     )
 }
 
@@ -37,7 +40,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
             <table class="log flights">
                 <caption class="unseen">{ "Messages in flight, oldest first" }</caption>
                 { heads("", &["No.", "From → to", "What", "TTL", "Arrives"]) }
-                <tbody>{ for rows.iter().map(|row| line(row, now, &props.lit, dispatch)) }</tbody>
+                <tbody>{ for rows.iter().map(|row| message_row(row, now, &props.lit, dispatch)) }</tbody>
             </table>
         }
     };
@@ -46,9 +49,9 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
             <div class="tools">
                 { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
                 <span class="total">{ format!("{total} in flight") }</span>
-                { in_flight_toggle(dispatch, true) }
+                { in_flight_toggle(dispatch, Tab::Flights) }
             </div>
-            { for props.panel.caught.as_deref().map(|caught| selected_message(caught, dispatch)) }
+            { for props.panel.caught.as_deref().map(|message| selected_message(message, dispatch)) }
             { list }
             if rows.len() < total && !rows.is_empty() {
                 { small("more", format!("The list shows {} of {total}.", rows.len())) }
@@ -58,20 +61,25 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
 }
 
 /// The table row of a message, with a bar for its progress. A click selects it.
-fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
-    let (arrives, level) = match row.arrives_at {
-        None => (row.rests.to_owned(), 20),
-        Some(at) => {
-            let share = progress(row.sent_at, at, now);
-            (seconds(at), (share * 20.0) as u32)
+fn message_row(
+    row: &FlightRow,
+    now: SimTime,
+    highlights: &Highlights,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let (arrival, bar_level) = match row.arrives_at {
+        None => (row.rests.to_owned(), BAR_LEVELS),
+        Some(time) => {
+            let share = progress(row.sent_at, time, now);
+            (seconds(time), (share * f64::from(BAR_LEVELS)) as u32)
         }
     };
     let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
-    let way = format!("{} → {}", row.from, row.to);
-    let cells = [("", way), ("said", row.said.clone()), ("number", ttl)];
+    let route = format!("{} → {}", row.from, row.to);
+    let cells = [("", route), ("said", row.said.clone()), ("number", ttl)];
     html! {
         <tr
-            class={lit.has_message(row.number).then_some("lit")}
+            class={highlights.has_message(row.number).then_some("lit")}
             data-point={Pointed::Message(row.number).to_string()}
             onclick={press(dispatch, Action::Catch(Some(row.number)))}
         >
@@ -86,13 +94,13 @@ fn line(row: &FlightRow, now: SimTime, lit: &Highlights, dispatch: &Callback<Act
                 </button>
             </td>
             { for cells.map(|(class, text)| cell((class, text.into()))) }
-            <td class="at">{ arrives }<span class="bar" data-level={level.to_string()}><span /></span></td>
+            <td class="at">{ arrival }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>
         </tr>
     }
 }
 
-/// The actions on a selected message: label and command ending.
-const VERBS: [(&str, &str); 7] = [
+/// The actions on a selected message: the button's label, and the end of the command `message N`.
+const MESSAGE_ACTIONS: [(&str, &str); 7] = [
     ("Drop", "drop"),
     ("Deliver now", "deliver"),
     ("Delay 500 ms", "delay 500ms"),
@@ -103,36 +111,41 @@ const VERBS: [(&str, &str); 7] = [
 ];
 
 /// The selected message, with its actions.
-fn selected_message(caught: &FlightDetail, dispatch: &Callback<Action>) -> Html {
-    let row = &caught.row;
+fn selected_message(message: &FlightDetail, dispatch: &Callback<Action>) -> Html {
+    let row = &message.row;
     let number = row.number;
-    let verbs = VERBS.map(|(label, end)| {
-        let action = Action::Command(format!("message {number} {end}"));
+    let action_buttons = MESSAGE_ACTIONS.map(|(label, ending)| {
+        let action = Action::Command(format!("message {number} {ending}"));
         button(dispatch, "small", label, action)
     });
-    let fill = |end: String| {
+    let prefill_command = |ending: String| {
         Action::Bar(BarAction::Fill(format!(
-            "watercooler message {number} {end}"
+            "watercooler message {number} {ending}"
         )))
     };
-    let json = caught.json.as_ref();
-    let edit = json.map(|json| {
-        let line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
-        button(dispatch, "small", "Edit…", fill(format!("edit {line}")))
+    let json = message.json.as_ref();
+    let edit_button = json.map(|json| {
+        let json_line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
+        button(
+            dispatch,
+            "small",
+            "Edit…",
+            prefill_command(format!("edit {json_line}")),
+        )
     });
-    let links = counted(caught.hops.into(), "link");
+    let links = counted(message.hops.into(), "link");
     html! {
         <section class="answer" aria-label="The selected message">
             <div class="run-top">
                 <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
                 { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
             </div>
-            { small("note", format!("{} On arrival, its news will have crossed {links}.", caught.cause)) }
+            { small("note", format!("{} On arrival, its news will have crossed {links}.", message.cause)) }
             if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
             <p class="variations">
-                { for verbs }
-                { for edit }
-                { button(dispatch, "small", "Redirect…", fill("to ".to_owned())) }
+                { for action_buttons }
+                { for edit_button }
+                { button(dispatch, "small", "Redirect…", prefill_command("to ".to_owned())) }
                 if json.is_some() {
                     { button(dispatch, "small", "Follow its book", Action::Room(RoomAction::FollowMessage(number))) }
                 }

@@ -45,13 +45,14 @@ const BANDWIDTHS: [(&str, &str); 6] = [
     ("1kB/s queue 3", "1 kB/s, queue of 3 messages"),
 ];
 
+/// Whether links keep the order of messages: value and label.
 const ORDERS: [(&str, &str); 2] = [
     ("free", "messages can overtake each other"),
     ("kept", "messages keep their order"),
 ];
 
-/// Commands for the link or links between two nodes.
-const WAY_VERBS: [(&str, &str); 4] = [
+/// The actions on the link or links between two nodes: label and command.
+const LINK_ACTIONS: [(&str, &str); 4] = [
     ("Cut", "cut"),
     ("Heal", "heal"),
     ("Hold", "hold"),
@@ -68,7 +69,8 @@ enum LinkScope {
     To,
 }
 
-const WHERES: [(LinkScope, &str); 5] = [
+/// The scopes in the select, with their labels.
+const SCOPES: [(LinkScope, &str); 5] = [
     (LinkScope::Everywhere, "everywhere"),
     (LinkScope::OneWay, "one way"),
     (LinkScope::BothWays, "both ways"),
@@ -90,64 +92,77 @@ pub struct LinksPanelProps {
 /// The choice of links, and their settings.
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
-    let reach = use_state_eq(|| LinkScope::Everywhere);
-    let ends = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
+    let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
+    let (from_index, to_index) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
-    let place = |place: usize| place.min(nodes.len().saturating_sub(1));
-    let (from, to) = (place(*ends.0), place(*ends.1));
-    let port = |place: usize| nodes.get(place).map_or(0, |node| node.port);
-    let is_paired = nodes.len() >= 2;
-    let which = if is_paired {
-        *reach
+    let clamp_index = |index: usize| index.min(nodes.len().saturating_sub(1));
+    let (from, to) = (clamp_index(*from_index), clamp_index(*to_index));
+    let port = |index: usize| nodes.get(index).map_or(0, |node| node.port);
+    let has_two_nodes = nodes.len() >= 2;
+    let scope = if has_two_nodes {
+        *chosen_scope
     } else {
         LinkScope::Everywhere
     };
-    let scope = match which {
+    let scope_suffix = match scope {
         LinkScope::Everywhere => String::new(),
         LinkScope::OneWay => format!(" {} -> {}", port(from), port(to)),
         LinkScope::BothWays => format!(" {} <-> {}", port(from), port(to)),
         LinkScope::From => format!(" from {}", port(from)),
         LinkScope::To => format!(" to {}", port(to)),
     };
-    let choose_reach = store(&reach).reform(|event: Event| WHERES[picked(&event)].0);
-    let end = |id: &'static str, label: &'static str, end: &UseStateHandle<usize>| {
-        let chosen = place(**end);
-        let onchange = store(end).reform(|event: Event| picked(&event));
-        let options = nodes.iter().enumerate().map(|(i, node)| {
-            html! { <option key={i} value={node.port.to_string()} selected={i == chosen}>{ &*node.name }</option> }
+    let on_scope = store(&chosen_scope).reform(|event: Event| {
+        let (scope, _) = SCOPES[picked(&event)];
+        scope
+    });
+    let node_select = |id: &'static str,
+                       label: &'static str,
+                       node_index: &UseStateHandle<usize>| {
+        let selected_index = clamp_index(**node_index);
+        let onchange = store(node_index).reform(|event: Event| picked(&event));
+        let options = nodes.iter().enumerate().map(|(index, node)| {
+            html! {
+                <option key={index} value={node.port.to_string()} selected={index == selected_index}>
+                    { &*node.name }
+                </option>
+            }
         });
         html! { <label><span class="unseen">{ label }</span><select {id} {onchange}>{ for options }</select></label> }
     };
+    let scope_options = SCOPES.map(|(option, label)| {
+        html! { <option key={label} selected={option == scope}>{ label }</option> }
+    });
     let has_from = matches!(
-        which,
+        scope,
         LinkScope::OneWay | LinkScope::BothWays | LinkScope::From
     );
     let has_to = matches!(
-        which,
+        scope,
         LinkScope::OneWay | LinkScope::BothWays | LinkScope::To
     );
-    let arrow = match which {
+    let arrow = match scope {
         LinkScope::OneWay => " → ",
         LinkScope::BothWays => " ↔ ",
         LinkScope::Everywhere | LinkScope::From | LinkScope::To => "",
     };
-    let set = |name: &str| {
-        let mut found = props.settings.iter().filter(|(other, _)| *other == name);
-        let value = found.next().map(|(_, value)| value.clone());
-        value.filter(|_| which == LinkScope::Everywhere)
+    let global_value = |name: &str| {
+        let setting = props.settings.iter().find(|(setting, _)| *setting == name);
+        let value = setting.map(|(_, value)| value.clone());
+        value.filter(|_| scope == LinkScope::Everywhere)
     };
-    let verbs = WAY_VERBS.map(|(label, verb)| {
-        let action = Action::Command(format!("{verb}{scope}"));
+    let action_buttons = LINK_ACTIONS.map(|(label, verb)| {
+        let action = Action::Command(format!("{verb}{scope_suffix}"));
         html! {
             <button key={label} type="button" class="small" onclick={press(&props.dispatch, action)}>{ label }</button>
         }
     });
-    let is_way = matches!(which, LinkScope::OneWay | LinkScope::BothWays);
+    let is_between_two = matches!(scope, LinkScope::OneWay | LinkScope::BothWays);
     let dispatch = &props.dispatch;
     // Other links get fresh fields.
-    let key = scope.clone();
-    let at_first = |name, value: &str| set(name).unwrap_or_else(|| value.to_owned());
-    let is_everywhere = which == LinkScope::Everywhere;
+    let key = scope_suffix.clone();
+    let global_value_or =
+        |name, value: &str| global_value(name).unwrap_or_else(|| value.to_owned());
+    let is_everywhere = scope == LinkScope::Everywhere;
     let has_cities = props
         .settings
         .iter()
@@ -157,46 +172,50 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
             <p class="way">
                 <label>
                     <span class="unseen">{ "Links" }</span>
-                    <select id="fault-scope" onchange={choose_reach} disabled={!is_paired}>
-                        { for WHERES.iter().map(|(it, label)| html! { <option key={*label} selected={*it == which}>{ *label }</option> }) }
+                    <select id="fault-scope" onchange={on_scope} disabled={!has_two_nodes}>
+                        { for scope_options }
                     </select>
                 </label>
-                if has_from { { end("way-from", "From", &ends.0) } }
+                if has_from { { node_select("way-from", "From", &from_index) } }
                 { arrow }
-                if has_to { { end("way-to", "To", &ends.1) } }
+                if has_to { { node_select("way-to", "To", &to_index) } }
             </p>
-            if is_way { <p class="variations">{ for verbs }</p> }
+            if is_between_two { <p class="variations">{ for action_buttons }</p> }
             <div {key}>
-                <Loss {dispatch} scope={scope.clone()} value={at_first("loss", "0%")} />
-                <Doubled {dispatch} scope={scope.clone()} value={at_first("duplicate", "0%")} />
-                <CommandSelect
+                <LossFields {dispatch} scope_suffix={scope_suffix.clone()} value={global_value_or("loss", "0%")} />
+                <DuplicateSlider
                     {dispatch}
-                    verb="latency"
+                    scope_suffix={scope_suffix.clone()}
+                    value={global_value_or("duplicate", "0%")}
+                />
+                <SettingSelect
+                    {dispatch}
+                    setting="latency"
                     label="Latency"
                     options={&LATENCIES[..]}
-                    scope={scope.clone()}
-                    value={set("latency")}
+                    scope_suffix={scope_suffix.clone()}
+                    value={global_value("latency")}
                 />
-                <Written {dispatch} scope={scope.clone()} />
+                <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
                 if has_cities {
                     { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
                         A node's city is under One node.")) }
                 }
-                <CommandSelect
+                <SettingSelect
                     {dispatch}
-                    verb="bandwidth"
+                    setting="bandwidth"
                     label="Bandwidth"
                     options={&BANDWIDTHS[..]}
-                    scope={scope.clone()}
-                    value={is_everywhere.then(|| at_first("bandwidth", "off"))}
+                    scope_suffix={scope_suffix.clone()}
+                    value={is_everywhere.then(|| global_value_or("bandwidth", "off"))}
                 />
-                <CommandSelect
+                <SettingSelect
                     {dispatch}
-                    verb="order"
+                    setting="order"
                     label="Order"
                     options={&ORDERS[..]}
-                    scope={scope.clone()}
-                    value={is_everywhere.then(|| at_first("order", "free"))}
+                    scope_suffix={scope_suffix.clone()}
+                    value={is_everywhere.then(|| global_value_or("order", "free"))}
                 />
             </div>
             { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
@@ -206,21 +225,21 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
 }
 
 /// Returns a setting's default, its bounds, and the effect of too little and too much.
-fn explanation(verb: &str) -> &'static str {
-    let mut found = LINK_SETTINGS.iter().filter(|(other, _)| *other == verb);
-    found.next().map_or("", |(_, explanation)| *explanation)
+fn explanation(setting: &str) -> &'static str {
+    let entry = LINK_SETTINGS.iter().find(|(name, _)| *name == setting);
+    entry.map_or("", |(_, explanation)| *explanation)
 }
 
-/// The same explanation for screen readers.
-fn spoken_explanation(verb: &str) -> Html {
-    html! { <span id={format!("about-{verb}")} class="unseen">{ explanation(verb) }</span> }
+/// The [`explanation`] of a setting for screen readers.
+fn spoken_explanation(setting: &str) -> Html {
+    html! { <span id={format!("about-{setting}")} class="unseen">{ explanation(setting) }</span> }
 }
 
 #[derive(PartialEq, Properties)]
 struct FieldProps {
     dispatch: Callback<Action>,
     /// The end of the command, which names the links.
-    scope: String,
+    scope_suffix: String,
     /// The setting's current value.
     #[prop_or_default]
     value: String,
@@ -234,55 +253,60 @@ fn share_in(value: &str) -> &str {
         .unwrap_or("0%")
 }
 
-/// A slider from 0% to 100%.
-fn slider(
-    verb: &'static str,
+/// A slider from 0% to 100% for a setting that has this `value`.
+fn percent_slider(
+    setting: &'static str,
     label: &'static str,
-    shown: &str,
+    value: &str,
     input: &NodeRef,
     onchange: Callback<Event>,
 ) -> Html {
-    let share = share_in(shown);
+    let share = share_in(value);
     let percent = share.trim_end_matches('%').parse::<f64>();
     html! {
         <>
-            <label for={format!("share-{verb}")} title={explanation(verb)}>{ label }</label>
+            <label for={format!("share-{setting}")} title={explanation(setting)}>{ label }</label>
             <input
                 ref={input}
-                id={format!("share-{verb}")}
+                id={format!("share-{setting}")}
                 type="range"
                 min="0"
                 max="100"
                 step="5"
                 {onchange}
-                aria-valuetext={shown.to_owned()}
+                aria-valuetext={value.to_owned()}
                 value={percent.unwrap_or(0.0).round().to_string()}
-                title={explanation(verb)}
-                aria-describedby={format!("about-{verb}")}
+                title={explanation(setting)}
+                aria-describedby={format!("about-{setting}")}
             />
             <output>{ share.to_owned() }</output>
-            { spoken_explanation(verb) }
+            { spoken_explanation(setting) }
         </>
     }
 }
 
-/// The share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
+/// The fields for the share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
 #[component]
-fn Loss(props: &FieldProps) -> Html {
-    let (share, bursts) = (use_node_ref(), use_node_ref());
+fn LossFields(props: &FieldProps) -> Html {
+    let (share_input, burst_select) = (use_node_ref(), use_node_ref());
     let onchange = {
-        let (share, bursts, scope) = (share.clone(), bursts.clone(), props.scope.clone());
-        let now = share_in(&props.value).trim_end_matches('%').to_owned();
+        let (share_input, burst_select, scope_suffix) = (
+            share_input.clone(),
+            burst_select.clone(),
+            props.scope_suffix.clone(),
+        );
+        let current_percent = share_in(&props.value).trim_end_matches('%').to_owned();
         props.dispatch.reform(move |_: Event| {
-            let percent = if scope.is_empty() {
-                now.clone()
+            let percent = if scope_suffix.is_empty() {
+                current_percent.clone()
             } else {
-                value_of(&share)
+                value_of(&share_input)
             };
-            let length = Some(value_of(&bursts)).filter(|it| !it.is_empty() && percent != "100");
+            let length = Some(value_of(&burst_select))
+                .filter(|length| !length.is_empty() && percent != "100");
             Action::Command(match length {
-                None => format!("loss {percent}%{scope}"),
-                Some(length) => format!("loss burst {percent}% {length}{scope}"),
+                None => format!("loss {percent}%{scope_suffix}"),
+                Some(length) => format!("loss burst {percent}% {length}{scope_suffix}"),
             })
         })
     };
@@ -294,14 +318,16 @@ fn Loss(props: &FieldProps) -> Html {
     });
     html! {
         <>
-            if !props.scope.is_empty() {
-                <div class="fault">{ slider("loss", "Messages lost", &props.value, &share, onchange.clone()) }</div>
+            if !props.scope_suffix.is_empty() {
+                <div class="fault">
+                    { percent_slider("loss", "Messages lost", &props.value, &share_input, onchange.clone()) }
+                </div>
             }
             <div
                 class="fault"
             >
                 <label for="bursts">{ "Losses come" }</label>
-                <select id="bursts" ref={bursts} {onchange}>
+                <select id="bursts" ref={burst_select} {onchange}>
                     { for options }
                     if !is_listed {
                         <option value={length.to_owned()} selected=true>{ format!("in bursts of {length}") }</option>
@@ -312,72 +338,75 @@ fn Loss(props: &FieldProps) -> Html {
     }
 }
 
-/// The share of duplicated messages.
+/// The slider for the share of duplicated messages.
 #[component]
-fn Doubled(props: &FieldProps) -> Html {
-    let scope = props.scope.clone();
+fn DuplicateSlider(props: &FieldProps) -> Html {
+    let scope_suffix = props.scope_suffix.clone();
     let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(format!("duplicate {}%{scope}", typed(&event)))
+        Action::Command(format!("duplicate {}%{scope_suffix}", typed(&event)))
     });
     let input = use_node_ref();
-    html! { <div class="fault">{ slider("duplicate", "Duplicates", &props.value, &input, onchange) }</div> }
+    html! { <div class="fault">{ percent_slider("duplicate", "Duplicates", &props.value, &input, onchange) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
-struct CommandSelectProps {
+struct SettingSelectProps {
     dispatch: Callback<Action>,
-    verb: &'static str,
+    setting: &'static str,
     label: &'static str,
     options: &'static [(&'static str, &'static str)],
-    scope: String,
+    scope_suffix: String,
     /// The setting's current value; `None` selects nothing.
     value: Option<String>,
 }
 
-/// A select whose values end a command.
+/// A select that sets a setting to the chosen option.
 #[component]
-fn CommandSelect(props: &CommandSelectProps) -> Html {
-    let verb = props.verb;
-    let scope = props.scope.clone();
+fn SettingSelect(props: &SettingSelectProps) -> Html {
+    let setting = props.setting;
+    let scope_suffix = props.scope_suffix.clone();
     let onchange = send_some(&props.dispatch, move |event: Event| {
         let value = typed(&event);
-        (!value.is_empty()).then(|| Action::Command(format!("{verb} {value}{scope}")))
+        (!value.is_empty()).then(|| Action::Command(format!("{setting} {value}{scope_suffix}")))
     });
-    let now = props.value.clone().unwrap_or_default();
-    let is_listed = props.options.iter().any(|(value, _)| *value == now);
-    let select = use_select(now.clone(), is_listed);
-    let options = props.options.iter().map(|(value, words)| {
-        html! { <option key={*value} value={*value} selected={*value == now}>{ *words }</option> }
+    let current_value = props.value.clone().unwrap_or_default();
+    let is_listed = props
+        .options
+        .iter()
+        .any(|(value, _)| *value == current_value);
+    let select = use_select(current_value.clone(), is_listed);
+    let options = props.options.iter().map(|(value, label)| {
+        html! { <option key={*value} value={*value} selected={*value == current_value}>{ *label }</option> }
     });
-    let other = props.value.clone().unwrap_or_else(|| "choose…".to_owned());
+    let unlisted_label = props.value.clone().unwrap_or_else(|| "choose…".to_owned());
     html! {
         <div class="fault">
-            <label for={verb} title={explanation(verb)}>{ props.label }</label>
+            <label for={setting} title={explanation(setting)}>{ props.label }</label>
             <select
-                id={verb}
+                id={setting}
                 ref={select}
                 {onchange}
-                title={explanation(verb)}
-                aria-describedby={format!("about-{verb}")}
+                title={explanation(setting)}
+                aria-describedby={format!("about-{setting}")}
             >
-                if !is_listed { <option value="" selected=true>{ other }</option> }
+                if !is_listed { <option value="" selected=true>{ unlisted_label }</option> }
                 { for options }
             </select>
-            { spoken_explanation(verb) }
+            { spoken_explanation(setting) }
         </div>
     }
 }
 
-/// A latency in the command language.
+/// The text field for a latency in the command language.
 #[component]
-fn Written(props: &FieldProps) -> Html {
+fn LatencyField(props: &FieldProps) -> Html {
     let input = use_node_ref();
-    let (field, scope) = (input.clone(), props.scope.clone());
+    let (field, scope_suffix) = (input.clone(), props.scope_suffix.clone());
     let onsubmit = send_some(&props.dispatch, move |event: SubmitEvent| {
         event.prevent_default();
         let text = value_of(&field);
         let text = text.trim();
-        (!text.is_empty()).then(|| Action::Command(format!("latency {text}{scope}")))
+        (!text.is_empty()).then(|| Action::Command(format!("latency {text}{scope_suffix}")))
     });
     html! {
         <form class="fault" {onsubmit}>

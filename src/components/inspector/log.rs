@@ -11,22 +11,25 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
 use crate::journal::NOBODY;
-use crate::page::action::{Action, FileKind, LogAction};
+use crate::page::action::{Action, FileKind, LogAction, Tab};
 
 /// The log. If it is limited to the selected node, the facts about that node stand above it.
 pub fn log_panel(props: &InspectorProps) -> Html {
     let (dispatch, panel) = (&props.dispatch, &props.panel);
     let (is_held, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
     let selected = props.selected_node();
-    let only = selected.map_or(String::new(), |node| format!("Only {}", node.name));
-    let hold = match panel.log_held_back {
+    let scope_label = selected.map_or(String::new(), |node| format!("Only {}", node.name));
+    let hold_label = match panel.log_held_back {
         0 => "Hold".to_owned(),
-        new => format!("Hold ({new} new)"),
+        new_count => format!("Hold ({new_count} new)"),
     };
-    let rows = panel.log.iter().map(|row| line(row, &props.lit, dispatch));
+    let rows = panel
+        .log
+        .iter()
+        .map(|row| entry_row(row, &props.lit, dispatch));
     let switch_scope = selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected)));
     let node = panel.detail.as_deref().filter(|_| is_log_of_selected);
-    let why_empty = match props.range {
+    let empty_hint = match props.range {
         _ if !props.filter.is_empty() => "Nothing here matches the filter.",
         Some(_) => "Nothing happened in that time.",
         None => "Nothing has happened yet.",
@@ -36,12 +39,12 @@ pub fn log_panel(props: &InspectorProps) -> Html {
             { node_panel(dispatch, node, &props.snapshot.nodes, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
                 { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
-                if selected.is_some() { { toggle(dispatch, "small", only, is_log_of_selected, switch_scope) } }
+                if selected.is_some() { { toggle(dispatch, "small", scope_label, is_log_of_selected, switch_scope) } }
                 { for props.range.map(|range| range_chip(dispatch, range)) }
                 <span title="Keep the log as it is while you read">
-                    { toggle(dispatch, "small", hold, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+                    { toggle(dispatch, "small", hold_label, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
                 </span>
-                { in_flight_toggle(dispatch, false) }
+                { in_flight_toggle(dispatch, Tab::Log) }
             </Toolbar>
             <div class="rows" role="log" aria-live="off" aria-label="Log">
                 <table class="log">
@@ -51,7 +54,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
                 </table>
             </div>
             if panel.log.is_empty() {
-                { small("hint", why_empty) }
+                { small("hint", empty_hint) }
             } else {
                 <p class="more">
                     if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
@@ -67,7 +70,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
 /// A chip with the selected range of the run; a click removes the limit.
 pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
     // Tenths would not tell the ends of a short range apart.
-    let time = if tenths(from) == tenths(until) {
+    let format_time = if tenths(from) == tenths(until) {
         seconds
     } else {
         tenths
@@ -79,7 +82,7 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
             title="Show the whole run again"
             onclick={press(dispatch, Action::Range(None))}
         >
-            { format!("{} – {}", time(from), time(until)) }
+            { format!("{} – {}", format_time(from), format_time(until)) }
             <span aria-hidden="true">{ " ✕" }</span>
             <span class="unseen">{ ": show the whole run again" }</span>
         </button>
@@ -87,9 +90,11 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
 }
 
 /// The table row of a log entry. A click selects its node.
-fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
-    let is_lit = row.message.is_some_and(|number| lit.has_message(number));
-    let who = if row.to.is_empty() {
+fn entry_row(row: &LogRow, highlights: &Highlights, dispatch: &Callback<Action>) -> Html {
+    let is_highlighted = row
+        .message
+        .is_some_and(|number| highlights.has_message(number));
+    let parties = if row.to.is_empty() {
         row.from.to_string()
     } else {
         format!("{} → {}", row.from, row.to)
@@ -97,7 +102,7 @@ fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
     let cells = [
         ("at", seconds(row.at)),
-        ("", who),
+        ("", parties),
         ("said", row.said.clone()),
         ("number", ttl),
         ("effect", row.effect.clone()),
@@ -105,7 +110,7 @@ fn line(row: &LogRow, lit: &Highlights, dispatch: &Callback<Action>) -> Html {
     // No keys: while time passes every row changes anyway, and changing text is cheaper than moving rows.
     html! {
         <tr
-            class={classes!(format!("tone-{}", row.tone.name()), is_lit.then_some("lit"))}
+            class={classes!(format!("tone-{}", row.tone.name()), is_highlighted.then_some("lit"))}
             title={row.sentence.clone()}
             data-point={Pointed::Entry(row.number).to_string()}
             onclick={(row.node != NOBODY).then(|| press(dispatch, Action::Select(Some(row.node))))}

@@ -12,23 +12,23 @@ use crate::components::widgets::icons::{status_mark, word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
-/// The answer to "Why?", if that was asked, and the facts about a node, if one is given.
+/// The answer to "Why?", if that was asked, and the facts about a node, if one is given. `_room` is unused; the signature is released.
 pub fn node_panel(
     dispatch: &Callback<Action>,
     node: Option<&NodeView>,
     _room: &[Rc<NodeView>],
-    asked: Option<&Answer>,
+    why_answer: Option<&Answer>,
 ) -> Html {
-    html! { <>{ for asked.map(|asked| answer(dispatch, asked)) }{ for node.map(summary) }</> }
+    html! { <>{ for why_answer.map(|why_answer| answer(dispatch, why_answer)) }{ for node.map(summary) }</> }
 }
 
 /// A node's name and state, its faults, its numbers and its variables.
 fn summary(node: &NodeView) -> Html {
-    let faults = node.health.signs.iter().map(|sign| {
+    let faults = node.health.signs.iter().map(|fault| {
         html! {
-            <li key={sign.word}>
-                <span class="sign-word">{ sign.word }</span>
-                { format!(" {} {}.", node.name, sign.words) }
+            <li key={fault.word}>
+                <span class="sign-word">{ fault.word }</span>
+                { format!(" {} {}.", node.name, fault.words) }
             </li>
         }
     });
@@ -42,7 +42,7 @@ fn summary(node: &NodeView) -> Html {
             </h2>
             { for warnings(node).into_iter().map(|warning| small("waits", warning)) }
             if !node.health.signs.is_empty() { <ul class="signs-list" aria-label="Faults">{ for faults }</ul> }
-            { small("facts", facts(node)) }
+            { small("facts", facts_text(node)) }
             { variables(node) }
         </>
     }
@@ -51,14 +51,14 @@ fn summary(node: &NodeView) -> Html {
 /// Returns sentences about the messages that wait for a node, the schedule that has stopped it, and those who doubt it.
 fn warnings(node: &NodeView) -> Vec<String> {
     let name = &node.name;
-    let waiting = |count: usize| plural(count as u64, "message waits", "messages wait");
+    let waiting_text = |count: usize| plural(count as u64, "message waits", "messages wait");
     let schedule = node
         .health
         .by
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (messages, frozen) = (waiting(node.waiting), word(Status::Frozen));
+        let (messages, frozen) = (waiting_text(node.waiting), word(Status::Frozen));
         warnings.push(format!(
             "{messages} for {name}: it is {frozen}{}.",
             schedule.unwrap_or_default()
@@ -69,7 +69,7 @@ fn warnings(node: &NodeView) -> Vec<String> {
     if node.health.in_line > 0 {
         warnings.push(format!(
             "{} in line for {name}: it is slow.",
-            waiting(node.health.in_line)
+            waiting_text(node.health.in_line)
         ));
     }
     warnings.extend(node.doubted.clone());
@@ -94,19 +94,20 @@ pub fn variables(node: &NodeView) -> Html {
 }
 
 /// Returns a node's numbers and the facts from its protocols, as a paragraph.
-fn facts(node: &NodeView) -> String {
+fn facts_text(node: &NodeView) -> String {
+    let (remembered, forgotten) = node.seen;
     let mut text = format!(
         "Sent {}, received {}. Remembers {}",
         node.sent,
         node.delivered,
-        counted(node.seen.0 as u64, "message")
+        counted(remembered as u64, "message")
     );
-    if node.seen.1 > 0 {
-        text.push_str(&format!(", has forgotten {}", node.seen.1));
+    if forgotten > 0 {
+        text.push_str(&format!(", has forgotten {forgotten}"));
     }
     text.push('.');
-    for (what, fact) in &node.facts {
-        text.push_str(&format!(" {}: {fact}.", capital(what)));
+    for (label, fact) in &node.facts {
+        text.push_str(&format!(" {}: {fact}.", capital(label)));
     }
     if let Some(city) = node.city {
         text.push_str(&format!(" It is in {city}."));

@@ -35,13 +35,13 @@ const LIES: [(&str, &str); 4] = [
 
 /// The cities of the measured latencies: value and label.
 const CITY_OPTIONS: [(&str, &str); CITIES.len()] = {
-    let mut places = [("", ""); CITIES.len()];
-    let mut at = 0;
-    while at < CITIES.len() {
-        places[at] = (CITIES[at], CITIES[at]);
-        at += 1;
+    let mut options = [("", ""); CITIES.len()];
+    let mut index = 0;
+    while index < CITIES.len() {
+        options[index] = (CITIES[index], CITIES[index]);
+        index += 1;
     }
-    places
+    options
 };
 
 /// Properties of [`NodeFaults`].
@@ -53,17 +53,17 @@ pub struct NodeFaultsProps {
     pub id: &'static str,
     /// The node's name.
     pub name: AttrValue,
-    /// The processing time set by hand.
+    /// The processing time that the user has set, as in a command.
     pub slow: AttrValue,
-    /// The clock error set by hand.
+    /// The clock error that the user has set, as in a command.
     pub drift: AttrValue,
-    /// The lie set by hand; empty if it is honest.
+    /// What the user has made it lie about; empty if it is honest.
     pub lie: AttrValue,
     /// Its city, if the latencies depend on cities.
     pub city: Option<AttrValue>,
 }
 
-/// Returns the fields for a node.
+/// The fault selects for a node; `id` is the prefix of their ids.
 pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeView) -> Html {
     html! {
         <NodeFaults
@@ -79,48 +79,50 @@ pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeVie
     }
 }
 
-/// The fields.
+/// The selects for the faults of a node.
 #[component]
 pub fn NodeFaults(props: &NodeFaultsProps) -> Html {
     let (dispatch, id, name) = (&props.dispatch, props.id, &props.name);
-    let field = |what, label, options: &'static [(&str, &str)], value: &AttrValue| {
-        html! { <Field {dispatch} id={format!("{id}-{what}")} {what} {label} {name} {options} {value} /> }
+    let select = |command, label, options: &'static [(&str, &str)], value: &AttrValue| {
+        html! { <FaultSelect {dispatch} id={format!("{id}-{command}")} {command} {label} {name} {options} {value} /> }
     };
     html! {
         <>
-            { field("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
-            { field("drift", "Clock", &DRIFTS, &props.drift) }
-            { field("lie", "Lies about", &LIES, &props.lie) }
-            { for props.city.as_ref().map(|city| field("place", "City", &CITY_OPTIONS, city)) }
+            { select("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
+            { select("drift", "Clock", &DRIFTS, &props.drift) }
+            { select("lie", "Lies about", &LIES, &props.lie) }
+            { for props.city.as_ref().map(|city| select("place", "City", &CITY_OPTIONS, city)) }
         </>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct FieldProps {
+struct FaultSelectProps {
     dispatch: Callback<Action>,
     id: String,
-    what: &'static str,
+    /// The first word of the command that sets it.
+    command: &'static str,
     label: &'static str,
+    /// The node's name.
     name: AttrValue,
     options: &'static [(&'static str, &'static str)],
     value: AttrValue,
 }
 
-/// A select whose options are commands.
+/// A select that gives a command for the chosen option.
 #[component]
-fn Field(props: &FieldProps) -> Html {
+fn FaultSelect(props: &FaultSelectProps) -> Html {
     let select = use_select(props.value.to_string(), true);
-    let (what, name) = (props.what, props.name.clone());
+    let (command, name) = (props.command, props.name.clone());
     let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(match (what, typed(&event).as_str()) {
+        Action::Command(match (command, typed(&event).as_str()) {
             ("lie", "") => format!("honest {name}"),
-            (_, value) => format!("{what} {name} {value}"),
+            (_, value) => format!("{command} {name} {value}"),
         })
     });
     let is_listed = props.options.iter().any(|(value, _)| props.value == *value);
-    let options = props.options.iter().map(|(value, words)| {
-        html! { <option key={*value} value={*value} selected={props.value == *value}>{ *words }</option> }
+    let options = props.options.iter().map(|(value, label)| {
+        html! { <option key={*value} value={*value} selected={props.value == *value}>{ *label }</option> }
     });
     html! {
         <div class="fault">

@@ -20,7 +20,7 @@ use crate::page::action::{Action, Tab};
 pub struct Draft {
     /// Its text.
     pub text: AttrValue,
-    /// The node in the room that it is about.
+    /// The node in the room that is its origin.
     pub about: Option<NodeId>,
     /// Notes about parts that were missing or filled in.
     pub notes: Rc<Vec<String>>,
@@ -39,7 +39,7 @@ pub struct Panel {
     pub answer: Option<Rc<Answer>>,
     /// The log, latest first.
     pub log: Rc<Vec<Rc<LogRow>>>,
-    /// The number of new entries since the log was paused.
+    /// The number of new entries that the paused log does not show yet.
     pub log_held_back: u64,
     /// There are older entries to show.
     pub log_has_more: bool,
@@ -49,11 +49,11 @@ pub struct Panel {
     pub flights: Rc<Vec<FlightRow>>,
     /// Their total number.
     pub flights_total: usize,
-    /// The traffic.
+    /// The traffic of the run, in messages and bytes.
     pub budget: Option<Rc<TrafficView>>,
-    /// The snapshots for time travel, and the bytes of memory that the page uses.
+    /// The memory that the snapshots for going back use, and the bytes that the whole page uses.
     pub held: Option<(CheckpointUsage, u64)>,
-    /// The selected message.
+    /// The selected message in flight.
     pub caught: Option<Rc<FlightDetail>>,
     /// The runs stored by the browser: key and title.
     pub kept: Rc<Vec<(String, String)>>,
@@ -86,7 +86,7 @@ pub struct InspectorProps {
     pub title: String,
     /// The scenario's story, by paragraphs.
     pub story: Vec<String>,
-    /// The protocols that the run has switched to since.
+    /// A sentence for each protocol that the run has switched to since it began.
     pub switched: Vec<String>,
     /// The user has given no command yet: the run is as its story says.
     pub is_untouched: bool,

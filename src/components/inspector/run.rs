@@ -15,30 +15,34 @@ use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
 use crate::page::notices::state;
 
-/// The Run tab. `held` are the snapshots for going back, and the memory of the page in bytes.
+/// The Run tab. `switches` has a sentence for each change of protocol. `memory_usage` is that of the snapshots for going back, and the
+/// bytes of the whole page.
 pub fn run_panel(
     dispatch: &Callback<Action>,
     snapshot: &Snapshot,
-    (title, story, switched): (&str, &[String], &[String]),
+    (title, story, switches): (&str, &[String], &[String]),
     is_untouched: bool,
     strip: &Strip,
-    budget: Option<&Rc<TrafficView>>,
-    held: Option<(CheckpointUsage, u64)>,
+    traffic: Option<&Rc<TrafficView>>,
+    memory_usage: Option<(CheckpointUsage, u64)>,
 ) -> Html {
-    let (to_come, to_come_count) = &strip.to_come;
+    let (planned, planned_count) = &strip.to_come;
     let (refused, refused_count) = &strip.refused;
     let settings = snapshot.settings.iter().map(|(name, value)| {
         html! { <span key={*name} class="chip"><span class="chip-name">{ *name }</span>{ format!(" {value}") }</span> }
     });
-    let commands = snapshot.commands.iter().map(|(at, command)| {
-        html! { <li><span class="at">{ seconds(*at) }</span><code>{ command }</code></li> }
-    });
-    let coming = to_come.iter().map(|(at, command)| {
-        html! { <li><span class="at">{ seconds(*at) }</span><code>{ command }</code></li> }
-    });
-    let refused = refused.iter().map(|(at, command, why)| {
+    let command_item = |(time, command): &(SimTime, String)| {
+        html! { <li><span class="at">{ seconds(*time) }</span><code>{ command }</code></li> }
+    };
+    let commands = snapshot.commands.iter().map(command_item);
+    let planned = planned.iter().map(command_item);
+    let refused = refused.iter().map(|(time, command, reason)| {
         html! {
-            <li><span class="at">{ seconds(*at) }</span><code>{ command }</code>{ small("why-not", why.clone()) }</li>
+            <li>
+                <span class="at">{ seconds(*time) }</span>
+                <code>{ command }</code>
+                { small("why-not", reason.clone()) }
+            </li>
         }
     });
     html! {
@@ -47,23 +51,23 @@ pub fn run_panel(
             if !is_untouched || snapshot.summary.events > 0 {
                 { small("room-state", state(&snapshot.summary, snapshot.round)) }
             }
-            { for switched.iter().map(|protocol| small("story", protocol.clone())) }
+            { for switches.iter().map(|protocol| small("story", protocol.clone())) }
             // The story describes the room at the start of the run.
             if !is_untouched && !story.is_empty() {
                 <h3>{ "How it began" }</h3>
             }
             { for story.iter().map(|paragraph| small("story", paragraph.clone())) }
             <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
-            { numbers(snapshot) }
-            { for budget.map(|budget| html! { <BudgetView {dispatch} budget={Rc::clone(budget)} /> }) }
+            { numbers_table(snapshot) }
+            { for traffic.map(|traffic| html! { <BudgetView {dispatch} budget={Rc::clone(traffic)} /> }) }
             <h3>{ "Invariants" }</h3>
-            { invariants(snapshot) }
-            { for held.map(|(held, page)| memory(held, page)) }
+            { invariant_list(snapshot) }
+            { for memory_usage.map(|(checkpoints, page_bytes)| memory_table(checkpoints, page_bytes)) }
             <h3>{ "Settings" }</h3>
             <p class="settings">{ for settings }</p>
-            if *to_come_count > 0 {
-                <h3>{ format!("Planned commands: {to_come_count}") }</h3>
-                <ol class="planned">{ for coming }</ol>
+            if *planned_count > 0 {
+                <h3>{ format!("Planned commands: {planned_count}") }</h3>
+                <ol class="planned">{ for planned }</ol>
             }
             if *refused_count > 0 {
                 <h3>{ format!("Failed commands: {refused_count}") }</h3>
@@ -80,25 +84,31 @@ pub fn run_panel(
 }
 
 /// The table of the run's numbers. Rare ones are left out while they are zero.
-fn numbers(snapshot: &Snapshot) -> Html {
+fn numbers_table(snapshot: &Snapshot) -> Html {
     let summary = &snapshot.summary;
     let converged = summary
         .converged_at_us
-        .map_or("not yet".to_owned(), |at| seconds(SimTime::from_micros(at)));
-    let after = |us: Option<u64>| us.map_or(String::new(), |us| seconds(SimTime::from_micros(us)));
+        .map_or("not yet".to_owned(), |time| {
+            seconds(SimTime::from_micros(time))
+        });
+    let duration = |micros: Option<u64>| {
+        micros.map_or(String::new(), |micros| {
+            seconds(SimTime::from_micros(micros))
+        })
+    };
     let per_rumor = summary
         .sent_per_rumor
-        .map_or(String::new(), |n| format!("{n:.1}"));
-    let count = |n: u64| n.to_string();
+        .map_or(String::new(), |mean| format!("{mean:.1}"));
+    let count = |number: u64| number.to_string();
     let mut rows = vec![
         ("", "Agreement", percent(summary.coverage)),
         ("", "All agree since", converged),
         (
             "rare",
             "Until all know, median",
-            after(summary.latency_median_us),
+            duration(summary.latency_median_us),
         ),
-        ("rare of-which", "at most", after(summary.latency_max_us)),
+        ("rare of-which", "at most", duration(summary.latency_max_us)),
         (
             "",
             "Nodes up",
@@ -137,17 +147,25 @@ fn numbers(snapshot: &Snapshot) -> Html {
 }
 
 /// The memory of the page, and the part of it that holds snapshots for going back.
-fn memory(held: CheckpointUsage, page: u64) -> Html {
-    let of_snapshots = format!(
+fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
+    let snapshot_bytes = format!(
         "{} of at most {}",
-        bytes(held.bytes as u64),
-        bytes(held.bytes_max as u64)
+        bytes(checkpoints.bytes as u64),
+        bytes(checkpoints.bytes_max as u64)
     );
     let rows = [
-        ("", "Used by the page", bytes(page)),
-        ("", "Snapshots for going back", of_snapshots),
-        ("of-which", "snapshots of this run", held.copies.to_string()),
-        ("of-which", "most steps between two", held.apart.to_string()),
+        ("", "Used by the page", bytes(page_bytes)),
+        ("", "Snapshots for going back", snapshot_bytes),
+        (
+            "of-which",
+            "snapshots of this run",
+            checkpoints.copies.to_string(),
+        ),
+        (
+            "of-which",
+            "most steps between two",
+            checkpoints.apart.to_string(),
+        ),
     ];
     let rows = rows.map(|(class, name, value)| row(class, name, [("", value.into())]));
     html! {
@@ -163,23 +181,23 @@ fn memory(held: CheckpointUsage, page: u64) -> Html {
 }
 
 /// The list of invariants, each with its state and its number of checks.
-fn invariants(snapshot: &Snapshot) -> Html {
-    let items = snapshot.invariants.iter().map(|(invariant, standing)| {
-        let excuse = standing.excuse.as_ref();
-        let (class, word) = match (&standing.violation, excuse, standing.checked) {
+fn invariant_list(snapshot: &Snapshot) -> Html {
+    let items = snapshot.invariants.iter().map(|(invariant, record)| {
+        let excuse = record.excuse.as_ref();
+        let (class, state) = match (&record.violation, excuse, record.checked) {
             (Some(_), ..) => ("broken", "broken".to_owned()),
-            (None, Some((_, because)), _) => ("expected", format!("expected: {because}")),
+            (None, Some((_, reason)), _) => ("expected", format!("expected: {reason}")),
             (None, None, 0) => ("unchecked", "not checked yet".to_owned()),
             (None, None, _) => ("holds", "holds".to_owned()),
         };
-        let excused = excuse.map(|(at, _)| format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*at)));
-        let broken = standing.violation.as_ref();
+        let excuse_note = excuse.map(|(time, _)| format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*time)));
+        let violation = record.violation.as_ref();
         html! {
             <li key={invariant.name()} {class} title={invariant.why()}>
                 <span class="invariant-name">{ invariant.name() }</span>
-                <span class="invariant-state">{ format!("{word}, {} checks", standing.checked) }</span>
-                { for excused.map(|sentence| small("", sentence)) }
-                { for broken.map(|(at, what)| small("", format!("At {}: {what}", seconds(*at)))) }
+                <span class="invariant-state">{ format!("{state}, {} checks", record.checked) }</span>
+                { for excuse_note.map(|sentence| small("", sentence)) }
+                { for violation.map(|(time, description)| small("", format!("At {}: {description}", seconds(*time)))) }
             </li>
         }
     });

@@ -17,18 +17,39 @@ use crate::page::action::Action;
 use crate::page::drawing::halves;
 
 /// The most nodes in a select.
-const OFFERED_MAX: usize = 300;
+const NODE_OPTIONS_MAX: usize = 300;
 
-/// The faults that can be repeated: command, label, and whether it needs a node.
-const FAULTS: [(&str, &str, bool); 8] = [
-    ("isolate", "cut off", true),
-    ("freeze", "freeze", true),
-    ("kill", "kill", true),
-    ("slow", "slow down", true),
-    ("partition", "split the room in two", false),
-    ("loss 50%", "lose half of all messages", false),
-    ("latency 1s", "delay messages by a second", false),
-    ("freeze", "freeze everyone", false),
+/// What a repeated fault acts on.
+#[derive(Clone, Copy)]
+enum Target {
+    /// The chosen node, whose name is followed by these arguments.
+    Node {
+        arguments: &'static str,
+    },
+    /// The two halves of the room.
+    Halves,
+    Room,
+}
+
+/// A chosen node, without further arguments.
+const ONE_NODE: Target = Target::Node { arguments: "" };
+
+/// The faults that can be repeated: command, label and target.
+const FAULTS: [(&str, &str, Target); 8] = [
+    ("isolate", "cut off", ONE_NODE),
+    ("freeze", "freeze", ONE_NODE),
+    ("kill", "kill", ONE_NODE),
+    (
+        "slow",
+        "slow down",
+        Target::Node {
+            arguments: " 300ms",
+        },
+    ),
+    ("partition", "split the room in two", Target::Halves),
+    ("loss 50%", "lose half of all messages", Target::Room),
+    ("latency 1s", "delay messages by a second", Target::Room),
+    ("freeze", "freeze everyone", Target::Room),
 ];
 
 /// Properties of [`NemesisPanel`].
@@ -40,7 +61,8 @@ pub struct NemesisPanelProps {
     pub snapshot: Rc<Snapshot>,
 }
 
-/// The forms for schedules and for the faults of one node, folded, and the schedules that run.
+/// The folded forms for scheduled faults and for the faults of one node, and the running schedules. ("Nemesis" is Jepsen's word for the
+/// source of faults.)
 #[component]
 pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
     let NemesisPanelProps { dispatch, snapshot } = props;
@@ -51,9 +73,9 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
     html! {
         <>
             if !snapshot.nodes.is_empty() {
-                { fold("One node", html! { <OneNode {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-                { fold("Repeated fault", html! { <Repeat {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-                { fold("Random crashes", html! { <Churn {dispatch} /> }) }
+                { fold("One node", html! { <NodeFaultsForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { fold("Repeated fault", html! { <RepeatedFaultForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { fold("Random crashes", html! { <ChurnForm {dispatch} /> }) }
             }
             if !snapshot.schedules.is_empty() {
                 { small("group", "Scheduled faults") }
@@ -74,7 +96,7 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
 
 /// A schedule with its state, and the button that ends it.
 fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
-    let (number, line, next_at) = (schedule.number, &schedule.line, schedule.next_at);
+    let (number, command, next_at) = (schedule.number, &schedule.line, schedule.next_at);
     let state = match schedule.in_force_since {
         Some(since) => format!("active since {}", tenths(since)),
         None if next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
@@ -82,60 +104,63 @@ fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     };
     let without_effect = match schedule.in_vain {
         0 => String::new(),
-        n => format!(", {n} without effect"),
+        count => format!(", {count} without effect"),
     };
     let times = counted(schedule.strikes, "time");
-    let name = format!("End schedule {number}: {line}");
-    let calm = Action::Command(format!("calm {number}"));
+    let accessible_name = format!("End schedule {number}: {command}");
+    let end_schedule = Action::Command(format!("calm {number}"));
     html! {
         <>
             <span class="schedule" title={schedule.meaning.clone()}>
-                <code>{ format!("{number}. {line}") }</code>
+                <code>{ format!("{number}. {command}") }</code>
                 <span class="state">{ format!("{state}; ran {times}{without_effect}") }</span>
             </span>
-            <button type="button" class="small" aria-label={name} onclick={press(dispatch, calm)}>{ "End" }</button>
+            <button type="button" class="small" aria-label={accessible_name} onclick={press(dispatch, end_schedule)}>
+                { "End" }
+            </button>
         </>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct NodesProps {
+struct NodeFormProps {
     dispatch: Callback<Action>,
     nodes: Vec<Rc<NodeView>>,
 }
 
 /// Returns the options of a select for nodes; the first is selected at the start.
-fn options(nodes: &[Rc<NodeView>]) -> impl Iterator<Item = Html> {
-    nodes.iter().take(OFFERED_MAX).enumerate().map(|(i, node)| {
-        html! { <option key={node.id.0} value={node.name.to_string()} selected={i == 0}>{ &*node.name }</option> }
+fn node_options(nodes: &[Rc<NodeView>]) -> impl Iterator<Item = Html> {
+    nodes.iter().take(NODE_OPTIONS_MAX).enumerate().map(|(index, node)| {
+        html! { <option key={node.id.0} value={node.name.to_string()} selected={index == 0}>{ &*node.name }</option> }
     })
 }
 
 /// The form for a repeated fault.
 #[component]
-fn Repeat(props: &NodesProps) -> Html {
-    let chosen = use_state_eq(|| 0_usize);
-    let (every, lasts) = (use_state(|| "5".to_owned()), use_state(|| "2".to_owned()));
-    let node = use_node_ref();
-    let (verb, _, has_node) = FAULTS[*chosen];
+fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
+    let fault_index = use_state_eq(|| 0_usize);
+    let (period_s, duration_s) = (use_state(|| "5".to_owned()), use_state(|| "2".to_owned()));
+    let node_select = use_node_ref();
+    let (command, _, target) = FAULTS[*fault_index];
     let ports: Vec<u16> = props.nodes.iter().map(|node| node.port).collect();
-    let split = halves(&ports).unwrap_or_default();
+    let partition_command = halves(&ports).unwrap_or_default();
     let onsubmit = {
-        let (node, every, lasts) = (node.clone(), every.clone(), lasts.clone());
+        let (node_select, period_s, duration_s) =
+            (node_select.clone(), period_s.clone(), duration_s.clone());
         on_submit(&props.dispatch, move || {
-            let node = value_of(&node);
-            let fault = match (verb, has_node) {
-                ("slow", _) => format!("slow {node} 300ms"),
-                ("partition", _) => split.clone(),
-                (verb, true) => format!("{verb} {node}"),
-                (verb, false) => verb.to_owned(),
+            let fault = match target {
+                Target::Node { arguments } => {
+                    format!("{command} {}{arguments}", value_of(&node_select))
+                }
+                Target::Halves => partition_command.clone(),
+                Target::Room => command.to_owned(),
             };
-            Action::Command(format!("every {}s for {}s {fault}", *every, *lasts))
+            Action::Command(format!("every {}s for {}s {fault}", *period_s, *duration_s))
         })
     };
-    let onchange = store(&chosen).reform(|event: Event| picked(&event));
-    let faults = FAULTS.iter().enumerate().map(|(i, (_, words, _))| {
-        html! { <option key={i} selected={i == *chosen}>{ *words }</option> }
+    let onchange = store(&fault_index).reform(|event: Event| picked(&event));
+    let faults = FAULTS.iter().enumerate().map(|(index, (_, label, _))| {
+        html! { <option key={index} selected={index == *fault_index}>{ *label }</option> }
     });
     html! {
         <form class="schedule-form" {onsubmit}>
@@ -148,8 +173,8 @@ fn Repeat(props: &NodesProps) -> Html {
                         min="0.01"
                         max="86400"
                         step="any"
-                        value={(*every).clone()}
-                        oninput={store_typed(&every)}
+                        value={(*period_s).clone()}
+                        oninput={store_typed(&period_s)}
                         required=true
                     />
                     { " s" }
@@ -162,8 +187,8 @@ fn Repeat(props: &NodesProps) -> Html {
                         min="0.001"
                         max="86400"
                         step="any"
-                        value={(*lasts).clone()}
-                        oninput={store_typed(&lasts)}
+                        value={(*duration_s).clone()}
+                        oninput={store_typed(&duration_s)}
                         required=true
                     />
                     { " s" }
@@ -174,10 +199,10 @@ fn Repeat(props: &NodesProps) -> Html {
                     <span class="unseen">{ "Fault" }</span>
                     <select id="repeated-fault" {onchange}>{ for faults }</select>
                 </label>
-                if has_node {
+                if matches!(target, Target::Node { .. }) {
                     <label>
                         <span class="unseen">{ "Node" }</span>
-                        <select id="repeated-fault-node" ref={node}>{ for options(&props.nodes) }</select>
+                        <select id="repeated-fault-node" ref={node_select}>{ for node_options(&props.nodes) }</select>
                     </label>
                 }
                 <button
@@ -193,18 +218,22 @@ fn Repeat(props: &NodesProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct ChurnProps {
+struct ChurnFormProps {
     dispatch: Callback<Action>,
 }
 
 /// The form for random crashes.
 #[component]
-fn Churn(props: &ChurnProps) -> Html {
-    let (rate, down) = (use_state(|| "12".to_owned()), use_state(|| "5".to_owned()));
+fn ChurnForm(props: &ChurnFormProps) -> Html {
+    let (crashes_per_minute, downtime_s) =
+        (use_state(|| "12".to_owned()), use_state(|| "5".to_owned()));
     let onsubmit = {
-        let (rate, down) = (rate.clone(), down.clone());
+        let (crashes_per_minute, downtime_s) = (crashes_per_minute.clone(), downtime_s.clone());
         on_submit(&props.dispatch, move || {
-            Action::Command(format!("churn {}/min down {}s", *rate, *down))
+            Action::Command(format!(
+                "churn {}/min down {}s",
+                *crashes_per_minute, *downtime_s
+            ))
         })
     };
     html! {
@@ -217,8 +246,8 @@ fn Churn(props: &ChurnProps) -> Html {
                         min="1"
                         max="1000"
                         step="1"
-                        value={(*rate).clone()}
-                        oninput={store_typed(&rate)}
+                        value={(*crashes_per_minute).clone()}
+                        oninput={store_typed(&crashes_per_minute)}
                         required=true
                     />
                     { " a minute" }
@@ -231,8 +260,8 @@ fn Churn(props: &ChurnProps) -> Html {
                         min="0.001"
                         max="86400"
                         step="any"
-                        value={(*down).clone()}
-                        oninput={store_typed(&down)}
+                        value={(*downtime_s).clone()}
+                        oninput={store_typed(&downtime_s)}
                         required=true
                     />
                     { " s" }
@@ -245,13 +274,13 @@ fn Churn(props: &ChurnProps) -> Html {
 
 /// The choice of a node, and its faults.
 #[component]
-fn OneNode(props: &NodesProps) -> Html {
-    let chosen = use_state_eq(|| None::<NodeId>);
+fn NodeFaultsForm(props: &NodeFormProps) -> Html {
+    let selected = use_state_eq(|| None::<NodeId>);
     let nodes = &props.nodes;
-    let node = nodes.iter().find(|node| Some(node.id) == *chosen);
+    let node = nodes.iter().find(|node| Some(node.id) == *selected);
     let node = node.or(nodes.first());
     let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
-    let onchange = store(&chosen).reform(move |event: Event| ids.get(picked(&event)).copied());
+    let onchange = store(&selected).reform(move |event: Event| ids.get(picked(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
     let select = use_select(name, true);
     let Some(node) = node else {
@@ -262,7 +291,7 @@ fn OneNode(props: &NodesProps) -> Html {
         <>
             <div class="fault">
                 <label for="ailing">{ "Node" }</label>
-                <select id="ailing" ref={select} {onchange}>{ for options(&props.nodes) }</select>
+                <select id="ailing" ref={select} {onchange}>{ for node_options(&props.nodes) }</select>
             </div>
             { node_faults(&props.dispatch, "ailing", node) }
             <p class="tools">

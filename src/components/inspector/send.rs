@@ -14,7 +14,7 @@ use crate::message::HOME;
 use crate::page::action::{Action, DraftAction};
 
 /// The most unchanged rows in the comparison.
-const SAME_MAX: usize = 8;
+const UNCHANGED_ROWS_MAX: usize = 7;
 
 /// The Send tab.
 pub fn send_panel(props: &InspectorProps) -> Html {
@@ -25,8 +25,8 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     let ids: Vec<_> = once(None)
         .chain(nodes.iter().map(|node| Some(node.id)))
         .collect();
-    let chosen = index_of(&ids, &props.selected);
-    let about = index_of(&ids, &draft.about);
+    let recipient_index = index_of(&ids, &props.selected);
+    let origin_index = index_of(&ids, &draft.about);
     let names = nodes
         .iter()
         .map(|node| format!("{}:{}", node.name, node.port).into());
@@ -35,26 +35,26 @@ pub fn send_panel(props: &InspectorProps) -> Html {
         .iter()
         .map(|node| format!("{}, at {HOME}:{}", node.name, node.port).into());
     let addresses = once("someone else".into()).chain(addresses).collect();
-    let id_at = move |at: usize| ids.get(at).copied().flatten();
+    let id_at = move |index: usize| ids.get(index).copied().flatten();
     let origin_at = id_at.clone();
-    let on_about = send_some(dispatch, move |at| {
-        Some(Action::Draft(DraftAction::About(origin_at(at)?)))
+    let on_origin = send_some(dispatch, move |index| {
+        Some(Action::Draft(DraftAction::About(origin_at(index)?)))
     });
-    let on_choice = dispatch.reform(move |at| Action::Draft(DraftAction::To(id_at(at))));
+    let on_recipient = dispatch.reform(move |index| Action::Draft(DraftAction::To(id_at(index))));
     let node = props.selected_node();
-    let deliver = node.map_or("Deliver".to_owned(), |node| {
+    let deliver_label = node.map_or("Deliver".to_owned(), |node| {
         format!("Deliver to {}", node.name)
     });
     let outcome = match &draft.outcome {
         None => Html::default(),
-        Some(Err(why)) => small("refused", why.clone()),
-        Some(Ok(rehearsal)) => outcome(rehearsal, &draft.notes, draft.delivered.as_ref()),
+        Some(Err(reason)) => small("refused", reason.clone()),
+        Some(Ok(preview)) => outcome_view(preview, &draft.notes, draft.delivered.as_ref()),
     };
     html! {
         <>
             <h2>{ "Write a message" }</h2>
-            { choice("send-node", "field column", "Deliver to", names, chosen, on_choice) }
-            { choice("send-about", "field column", "Origin", addresses, about, on_about) }
+            { choice("send-node", "field column", "Deliver to", names, recipient_index, on_recipient) }
+            { choice("send-about", "field column", "Origin", addresses, origin_index, on_origin) }
             <label class="field column">
                 <span>{ "The message, as JSON" }</span>
                 <textarea
@@ -73,7 +73,7 @@ pub fn send_panel(props: &InspectorProps) -> Html {
                     disabled={!matches!(draft.outcome, Some(Ok(_)))}
                     onclick={press(dispatch, Action::Draft(DraftAction::Deliver))}
                 >
-                    { deliver }
+                    { deliver_label }
                 </button>
             </p>
             <div id="send-outcome">{ outcome }</div>
@@ -82,54 +82,55 @@ pub fn send_panel(props: &InspectorProps) -> Html {
 }
 
 /// The preview; after the delivery its actual effect, and that of delivering it again.
-fn outcome(
-    rehearsal: &Preview,
+fn outcome_view(
+    preview: &Preview,
     notes: &[String],
     delivered: Option<&(SimTime, Rc<Preview>)>,
 ) -> Html {
     let notes = notes
         .iter()
         .map(|note| small("note", format!("Note: {note}.")));
-    let name = &rehearsal.before.name;
-    let Some((at, happened)) = delivered else {
+    let name = &preview.before.name;
+    let Some((time, effect)) = delivered else {
         let caption = format!("{name} before and after; not delivered yet");
         return html! {
-            <>{ for notes }{ small("reason", rehearsal.reason.clone()) }{ before_and_after(rehearsal, caption) }</>
+            <>{ for notes }{ small("reason", preview.reason.clone()) }{ before_and_after(preview, caption) }</>
         };
     };
-    let caption = format!("{name} before and after; delivered at {}", seconds(*at));
-    let again = rehearsal
-        .reason
-        .replacen("If you deliver it,", "If you deliver it again,", 1);
+    let caption = format!("{name} before and after; delivered at {}", seconds(*time));
+    let repeat_reason =
+        preview
+            .reason
+            .replacen("If you deliver it,", "If you deliver it again,", 1);
     html! {
         <>
             { for notes }
-            { small("reason", happened.reason.clone()) }
-            { before_and_after(happened, caption) }
-            { small("note", again) }
+            { small("reason", effect.reason.clone()) }
+            { before_and_after(effect, caption) }
+            { small("note", repeat_reason) }
         </>
     }
 }
 
 /// A node before and after, side by side.
-fn before_and_after(rehearsal: &Preview, caption: String) -> Html {
-    let changes = rehearsal.changes();
-    let same = changes.iter().filter(|change| !change.is_change()).count();
-    let mut left = SAME_MAX;
-    let mut is_shown = |is_change: bool| {
-        left = left.saturating_sub(usize::from(!is_change));
-        is_change || left > 0
-    };
+fn before_and_after(preview: &Preview, caption: String) -> Html {
+    let changes = preview.changes();
+    let unchanged_count = changes.iter().filter(|change| !change.is_change()).count();
+    let unlisted = unchanged_count.saturating_sub(UNCHANGED_ROWS_MAX);
+    let mut unchanged_so_far = 0;
     let rows = changes
         .iter()
-        .filter(|change| is_shown(change.is_change()))
+        .filter(|change| {
+            unchanged_so_far += usize::from(!change.is_change());
+            change.is_change() || unchanged_so_far <= UNCHANGED_ROWS_MAX
+        })
         .map(|change| {
             let (class, mark) = if change.is_change() {
                 ("changed", " (changed)")
             } else {
                 ("", "")
             };
-            let cells = [&change.before, &change.after].map(|text| ("", dash(text).into()));
+            let cells = [&change.before, &change.after].map(|text| ("", or_nothing(text).into()));
             row(class, format!("{}{mark}", change.what), cells)
         });
     html! {
@@ -139,11 +140,11 @@ fn before_and_after(rehearsal: &Preview, caption: String) -> Html {
                 { heads("", &["What", "Before", "After"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if same >= SAME_MAX { { small("more", format!("and {} more without a change", same - (SAME_MAX - 1))) } }
+            if unlisted > 0 { { small("more", format!("and {unlisted} more without a change")) } }
         </>
     }
 }
 
-fn dash(text: &str) -> String {
+fn or_nothing(text: &str) -> String {
     if text.is_empty() { "nothing" } else { text }.to_owned()
 }

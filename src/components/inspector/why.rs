@@ -10,40 +10,37 @@ use crate::page::action::{Action, TimeAction};
 
 /// The answer, with a button to each instant it mentions.
 pub fn answer(dispatch: &Callback<Action>, answer: &Answer) -> Html {
-    let chain = answer.chain.iter().map(|link| {
-        let go = button(
+    let seek_button = |label: String, time| {
+        button(
             dispatch,
             "small",
-            seconds(link.at),
-            Action::Time(TimeAction::Seek(link.at)),
-        );
+            label,
+            Action::Time(TimeAction::Seek(time)),
+        )
+    };
+    let chain = answer.chain.iter().map(|link| {
         html! {
             <li key={link.number} data-point={Pointed::Message(link.number).to_string()}>
-                { go }
+                { seek_button(seconds(link.at), link.at) }
                 <span>{ &link.sentence }</span>
             </li>
         }
     });
-    let chances = answer.chances.iter().enumerate().map(|(i, chance)| {
-        let go = button(
-            dispatch,
-            "small",
-            seconds(chance.at),
-            Action::Time(TimeAction::Seek(chance.at)),
-        );
+    let chances = answer.chances.iter().enumerate().map(|(index, chance)| {
         let cause = chance.cause.as_ref().map(|cause| {
-            let who = match cause.schedule {
+            let source = match cause.schedule {
                 None => String::new(),
                 Some(number) => format!("schedule {number}: "),
             };
-            let label = format!("{} {who}{}", seconds(cause.at), cause.line);
-            html! {
-                <span class="cause">
-                    { button(dispatch, "small", label, Action::Time(TimeAction::Seek(cause.at))) }
-                </span>
-            }
+            let label = format!("{} {source}{}", seconds(cause.at), cause.line);
+            html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
         });
-        html! { <li key={i}>{ go }<span>{ &chance.sentence }{ for cause }</span></li> }
+        html! {
+            <li key={index}>
+                { seek_button(seconds(chance.at), chance.at) }
+                <span>{ &chance.sentence }{ for cause }</span>
+            </li>
+        }
     });
     html! {
         <section class="answer" aria-label="Why">

@@ -10,7 +10,7 @@ use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
-/// The caption, and a notice if something keeps news from spreading.
+/// The caption, and a notice if something keeps news from spreading. `task` is the label and the command of a thing to try.
 pub fn caption(
     dispatch: &Callback<Action>,
     words: &Words,
@@ -18,11 +18,11 @@ pub fn caption(
     notice: Option<&Words>,
 ) -> Html {
     // The effect is seen once time passes.
-    let task = task.map(|(label, line)| Offer {
+    let task = task.map(|(label, command)| Offer {
         label: format!("Try: {label}"),
-        action: Action::Bar(BarAction::Try(line)),
+        action: Action::Bar(BarAction::Try(command)),
     });
-    narration(
+    story_caption(
         dispatch,
         words,
         &Story {
@@ -33,8 +33,8 @@ pub fn caption(
     )
 }
 
-/// The same with a story's aside and its one thing to try. If the text begins with the story's lead, that stands out.
-pub(crate) fn narration(
+/// The [`caption`] with a story's aside and its one thing to try. If the text begins with the story's lead, the lead is bold.
+pub(crate) fn story_caption(
     dispatch: &Callback<Action>,
     words: &Words,
     story: &Story,
@@ -57,30 +57,30 @@ pub(crate) fn narration(
         <>
             <div class="caption">
                 <div class="caption-text">
-                    <p>if !lead.is_empty() { <strong>{ with_units(lead) }</strong> }{ with_units(rest) }</p>
-                    if !story.aside.is_empty() { <div class="caption-aside">{ with_units(&story.aside) }</div> }
+                    <p>if !lead.is_empty() { <strong>{ bind_units(lead) }</strong> }{ bind_units(rest) }</p>
+                    if !story.aside.is_empty() { <div class="caption-aside">{ bind_units(&story.aside) }</div> }
                     if !words.notes.is_empty() {
                         <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
                     }
                 </div>
                 <Toolbar class="caption-buttons" label="What to do next">
-                    { for buttons(dispatch, words) }
+                    { for action_buttons(dispatch, words) }
                     { for task }
                 </Toolbar>
             </div>
             if let Some(notice) = notice {
                 <div class="notice" role="note">
-                    <p>{ with_units(&notice.text) }</p>
-                    <div class="caption-buttons">{ for buttons(dispatch, notice) }</div>
+                    <p>{ bind_units(&notice.text) }</p>
+                    <div class="caption-buttons">{ for action_buttons(dispatch, notice) }</div>
                 </div>
             }
         </>
     }
 }
 
-/// The line that greets a visitor. It offers their stored run, given by the label of its button, or else the first lesson.
-pub(crate) fn greeting(dispatch: &Callback<Action>, stored: Option<&str>) -> Html {
-    let (words, label, action) = match stored {
+/// The line that greets a visitor. It offers their stored run if there is a label for that, or else the first lesson.
+pub(crate) fn greeting(dispatch: &Callback<Action>, stored_run_label: Option<&str>) -> Html {
+    let (text, label, action) = match stored_run_label {
         Some(label) => ("Welcome back. ", label, Action::OpenKept),
         None => (
             "This is a gossip protocol. ",
@@ -90,7 +90,7 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored: Option<&str>) -> Htm
     };
     html! {
         <p class="greeting">
-            { words }
+            { text }
             <button type="button" class="inline" onclick={press(dispatch, action)}>
                 { label.to_owned() }
                 { icon(lucide::ARROW_RIGHT) }
@@ -99,8 +99,8 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored: Option<&str>) -> Htm
     }
 }
 
-/// Keeps a number and its unit on one line.
-pub(crate) fn with_units(text: &str) -> String {
+/// Returns the text with a no-break space between each number and its unit.
+pub(crate) fn bind_units(text: &str) -> String {
     let mut words = text.split(' ');
     let mut joined = words.next().unwrap_or_default().to_owned();
     for word in words {
@@ -108,24 +108,31 @@ pub(crate) fn with_units(text: &str) -> String {
             word.trim_end_matches([',', ';', '.', ':']),
             "s" | "ms" | "%"
         );
-        let is_number = joined.ends_with(|c: char| c.is_ascii_digit());
+        let is_number = joined.ends_with(|letter: char| letter.is_ascii_digit());
         joined.push(if is_unit && is_number { '\u{a0}' } else { ' ' });
         joined.push_str(word);
     }
     joined
 }
 
-fn buttons<'a>(
+/// The buttons that belong to a caption or a notice.
+fn action_buttons<'a>(
     dispatch: &'a Callback<Action>,
     words: &'a Words,
 ) -> impl Iterator<Item = Html> + 'a {
-    let all = words.buttons.iter().enumerate();
-    all.map(move |(i, (label, action))| {
-        let class = (words.primary == Some(i)).then_some("primary");
+    let buttons = words.buttons.iter().enumerate();
+    buttons.map(move |(index, (label, action))| {
+        let class = (words.primary == Some(index)).then_some("primary");
         // Once it is pressed, the pause button takes its place.
-        let place = (*action == Action::Time(TimeAction::Play)).then_some("play");
+        let focus_slot = (*action == Action::Time(TimeAction::Play)).then_some("play");
         html! {
-            <button key={&**label} type="button" {class} data-place={place} onclick={press(dispatch, action.clone())}>
+            <button
+                key={&**label}
+                type="button"
+                {class}
+                data-place={focus_slot}
+                onclick={press(dispatch, action.clone())}
+            >
                 { label }
             </button>
         }

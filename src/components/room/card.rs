@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::node_actions::{self, press_once};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{press, row_with};
+use crate::components::widgets::controls::{BAR_LEVELS, press, row_with};
 use crate::components::widgets::handlers::menu_at_pointer;
 use crate::components::widgets::icons::{status_mark, word};
 use crate::components::widgets::lucide::{self, icon};
@@ -43,7 +43,7 @@ pub struct CardProps {
     pub is_stop: bool,
 }
 
-/// A card on its own, with as much as the view of its node has.
+/// A card outside a room, which has only the data in the node's view.
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let view = CardView::of(&props.node, &[], SimTime::ZERO);
@@ -54,23 +54,25 @@ pub fn Card(props: &CardProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(super) struct NodeCardProps {
     pub card: CardProps,
-    /// Its content, if it is full.
+    /// The content of a full card; `None` in the smaller sizes.
     pub view: Option<Rc<CardView>>,
+    /// The index of the node's colour.
     pub colour: usize,
     /// The number of lines that its table has room for.
     #[prop_or(usize::MAX)]
     pub table_lines: usize,
     /// The origin of the followed news.
     #[prop_or_default]
-    pub followed: Option<NodeId>,
+    pub followed_origin: Option<NodeId>,
+    /// What the node's colour stands for: the person, the followed news, or its answer.
     #[prop_or_default]
     pub shade: Shade,
-    /// It is a tile, and the node has a full card too.
+    /// It is a tile, and the node also has a full card.
     #[prop_or_default]
-    pub is_open: bool,
-    /// It is that full card. The tile has the element id.
+    pub has_full_card: bool,
+    /// It is the full card of a node that also has a tile. The tile has the element id.
     #[prop_or_default]
-    pub is_extra: bool,
+    pub has_tile: bool,
 }
 
 /// A card in a room.
@@ -81,15 +83,17 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
     let id = node.id;
     let is_small = matches!(density, Density::Cell | Density::Tile);
     // Only the parts of an active card scroll, so that the Tab key need not stop at those of all cards.
-    let is_pointed_at = use_state_eq(|| false);
-    let is_active = card.is_stop || *is_pointed_at;
-    let point = |is_on: bool| {
-        let is_pointed_at = is_pointed_at.setter();
+    let is_hovered = use_state_eq(|| false);
+    let is_active = card.is_stop || *is_hovered;
+    let track_hover = |is_entering: bool| {
+        let is_hovered = is_hovered.setter();
         // A finger leaves after each touch.
-        let note =
-            move |event: PointerEvent| is_pointed_at.set(is_on || event.pointer_type() == "touch");
-        (density == Density::Full).then(|| Callback::from(note))
+        let update = move |event: PointerEvent| {
+            is_hovered.set(is_entering || event.pointer_type() == "touch")
+        };
+        (density == Density::Full).then(|| Callback::from(update))
     };
+    let (onpointerenter, onpointerleave) = (track_hover(true), track_hover(false));
     let class = classes!(
         "card",
         density.name(),
@@ -99,15 +103,15 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         card.is_lit.then_some("lit"),
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
         side.filter(|_| is_small).map(side_class),
-        props.is_open.then_some("open"),
+        props.has_full_card.then_some("open"),
         props.shade.class(),
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
     let select = press(dispatch, Action::Select(Some(id)));
     let tabindex = if card.is_stop { "0" } else { "-1" };
-    let verbs = node_actions::frequent(node).into_iter().map(|verb| {
+    let action_buttons = node_actions::frequent(node).into_iter().map(|verb| {
         let label = format!("{} {}", verb.label, node.name);
-        let (class, face) = match density {
+        let (class, content) = match density {
             Density::Full => ("quiet verb", html! { { verb.label } }),
             Density::Cell | Density::Tile | Density::Compact => ("quiet sign", icon(verb.sign)),
         };
@@ -121,41 +125,35 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
                 title={label}
                 onclick={press_once(dispatch, verb.action)}
             >
-                { face }
+                { content }
             </button>
         }
     });
     let body = match (density, &props.view) {
-        (Density::Full, Some(view)) => body::body(props, view, state(node), is_active),
+        (Density::Full, Some(view)) => body::full_body(props, view, state_line(node), is_active),
         (Density::Compact, _) => {
-            html! { <>{ favourite(node) }{ knows(node) }{ body::facts(&facts(node)) }</> }
+            html! { <>{ favourite_line(node) }{ knowledge_line(node) }{ body::facts_line(&compact_facts(node)) }</> }
         }
         _ => Html::default(),
     };
     // The name is always the same element, so that it keeps the focus when the size changes.
     html! {
-        <li
-            {class}
-            {oncontextmenu}
-            onpointerenter={point(true)}
-            onpointerleave={point(false)}
-            data-point={Pointed::Node(id).to_string()}
-        >
+        <li {class} {oncontextmenu} {onpointerenter} {onpointerleave} data-point={Pointed::Node(id).to_string()}>
             <div class="card-top">
                 <button
-                    id={(!props.is_extra).then(|| format!("card-{}", id.0))}
+                    id={(!props.has_tile).then(|| format!("card-{}", id.0))}
                     class="card-name"
                     {tabindex}
-                    title={label(node, side)}
+                    title={accessible_name(node, side)}
                     onclick={select}
                     aria-pressed={card.is_selected.to_string()}
-                    aria-label={(density == Density::Cell).then(|| label(node, side))}
+                    aria-label={(density == Density::Cell).then(|| accessible_name(node, side))}
                 >
-                    { face(node, side, density) }
+                    { name_button_content(node, side, density) }
                 </button>
                 if !is_small {
                     <span class="signs">
-                        { for verbs }
+                        { for action_buttons }
                         <button
                             class="quiet dots"
                             {tabindex}
@@ -172,13 +170,13 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
 }
 
 /// Returns the card's accessible name: everything that a sighted user sees at a glance.
-fn label(node: &NodeView, side: Option<u32>) -> String {
+fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => format!(" {},", word(node.status)),
     };
-    let signs = node.health.signs.iter();
-    let signs: String = signs.map(|sign| format!(" {},", sign.word)).collect();
+    let faults = node.health.signs.iter();
+    let faults: String = faults.map(|fault| format!(" {},", fault.word)).collect();
     let city = node
         .city
         .map_or(String::new(), |city| format!(" in {city},"));
@@ -186,7 +184,7 @@ fn label(node: &NodeView, side: Option<u32>) -> String {
         format!(" on side {},", side_letter(side))
     });
     format!(
-        "{} :{},{city}{status}{signs}{side} knows {} of {}",
+        "{} :{},{city}{status}{faults}{side} knows {} of {}",
         node.name, node.port, node.knows, node.of
     )
 }
@@ -194,33 +192,34 @@ fn label(node: &NodeView, side: Option<u32>) -> String {
 /// Returns the CSS class for a side of a partition.
 pub fn side_class(side: u32) -> String {
     /// The number of sides with a colour of their own.
-    const COLOURED: u32 = 8;
-    format!("side-{}", side % COLOURED)
+    const SIDE_COLOURS: u32 = 8;
+    format!("side-{}", side % SIDE_COLOURS)
 }
 
-fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
-    let tag = side.map(|side| {
+/// The content of the button that selects the node: as much of its name and state as the size allows.
+fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> Html {
+    let side_tag = side.map(|side| {
         let letter = side_letter(side);
         html! { <span class="side-tag" title={format!("on side {letter} of the partition")}>{ letter }</span> }
     });
     match density {
         Density::Cell => html! {
-            <span class="cell-fill" data-level={level(node)}>
+            <span class="cell-fill" data-level={knowledge_level(node)}>
                 { status_mark(node.status) }
-                { fault_mark(node, false) }
+                { fault_mark(node, FaultStyle::Symbol) }
             </span>
         },
         Density::Tile => html! {
             <>
                 if node.status == Status::Up {
-                    <span class="tile-dot" style={format!("--level: {}", level(node))} />
+                    <span class="tile-dot" style={format!("--level: {}", knowledge_level(node))} />
                 } else {
                     { status_mark(node.status) }
                 }
                 <span class="tile-name">{ &*node.name }</span>
                 if node.status != Status::Up { <span class="unseen">{ word(node.status) }</span> }
-                { fault_mark(node, false) }
-                { for tag }
+                { fault_mark(node, FaultStyle::Symbol) }
+                { for side_tag }
             </>
         },
         Density::Compact | Density::Full => html! {
@@ -228,7 +227,7 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
                 { avatar(node) }
                 <span class="name">{ &*node.name }</span>
                 <span class="port">{ format!(":{}", node.port) }</span>
-                { for tag }
+                { for side_tag }
             </>
         },
     }
@@ -236,49 +235,59 @@ fn face(node: &NodeView, side: Option<u32>, density: Density) -> Html {
 
 /// A disc in the node's colour, with its initial or the sign of its state.
 fn avatar(node: &NodeView) -> Html {
-    let (letter, sign) = match node.status {
+    let (letter, icon_path) = match node.status {
         Status::Up => (Some(initial(&node.name)), None),
         Status::Frozen => (None, Some(lucide::SNOWFLAKE)),
         Status::Dead => (None, Some(lucide::X)),
     };
-    html! { <span class="avatar" aria-hidden="true" data-initial={letter}>{ for sign.map(icon) }</span> }
+    html! { <span class="avatar" aria-hidden="true" data-initial={letter}>{ for icon_path.map(icon) }</span> }
 }
 
 /// A line about what is wrong with a node, if anything is.
-fn state(node: &NodeView) -> Html {
+fn state_line(node: &NodeView) -> Html {
     html! {
         if node.status != Status::Up || !node.health.signs.is_empty() {
             <p class="card-state">
                 if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
-                { fault_mark(node, true) }
-                { for waits(node) }
+                { fault_mark(node, FaultStyle::Words) }
+                { for waiting_text(node) }
             </p>
         }
     }
 }
 
-/// Returns the node's faults: the first in words and a count of the rest, or a mark where words do not fit.
-fn fault_mark(node: &NodeView, has_words: bool) -> Html {
-    let signs = &node.health.signs;
-    let Some(first) = signs.first() else {
+/// How a card shows that its node has faults.
+#[derive(Clone, Copy, PartialEq)]
+enum FaultStyle {
+    /// The first fault by name, and the number of the others.
+    Words,
+    /// An exclamation mark, where words do not fit.
+    Symbol,
+}
+
+/// The mark for a node's faults, if it has any. Its tooltip lists them all.
+fn fault_mark(node: &NodeView, style: FaultStyle) -> Html {
+    let faults = &node.health.signs;
+    let Some(first) = faults.first() else {
         return Html::default();
     };
-    let words: Vec<&str> = signs.iter().map(|sign| sign.word).collect();
-    let text = match signs.len() {
-        _ if !has_words => "!".to_owned(),
+    let words: Vec<&str> = faults.iter().map(|fault| fault.word).collect();
+    let text = match faults.len() {
+        _ if style == FaultStyle::Symbol => "!".to_owned(),
         1 => first.word.to_owned(),
-        n => format!("{} +{}", first.word, n - 1),
+        count => format!("{} +{}", first.word, count - 1),
     };
     html! { <span class="ailing" title={words.join(", ")}>{ text }</span> }
 }
 
-/// Returns the share that a node knows, in twentieths: the style sheet has a bar for each.
-fn level(node: &NodeView) -> String {
-    let level = (node.knows * 20).checked_div(node.of);
-    level.unwrap_or(0).min(20).to_string()
+/// Returns the share of all favourites that a node knows, from 0 to [`BAR_LEVELS`].
+fn knowledge_level(node: &NodeView) -> String {
+    let level = (node.knows * BAR_LEVELS).checked_div(node.of);
+    level.unwrap_or(0).min(BAR_LEVELS).to_string()
 }
 
-fn favourite(node: &NodeView) -> Html {
+/// The line with a node's favourite book and its version.
+fn favourite_line(node: &NodeView) -> Html {
     html! {
         <p class="favourite" title={node.favourite.to_string()}>
             <span class="title">{ &*node.favourite }</span>
@@ -287,12 +296,13 @@ fn favourite(node: &NodeView) -> Html {
     }
 }
 
-fn knows(node: &NodeView) -> Html {
+/// The line with a node's state, and a bar for how many favourites it knows.
+fn knowledge_line(node: &NodeView) -> Html {
     html! {
         <p class="knows">
             if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
-            { fault_mark(node, true) }
-            <span class="bar" data-level={level(node)}><span /></span>
+            { fault_mark(node, FaultStyle::Words) }
+            <span class="bar" data-level={knowledge_level(node)}><span /></span>
             <span class="count">
                 if node.status == Status::Up { { "knows " } }
                 { format!("{}/{}", node.knows, node.of) }
@@ -302,18 +312,20 @@ fn knows(node: &NodeView) -> Html {
 }
 
 /// Returns the number of messages that wait for a frozen or slow node, in words.
-fn waits(node: &NodeView) -> Option<String> {
+fn waiting_text(node: &NodeView) -> Option<String> {
     let waiting = (node.waiting + node.health.in_line) as u64;
     (waiting > 0).then(|| plural(waiting, "message waits", "messages wait"))
 }
 
 /// Returns the small print of a compact card: what its protocols add, or else its waiting messages or peers, and its traffic.
-fn facts(node: &NodeView) -> Vec<String> {
+fn compact_facts(node: &NodeView) -> Vec<String> {
     if !node.facts.is_empty() {
         let facts = node.facts.iter();
-        return facts.map(|(what, fact)| format!("{what} {fact}")).collect();
+        return facts
+            .map(|(label, fact)| format!("{label} {fact}"))
+            .collect();
     }
-    let first = waits(node).unwrap_or_else(|| {
+    let first = waiting_text(node).unwrap_or_else(|| {
         if node.knows_everybody {
             "knows all".to_owned()
         } else {
@@ -323,8 +335,12 @@ fn facts(node: &NodeView) -> Vec<String> {
     vec![first, format!("↑{} ↓{}", node.sent, node.delivered)]
 }
 
-/// Returns a row of a table of books, with an extra cell after the name and one at the end if there are any.
-pub fn book_row(book: &BookRow, second: Option<(&'static str, AttrValue)>, more: Html) -> Html {
+/// A row of a table of books, with an optional cell after the name (CSS class and text), and further cells at its end.
+pub fn book_row(
+    book: &BookRow,
+    second_cell: Option<(&'static str, AttrValue)>,
+    last_cells: Html,
+) -> Html {
     let class = match (book.is_fresh, book.newest) {
         (true, None) => "fresh",
         (true, Some(_)) => "fresh behind",
@@ -332,9 +348,9 @@ pub fn book_row(book: &BookRow, second: Option<(&'static str, AttrValue)>, more:
         (false, Some(_)) => "behind",
     };
     let title = ("title", book.title.to_string().into());
-    let version = ("version", version(book).into());
-    let cells = second.into_iter().chain([title, version]);
-    row_with(class, who(&book.label, book.has_left), cells, more)
+    let version = ("version", version_label(book).into());
+    let cells = second_cell.into_iter().chain([title, version]);
+    row_with(class, who(&book.label, book.has_left), cells, last_cells)
 }
 
 /// Returns a node's name, marked if it has left.
@@ -343,22 +359,22 @@ pub fn who(label: &str, has_left: bool) -> String {
     format!("{label}{left}")
 }
 
-/// Returns a version, with the newest one if it is behind.
-fn version(row: &BookRow) -> String {
-    match row.newest {
-        None => format!("v{}", row.version),
-        Some(newest) => format!("v{} of {newest}", row.version),
+/// Returns a book's version, with the newest one if it is behind.
+fn version_label(book: &BookRow) -> String {
+    match book.newest {
+        None => format!("v{}", book.version),
+        Some(newest) => format!("v{} of {newest}", book.version),
     }
 }
 
-/// Opens the node's menu below the pressed button.
+/// Returns the action that opens the node's menu below the clicked button.
 #[must_use]
 pub fn menu_below(event: &MouseEvent, node: NodeId) -> Action {
     let button: web_sys::Element = event.target_unchecked_into();
-    let place = button.get_bounding_client_rect();
+    let bounds = button.get_bounding_client_rect();
     Action::Menu(Some(MenuAt {
         node,
-        x: place.left(),
-        y: place.bottom(),
+        x: bounds.left(),
+        y: bounds.bottom(),
     }))
 }

@@ -45,29 +45,42 @@ pub struct CardsProps {
 /// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
 const CARDS_MAX: usize = 300;
 
-/// The lines of a table that does not fit, with the one that counts the other rows.
+/// The number of lines of a table that does not fit, including the line that counts the other rows.
 const EXCERPT_LINES: usize = 6;
 
-/// The command that the free place gives.
-const ADD: &str = "new 1";
+/// The space that is left below a card that was scrolled into view, in CSS pixels.
+const SCROLL_MARGIN_PX: i32 = 3;
 
-/// What the cards of a room are made from.
-struct Deck<'a> {
+/// The command of the button in the free cell.
+const ADD_NODE_COMMAND: &str = "new 1";
+
+/// The data from which the cards of a room are built.
+struct CardBuilder<'a> {
     props: &'a CardsProps,
     views: CardViews,
-    room: RoomContext,
+    context: RoomContext,
+    /// The colour of each node.
     colours: Vec<usize>,
     /// The indexes of the nodes whose cards are on the page.
     listed: Range<usize>,
     /// The index of the card at which the Tab key stops.
-    stop: usize,
+    tab_stop: usize,
+}
+
+/// Where a card stands.
+#[derive(Clone, Copy, PartialEq)]
+enum Placement {
+    /// In the list of all nodes.
+    List,
+    /// Among the full cards of a large room, whose nodes are also in the list.
+    AboveTiles,
 }
 
 /// The cards.
 #[component]
 pub fn Cards(props: &CardsProps) -> Html {
-    let place = use_node_ref();
-    let (width, height) = use_size(&place);
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
     let nodes = &props.snapshot.nodes;
     let sizes = if props.is_presenting {
         Sizes::PROJECTOR
@@ -85,15 +98,15 @@ pub fn Cards(props: &CardsProps) -> Html {
         }
         None => 0..nodes.len().min(CARDS_MAX),
     };
-    let selected = listed
+    let selected_index = listed
         .clone()
-        .find(|at| Some(nodes[*at].id) == props.selected);
-    let deck = Deck {
+        .find(|index| Some(nodes[*index].id) == props.selected);
+    let builder = CardBuilder {
         props,
         views: use_context::<CardViews>().unwrap_or_default(),
-        room: use_context::<RoomContext>().unwrap_or_default(),
+        context: use_context::<RoomContext>().unwrap_or_default(),
         colours: colours(nodes.iter().map(|node| node.port)),
-        stop: selected.unwrap_or(listed.start),
+        tab_stop: selected_index.unwrap_or(listed.start),
         listed,
     };
     let row_height = sizes.tile_height * props.text;
@@ -105,13 +118,13 @@ pub fn Cards(props: &CardsProps) -> Html {
     let dispatch = props.dispatch.clone();
     use_effect_with(
         pane.map(|pane| pane.open).filter(|_| width > 0.0),
-        move |open| {
-            if let Some(open) = *open {
-                dispatch.emit(Action::Room(RoomAction::FitCards(open)));
+        move |open_count| {
+            if let Some(open_count) = *open_count {
+                dispatch.emit(Action::Room(RoomAction::FitCards(open_count)));
             }
         },
     );
-    use_newcomer_in_view(&place, &props.snapshot);
+    use_newcomer_in_view(&container, &props.snapshot);
     let density = props.density.unwrap_or(if is_mixed {
         Density::Tile
     } else {
@@ -122,27 +135,31 @@ pub fn Cards(props: &CardsProps) -> Html {
         Density::Tile => sizes.tile_columns(width),
         Density::Compact | Density::Cell => columns(width / sizes.card_scale, density),
     };
-    let followed = deck.room.followed.as_ref();
-    let rumor = followed.map_or(String::new(), |it| {
-        format!("--rumor: var(--person-{}); ", it.colour)
+    let followed = builder.context.followed.as_ref();
+    let rumor_style = followed.map_or(String::new(), |followed| {
+        format!("--rumor: var(--person-{}); ", followed.colour)
     });
     let style = format!(
-        "{rumor}--pane-height: {height:.0}px; --rows: {}; --tile-rows: {}",
-        deck.table_lines(),
+        "{rumor_style}--pane-height: {height:.0}px; --rows: {}; --tile-rows: {}",
+        builder.table_lines(),
         pane.map_or(0, |pane| pane.tile_rows)
     );
     html! {
-        <div class={classes!("cards-room", is_mixed.then_some("mixed"), deck.parts())} {style} ref={place}>
+        <div
+            class={classes!("cards-room", is_mixed.then_some("mixed"), builder.part_classes())}
+            {style}
+            ref={container}
+        >
             if width > 0.0 {
-                if density == Density::Cell { { legend() } }
-                if let Some(pane) = pane { { deck.open_cards(pane) } }
-                { deck.list(density, columns, onscroll) }
+                if density == Density::Cell { { cells_legend() } }
+                if let Some(pane) = pane { { builder.open_cards(pane) } }
+                { builder.list(density, columns, onscroll) }
             }
         </div>
     }
 }
 
-impl Deck<'_> {
+impl CardBuilder<'_> {
     /// Returns the number of lines that each table has room for.
     fn table_lines(&self) -> usize {
         match self.props.snapshot.nodes.len() {
@@ -152,10 +169,10 @@ impl Deck<'_> {
     }
 
     /// Returns the CSS classes for the parts that not all protocols have.
-    fn parts(&self) -> Classes {
+    fn part_classes(&self) -> Classes {
         let nodes = self.props.snapshot.nodes.iter().map(|node| node.id);
-        let first = self
-            .room
+        let first_card = self
+            .context
             .open
             .iter()
             .copied()
@@ -163,39 +180,37 @@ impl Deck<'_> {
             .next()
             .and_then(|id| self.views.get(id));
         classes!(
-            first
+            first_card
                 .filter(|view| view.peers[0].label != PEERS)
                 .map(|_| "grouped"),
-            first
+            first_card
                 .filter(|view| !view.facts.is_empty())
                 .map(|_| "with-facts"),
         )
     }
 
-    /// A card for every node. Arrow keys go from one to the next. A list that reports its scrolling keeps the space of those left out.
+    /// A card for every listed node; arrow keys go from one to the next. With `onscroll` the list is virtualised: spacers take the place
+    /// of the cards that are out of view.
     fn list(&self, density: Density, columns: usize, onscroll: Option<Callback<Event>>) -> Html {
         let count = self.props.snapshot.nodes.len();
-        let (above, below, is_scrolled) = (
-            self.listed.start,
-            count - self.listed.end,
-            onscroll.is_some(),
-        );
-        let space = |cards: usize| {
+        let (skipped_above, skipped_below) = (self.listed.start, count - self.listed.end);
+        let is_virtualised = onscroll.is_some();
+        let spacer = |cards: usize| {
             html! {
                 <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", cards.div_ceil(columns))} />
             }
         };
-        let step = i32::try_from(columns).unwrap_or(1);
+        let row_step = i32::try_from(columns).unwrap_or(1);
         let onkeydown = send_some(&self.props.dispatch, move |event: KeyboardEvent| {
-            let by = match event.key().as_str() {
+            let offset = match event.key().as_str() {
                 "ArrowRight" => 1,
                 "ArrowLeft" => -1,
-                "ArrowDown" => step,
-                "ArrowUp" => -step,
+                "ArrowDown" => row_step,
+                "ArrowUp" => -row_step,
                 _ => return None,
             };
             event.prevent_default();
-            Some(Action::Walk(by))
+            Some(Action::Walk(offset))
         });
         let has_free_cell = density == Density::Full && !count.is_multiple_of(columns);
         html! {
@@ -206,13 +221,15 @@ impl Deck<'_> {
                 {onkeydown}
                 {onscroll}
             >
-                if above > 0 { { space(above) } }
-                <>{ for self.listed.clone().map(|at| self.card(at, density, false)) }</>
-                if has_free_cell { { free_place(&self.props.dispatch) } }
-                if below > 0 && is_scrolled {
-                    { space(below) }
-                } else if below > 0 {
-                    <li class="unlisted">{ format!("and {} more: pick one in the picture", grouped(below as u64)) }</li>
+                if skipped_above > 0 { { spacer(skipped_above) } }
+                <>{ for self.listed.clone().map(|index| self.card(index, density, Placement::List)) }</>
+                if has_free_cell { { add_node_cell(&self.props.dispatch) } }
+                if skipped_below > 0 && is_virtualised {
+                    { spacer(skipped_below) }
+                } else if skipped_below > 0 {
+                    <li class="unlisted">
+                        { format!("and {} more: pick one in the picture", grouped(skipped_below as u64)) }
+                    </li>
                 }
             </ul>
         }
@@ -222,50 +239,57 @@ impl Deck<'_> {
     #[inline(never)]
     fn open_cards(&self, pane: Pane) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let open = self.room.open.iter().take(pane.open);
+        let open = self.context.open.iter().take(pane.open);
         let open = open.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul class="open-cards full" style={format!("--columns: {}", pane.card_columns)} aria-label="Open cards">
-                { for open.map(|at| self.card(at, Density::Full, true)) }
+                { for open.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
             </ul>
         }
     }
 
-    /// The card of the node at an index. It `is_extra` if the node also has a tile.
-    fn card(&self, at: usize, density: Density, is_extra: bool) -> Html {
+    /// The card of the node at an index.
+    fn card(&self, index: usize, density: Density, placement: Placement) -> Html {
+        let has_tile = placement == Placement::AboveTiles;
         let props = self.props;
-        let node = &props.snapshot.nodes[at];
+        let node = &props.snapshot.nodes[index];
         let card = CardProps {
             dispatch: props.dispatch.clone(),
             node: Rc::clone(node),
-            side: props.snapshot.sides.get(at).copied(),
+            side: props.snapshot.sides.get(index).copied(),
             density,
             is_selected: Some(node.id) == props.selected,
             is_lit: props.lit.has_node(node.id),
-            is_stop: is_extra || at == self.stop,
+            is_stop: has_tile || index == self.tab_stop,
         };
         let view = (density == Density::Full).then(|| {
-            let plain = || {
+            let fallback_view = || {
                 Rc::new(CardView::of(
                     node,
                     &Person::all(&props.snapshot),
                     SimTime::ZERO,
                 ))
             };
-            self.views.get(node.id).map_or_else(plain, Rc::clone)
+            self.views
+                .get(node.id)
+                .map_or_else(fallback_view, Rc::clone)
         });
-        let audience = self.room.followed.as_ref().map(|it| &it.audience);
+        let audience = self
+            .context
+            .followed
+            .as_ref()
+            .map(|followed| &followed.audience);
         html! {
             <NodeCard
                 key={node.id.0}
                 {card}
                 {view}
-                colour={self.colours[at]}
+                colour={self.colours[index]}
                 table_lines={self.table_lines()}
-                followed={audience.map(|audience| audience.news.origin)}
-                shade={self.room.shade(at)}
-                is_open={!is_extra && self.room.open.contains(&node.id)}
-                {is_extra}
+                followed_origin={audience.map(|audience| audience.news.origin)}
+                shade={self.context.shade(index)}
+                has_full_card={!has_tile && self.context.open.contains(&node.id)}
+                {has_tile}
             />
         }
     }
@@ -273,34 +297,38 @@ impl Deck<'_> {
 
 /// Scrolls to the first node that a command has added, and back to the top in another room.
 #[hook]
-fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
-    let before = use_mut_ref(|| Rc::clone(snapshot)).replace(Rc::clone(snapshot));
-    let is_same_room = |at: usize| {
+fn use_newcomer_in_view(container: &NodeRef, snapshot: &Rc<Snapshot>) {
+    let previous = use_mut_ref(|| Rc::clone(snapshot)).replace(Rc::clone(snapshot));
+    let has_same_node = |index: usize| {
         snapshot
             .nodes
-            .get(at)
-            .is_some_and(|node| node.name == before.nodes[at].name)
+            .get(index)
+            .is_some_and(|node| node.name == previous.nodes[index].name)
     };
-    let is_added = snapshot.commands_given > before.commands_given
-        && snapshot.now >= before.now
-        && before.nodes.len().checked_sub(1).is_some_and(is_same_room);
+    let was_added_by_command = snapshot.commands_given > previous.commands_given
+        && snapshot.now >= previous.now
+        && previous
+            .nodes
+            .len()
+            .checked_sub(1)
+            .is_some_and(has_same_node);
     let newcomer = snapshot
         .nodes
-        .get(before.nodes.len())
-        .filter(|_| is_added)
+        .get(previous.nodes.len())
+        .filter(|_| was_added_by_command)
         .map(|node| node.id);
-    let pane = place.clone();
+    let pane = container.clone();
     use_effect_with(snapshot.now == SimTime::ZERO, move |is_at_start| {
         if let Some(pane) = pane.cast::<Element>().filter(|_| *is_at_start) {
-            list_in(&pane).set_scroll_top(0);
+            scrolling_list(&pane).set_scroll_top(0);
         }
     });
-    let place = place.clone();
+    let container = container.clone();
     use_effect_with(newcomer, move |newcomer| {
-        if let Some((pane, id)) = place.cast::<Element>().zip(*newcomer) {
+        if let Some((pane, id)) = container.cast::<Element>().zip(*newcomer) {
             // Its card is rendered after this component.
             gloo_timers::callback::Timeout::new(0, move || {
-                scroll_to(&pane, id);
+                scroll_to_card(&pane, id);
             })
             .forget();
         }
@@ -308,49 +336,50 @@ fn use_newcomer_in_view(place: &NodeRef, snapshot: &Rc<Snapshot>) {
 }
 
 /// Returns the element that scrolls the list of cards.
-fn list_in(pane: &Element) -> Element {
+fn scrolling_list(pane: &Element) -> Element {
     let tiles = pane.query_selector(".mixed > .cards").ok().flatten();
     tiles.unwrap_or_else(|| pane.clone())
 }
 
-/// Scrolls the list of cards, and nothing around it, until a newcomer's card is whole.
-fn scroll_to(pane: &Element, id: NodeId) -> Option<()> {
-    let list = list_in(pane);
-    let Some(name) = pane.query_selector(&format!("#card-{}", id.0)).ok()? else {
+/// Scrolls the list of cards, and nothing around it, until a node's card is fully visible; `None` if it has no card yet.
+fn scroll_to_card(pane: &Element, id: NodeId) -> Option<()> {
+    let list = scrolling_list(pane);
+    let Some(name_button) = pane.query_selector(&format!("#card-{}", id.0)).ok()? else {
         // Its tile comes when the list is scrolled to its end.
         list.set_scroll_top(list.scroll_height());
         return None;
     };
-    let card = name.closest(".card").ok()??;
-    let below = card.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
-    if below > 0.0 {
-        list.set_scroll_top(list.scroll_top() + below.ceil() as i32 + 3);
+    let card = name_button.closest(".card").ok()??;
+    let overflow_px =
+        card.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
+    if overflow_px > 0.0 {
+        list.set_scroll_top(list.scroll_top() + overflow_px.ceil() as i32 + SCROLL_MARGIN_PX);
     }
     Some(())
 }
 
 /// The button in the free cell after the last card.
-fn free_place(dispatch: &Callback<Action>) -> Html {
+fn add_node_cell(dispatch: &Callback<Action>) -> Html {
     html! {
         <li class="free-place">
-            <button type="button" onclick={press_once(dispatch, Action::Command(ADD.to_owned()))}>
+            <button type="button" onclick={press_once(dispatch, Action::Command(ADD_NODE_COMMAND.to_owned()))}>
                 { icon(lucide::PLUS) }
                 <strong>{ "Add a node" }</strong>
-                <code>{ format!("watercooler {ADD}") }</code>
+                <code>{ format!("watercooler {ADD_NODE_COMMAND}") }</code>
             </button>
         </li>
     }
 }
 
 /// Explains the coloured squares that stand for nodes in large rooms.
-fn legend() -> Html {
+fn cells_legend() -> Html {
     let squares = [
         ("0", "almost nothing"),
         ("10", "half"),
         ("20", "everything"),
     ];
-    let squares = squares.map(|(level, knows)| {
-        html! { <span><span class="cell-fill" data-level={level} />{ knows }</span> }
+    let squares = squares.map(|(level, meaning)| {
+        html! { <span><span class="cell-fill" data-level={level} />{ meaning }</span> }
     });
     html! {
         <p class="cells-legend" aria-hidden="true">

@@ -52,7 +52,7 @@ impl Echo {
     #[must_use]
     pub fn refused(&self) -> Option<&str> {
         match self {
-            Self::Refused(why) => Some(why),
+            Self::Refused(reason) => Some(reason),
             _ => None,
         }
     }
@@ -69,7 +69,7 @@ pub struct CommandLineProps {
     pub echo: Echo,
     /// The possible completions.
     pub completions: Vec<AttrValue>,
-    /// It is open on a small screen; on a large one it always is.
+    /// On a small screen, it is open. On a large one it always is.
     pub is_open: bool,
     /// There is a command to undo.
     pub can_undo: bool,
@@ -85,13 +85,18 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     let dispatch = &props.dispatch;
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
     let can_undo = props.can_undo || props.before.is_some();
-    let away = (!can_undo && !props.can_redo).then_some("away");
+    let hidden_class = (!can_undo && !props.can_redo).then_some("away");
     let redo_title = AttrValue::from("Redo the last undone command (Ctrl+Shift+Z)");
-    let undo_or_redo = |label: &'static str, title: AttrValue, path, can: bool, action| {
-        let class = classes!("quiet", away, (label == "Redo").then_some("wordless"));
+    let history_button = |label: &'static str,
+                          style: Option<&'static str>,
+                          title: AttrValue,
+                          icon_path,
+                          is_enabled: bool,
+                          action| {
+        let class = classes!("quiet", hidden_class, style);
         html! {
-            <button type="button" {class} disabled={!can} {title} onclick={press(dispatch, action)}>
-                { icon(path) }
+            <button type="button" {class} disabled={!is_enabled} {title} onclick={press(dispatch, action)}>
+                { icon(icon_path) }
                 <span>{ label }</span>
             </button>
         }
@@ -139,9 +144,9 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         Echo::Done(text) => ("done", html! { { text.clone() } }),
         Echo::Refused(text) => ("refused", html! { { text.clone() } }),
     };
-    let undo = match &props.before {
-        Some(before) if !props.can_undo => {
-            format!("Go back to the previous run: {before} (Ctrl+Z)")
+    let undo_title = match &props.before {
+        Some(previous_run) if !props.can_undo => {
+            format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
         }
         _ => "Undo the last command, in a new run (Ctrl+Z)".to_owned(),
     };
@@ -196,8 +201,8 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 </pre>
             </div>
             <Toolbar class="undo" label="Undo and redo">
-                { undo_or_redo("Undo", undo.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
-                { undo_or_redo("Redo", redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
+                { history_button("Undo", None, undo_title.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
+                { history_button("Redo", Some("wordless"), redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
             </Toolbar>
         </form>
     }

@@ -1,4 +1,4 @@
-//! What the parts of the room know beyond their properties, which are released and cannot grow.
+//! The context of the room's components: the data that their properties, which are released, cannot get.
 
 use std::rc::Rc;
 
@@ -11,22 +11,24 @@ use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::scenario::showcase::Timing;
 
-/// The focus of the playground. A lesson, and a component on its own, have the default.
+/// What the playground draws attention to. A lesson, and a component outside the page, get the default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RoomContext {
     /// Clicks on books and people have an effect.
     pub is_interactive: bool,
     /// The protocol spreads favourite books.
     pub has_books: bool,
+    /// The user's choice of the news to follow.
     pub choice: Choice,
+    /// The news that is followed, and who has heard it.
     pub followed: Option<Rc<Followed>>,
     /// The nodes with full cards in a large room.
     pub open: Rc<Vec<NodeId>>,
     /// The nodes whose names the picture shows even where others have no room.
     pub named: Rc<Vec<NodeId>>,
-    /// Who doubts the node that is down or suspected.
+    /// The nodes that suspect another or think it dead.
     pub suspicions: Rc<Vec<Suspicion>>,
-    /// The pairs that can talk, by index, in a small room in which all know all.
+    /// The pairs of nodes that can talk, by index, in a small room in which everyone knows everyone.
     pub implied_links: Rc<Vec<(usize, usize)>>,
     /// The timing of the room, which may not suit another protocol.
     pub timing: Option<Timing>,
@@ -35,15 +37,15 @@ pub(crate) struct RoomContext {
 }
 
 impl RoomContext {
-    /// Takes note of whose answers are right.
-    pub(crate) fn note_verdicts(&mut self, cards: &CardViews) {
+    /// Copies from the cards whose answers are right.
+    pub(crate) fn update_verdicts(&mut self, cards: &CardViews) {
         let answers = cards.question().and_then(|view| view.answers.as_ref());
         let verdicts = answers.map(|answers| answers.verdicts.clone());
         keep_if_equal(&mut self.verdicts, verdicts.unwrap_or_default());
     }
 
     /// Returns what the colour of the node at an index says.
-    pub(crate) fn shade(&self, at: usize) -> Shade {
-        Shade::of(self.followed.as_deref(), &self.verdicts, at)
+    pub(crate) fn shade(&self, index: usize) -> Shade {
+        Shade::of(self.followed.as_deref(), &self.verdicts, index)
     }
 }

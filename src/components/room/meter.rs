@@ -1,4 +1,4 @@
-//! The meter in the time bar: how far the room has come.
+//! The meter in the time bar: how far the news has spread.
 
 use std::rc::Rc;
 
@@ -13,11 +13,11 @@ pub(crate) struct MeterProps {
     pub snapshot: Rc<Snapshot>,
 }
 
-/// The number of those who have heard the followed news, or else the share of all favourites that is known.
+/// The number of nodes that have heard the followed news, or else the share of all favourites that is known.
 #[component]
 pub(crate) fn Meter(props: &MeterProps) -> Html {
     let followed = use_context::<RoomContext>().and_then(|room| room.followed);
-    let heard = followed.as_ref().map(|followed| {
+    let heard_count = followed.as_ref().map(|followed| {
         let audience = &followed.audience;
         html! {
             <span title={format!("The running nodes that have {} in their tables", audience.title)}>
@@ -30,7 +30,7 @@ pub(crate) fn Meter(props: &MeterProps) -> Html {
     });
     html! {
         <>
-            { for heard }
+            { for heard_count }
             <span
                 class={followed.map(|_| "unseen")}
                 title="100% when every node knows the newest favourite of every other"

@@ -10,7 +10,7 @@ use crate::page::action::{Action, BarAction, Tab};
 /// An action on a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verb {
-    /// Identifies the button's place: the button that replaces a pressed one has the same place, and gets the focus.
+    /// The button's slot: the button that replaces a pressed one has the same slot, and gets the focus.
     pub place: &'static str,
     /// The button's label.
     pub label: &'static str,
@@ -46,18 +46,18 @@ pub fn kill_or_restart(node: &NodeView) -> String {
     }
 }
 
-fn verb(place: &'static str, label: &'static str, sign: &'static str, action: Action) -> Verb {
+fn verb(slot: &'static str, label: &'static str, icon_path: &'static str, action: Action) -> Verb {
     Verb {
-        place,
+        place: slot,
         label,
-        sign,
+        sign: icon_path,
         action,
     }
 }
 
 /// Returns the action that puts a line into the command bar, for the user to finish.
-fn fill(line: &str) -> Action {
-    Action::Bar(BarAction::Fill(format!("watercooler {line}")))
+fn prefill_command(command: &str) -> Action {
+    Action::Bar(BarAction::Fill(format!("watercooler {command}")))
 }
 
 /// Returns the most frequent actions. The opposite of each takes its place.
@@ -83,24 +83,24 @@ pub fn frequent(node: &NodeView) -> Vec<Verb> {
 #[must_use]
 pub fn all(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
-    let give = |verb| Action::Command(format!("{verb} {name}"));
+    let command = |word| Action::Command(format!("{word} {name}"));
     let mut verbs = frequent(node);
     if node.status == Status::Dead {
         let blank = Action::Command(format!("restart {name} blank"));
         verbs.push(verb("blank", "Restart blank", lucide::CIRCLE, blank));
     } else {
-        let book = fill(&format!("book {name} \""));
-        let link = fill(&format!("link {name} "));
+        let book = prefill_command(&format!("book {name} \""));
+        let link = prefill_command(&format!("link {name} "));
         let send = Action::Tab(Tab::Send);
         verbs.extend([
             verb("book", "New favourite…", lucide::BOOK, book),
-            verb("delete", "Delete favourite", lucide::X, give("delete")),
+            verb("delete", "Delete favourite", lucide::X, command("delete")),
             verb("link", "Link to…", lucide::LINK, link),
-            verb("isolate", "Isolate", lucide::SCISSORS, give("isolate")),
+            verb("isolate", "Isolate", lucide::SCISSORS, command("isolate")),
             verb("send", "Send a message…", lucide::MAIL, send),
         ]);
     }
-    let remove = verb("remove", "Remove for good", lucide::X, give("remove"));
+    let remove = verb("remove", "Remove for good", lucide::X, command("remove"));
     verbs.push(remove);
     verbs
 }
@@ -109,22 +109,37 @@ pub fn all(node: &NodeView) -> Vec<Verb> {
 #[must_use]
 pub fn troubles(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
-    let give = |verb, end| Action::Command(format!("{verb} {name}{end}"));
-    let drift = fill(&format!("drift {name} +10%"));
-    let flap = fill(&format!("flap {name} up 4s down 1s"));
+    let command = |word, arguments| Action::Command(format!("{word} {name}{arguments}"));
+    let drift = prefill_command(&format!("drift {name} +10%"));
+    let flap = prefill_command(&format!("flap {name} up 4s down 1s"));
     vec![
         match &*node.health.slow {
-            "off" => verb("slow", "Slow down", lucide::PAUSE, give("slow", " 300ms")),
-            _ => verb("slow", "No longer slow", lucide::PLAY, give("slow", " off")),
+            "off" => verb(
+                "slow",
+                "Slow down",
+                lucide::PAUSE,
+                command("slow", " 300ms"),
+            ),
+            _ => verb(
+                "slow",
+                "No longer slow",
+                lucide::PLAY,
+                command("slow", " off"),
+            ),
         },
         match node.health.lie {
             "" => verb(
                 "lie",
                 "Make it lie",
                 lucide::TRIANGLE_ALERT,
-                give("lie", " version"),
+                command("lie", " version"),
             ),
-            _ => verb("lie", "Make it honest", lucide::CHECK, give("honest", "")),
+            _ => verb(
+                "lie",
+                "Make it honest",
+                lucide::CHECK,
+                command("honest", ""),
+            ),
         },
         verb("drift", "Wrong clock…", lucide::ROTATE_CCW, drift),
         verb("flap", "Make its connection flap…", lucide::SCISSORS, flap),

@@ -27,50 +27,8 @@ pub struct NodeMenuProps {
 #[component]
 pub fn NodeMenu(props: &NodeMenuProps) -> Html {
     let menu = use_node_ref();
-    {
-        let menu = menu.clone();
-        use_effect_with(props.at, move |_| {
-            let document = web_sys::window().and_then(|window| window.document());
-            let focused = move || document.as_ref()?.active_element();
-            let before = focused();
-            let menu = menu.cast::<HtmlElement>();
-            focus(
-                menu.as_ref()
-                    .and_then(|m| m.query_selector("button").ok().flatten()),
-            );
-            move || {
-                // The focus returns to where it was, unless the chosen action has moved it.
-                let is_inside = focused().is_none_or(|element| {
-                    element.tag_name() == "BODY"
-                        || menu
-                            .as_ref()
-                            .is_some_and(|menu| menu.contains(Some(&element)))
-                });
-                if is_inside {
-                    focus(before);
-                }
-            }
-        });
-    }
-    let mut verbs = node_actions::all(&props.node);
-    if props.node.status != Status::Dead {
-        // Sending a message comes last.
-        let last = verbs.len() - 2;
-        verbs.splice(last..last, node_actions::troubles(&props.node));
-    }
-    let verbs = verbs.into_iter().map(|verb| (verb.label, verb.action));
-    let id = props.node.id;
-    let follow = Action::Room(RoomAction::Follow {
-        holder: id,
-        origin: id,
-    });
-    let verbs = std::iter::once(("Inspect", Action::Tab(Tab::Node))).chain(verbs);
-    let mut verbs: Vec<_> = verbs.collect();
-    verbs.insert(
-        1 + node_actions::frequent(&props.node).len(),
-        ("Follow its favourite", follow),
-    );
-    let items = verbs.into_iter().map(|(label, action)| {
+    use_focus_while_open(&menu, props.at);
+    let items = menu_items(&props.node).into_iter().map(|(label, action)| {
         let dispatch = props.dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Menu(None));
@@ -84,7 +42,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
             return;
         };
         let list = item.parent_element();
-        let other = match event.key().as_str() {
+        let target_item = match event.key().as_str() {
             "ArrowDown" => item.next_element_sibling(),
             "ArrowUp" => item.previous_element_sibling(),
             "Home" => list.and_then(|list| list.first_element_child()),
@@ -92,7 +50,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
             _ => return,
         };
         consume(&event);
-        focus(other.and_then(|item| item.first_element_child()));
+        focus(target_item.and_then(|item| item.first_element_child()));
     });
     let close = press(&props.dispatch, Action::Menu(None));
     let close_by_right_click = props.dispatch.reform(|event: MouseEvent| {
@@ -118,8 +76,60 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
     }
 }
 
+/// Returns the label and the action of each item.
+fn menu_items(node: &NodeView) -> Vec<(&'static str, Action)> {
+    let mut actions = node_actions::all(node);
+    if node.status != Status::Dead {
+        // Sending a message and removing the node stay last.
+        let index = actions.len() - 2;
+        actions.splice(index..index, node_actions::troubles(node));
+    }
+    let mut items: Vec<_> = actions
+        .into_iter()
+        .map(|action| (action.label, action.action))
+        .collect();
+    let follow = Action::Room(RoomAction::Follow {
+        holder: node.id,
+        origin: node.id,
+    });
+    items.insert(
+        node_actions::frequent(node).len(),
+        ("Follow its favourite", follow),
+    );
+    items.insert(0, ("Inspect", Action::Tab(Tab::Node)));
+    items
+}
+
+/// Moves the focus to the menu's first item when it opens at a position, and back when it closes.
+#[hook]
+fn use_focus_while_open(menu: &NodeRef, position: MenuAt) {
+    let menu = menu.clone();
+    use_effect_with(position, move |_| {
+        let document = web_sys::window().and_then(|window| window.document());
+        let focused_element = move || document.as_ref()?.active_element();
+        let previously_focused = focused_element();
+        let menu = menu.cast::<HtmlElement>();
+        focus(
+            menu.as_ref()
+                .and_then(|menu| menu.query_selector("button").ok().flatten()),
+        );
+        move || {
+            // The focus returns to where it was, unless the chosen action has moved it.
+            let is_inside = focused_element().is_none_or(|element| {
+                element.tag_name() == "BODY"
+                    || menu
+                        .as_ref()
+                        .is_some_and(|menu| menu.contains(Some(&element)))
+            });
+            if is_inside {
+                focus(previously_focused);
+            }
+        }
+    });
+}
+
 fn focus(element: Option<web_sys::Element>) {
-    if let Some(element) = element.and_then(|e| e.dyn_into::<HtmlElement>().ok()) {
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         // An element that cannot take the focus leaves it where it is.
         let _ = element.focus();
     }

@@ -12,16 +12,16 @@ use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
 /// The most nodes in the list of possible peers; the command bar has no such limit.
-const OFFERED_MAX: usize = 300;
+const CANDIDATES_MAX: usize = 300;
 
-/// Returns the peers of a node, each with buttons that select and remove it, and a select that adds one.
-pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]) -> Html {
-    let is_there = |id| room.iter().any(|other| other.id == id);
+/// The peers of a node, each with buttons that select and remove it, and a select that adds one of `all_nodes`.
+pub fn peers(dispatch: &Callback<Action>, node: &NodeView, all_nodes: &[Rc<NodeView>]) -> Html {
+    let is_in_room = |id| all_nodes.iter().any(|other| other.id == id);
     let chips = node.peers.iter().map(|peer| {
         let label = peer.label.to_string();
-        let name = format!("Remove {label} from the peers of {}", node.name);
-        let forget = Action::Command(format!("unlink {} {label}", node.name));
-        let can_forget = is_there(peer.id) && node.status != Status::Dead;
+        let tooltip = format!("Remove {label} from the peers of {}", node.name);
+        let unlink = Action::Command(format!("unlink {} {label}", node.name));
+        let can_unlink = is_in_room(peer.id) && node.status != Status::Dead;
         html! {
             <span class="peer" key={peer.id.0}>
                 if peer.has_left {
@@ -29,13 +29,13 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]
                 } else {
                     { button(dispatch, "chip", label, Action::Select(Some(peer.id))) }
                 }
-                if can_forget {
+                if can_unlink {
                     <button
                         type="button"
                         class="quiet forget"
-                        aria-label={name.clone()}
-                        title={name}
-                        onclick={press(dispatch, forget)}
+                        aria-label={tooltip.clone()}
+                        title={tooltip}
+                        onclick={press(dispatch, unlink)}
                     >
                         { icon(lucide::X) }
                     </button>
@@ -43,22 +43,22 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, room: &[Rc<NodeView>]
             </span>
         }
     });
-    let others = room.iter().filter(|other| {
+    let candidates = all_nodes.iter().filter(|other| {
         other.id != node.id
             && other.status != Status::Dead
             && !node.peers.iter().any(|peer| peer.id == other.id)
     });
-    let options: Vec<Html> = others
-        .take(OFFERED_MAX)
+    let options: Vec<Html> = candidates
+        .take(CANDIDATES_MAX)
         .map(|other| html! { <option key={other.id.0} value={other.name.to_string()}>{ &*other.name }</option> })
         .collect();
     let onchange = {
         let name = Rc::clone(&node.name);
         dispatch.reform(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
-            let other = select.value();
+            let peer_name = select.value();
             select.set_value("");
-            Action::Command(format!("link {name} {other}"))
+            Action::Command(format!("link {name} {peer_name}"))
         })
     };
     html! {

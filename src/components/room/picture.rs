@@ -23,14 +23,15 @@ use super::context::RoomContext;
 use board::Board;
 
 mod board;
-mod brush;
+mod canvas;
 mod following;
 mod large;
 mod layers;
 mod legend;
-mod path;
-mod room;
+mod message_layer;
+mod names;
 mod scene;
+mod svg_room;
 mod titles;
 mod tools;
 
@@ -60,58 +61,70 @@ pub struct PictureProps {
     pub side: Option<Side>,
 }
 
-/// The height of the legend above the picture, and of the row that it shares with the tools, in CSS pixels at the default text size.
-const TOP_ROW: (f64, f64) = (16.0, 32.0);
+/// The height of the legend's row, in CSS pixels at the default text size.
+const LEGEND_ROW_PX: f64 = 16.0;
+/// The height of the row above the picture if it has the tools too.
+const TOOLS_ROW_PX: f64 = 32.0;
 /// The smallest space that has tools, in CSS pixels.
-const TOOLS_FROM: (f64, f64) = (300.0, 240.0);
+const TOOLS_WIDTH_MIN_PX: f64 = 300.0;
+const TOOLS_HEIGHT_MIN_PX: f64 = 240.0;
 
 /// The picture, as large as the space allows.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
-    html! { <FocusedPicture picture={props.clone()} focus={RoomContext::default()} /> }
+    html! { <PictureFrame picture={props.clone()} room={RoomContext::default()} /> }
 }
 
-/// The picture of the playground's own room. Only this one reads the playground's focus, whose indexes fit no other room.
+/// The picture of the playground's own room. Only this one reads the [`RoomContext`], whose indexes fit no other room.
 #[component]
 pub(crate) fn StagePicture(props: &PictureProps) -> Html {
-    let focus = use_context::<RoomContext>().unwrap_or_default();
-    html! { <FocusedPicture picture={props.clone()} {focus} /> }
+    let room = use_context::<RoomContext>().unwrap_or_default();
+    html! { <PictureFrame picture={props.clone()} {room} /> }
 }
 
 #[derive(PartialEq, Properties)]
-struct FocusedPictureProps {
+struct PictureFrameProps {
     picture: PictureProps,
-    focus: RoomContext,
+    room: RoomContext,
 }
 
+/// Divides the available space between the board and the rows above and below it.
 #[component]
-fn FocusedPicture(
-    FocusedPictureProps {
+fn PictureFrame(
+    PictureFrameProps {
         picture: props,
-        focus,
-    }: &FocusedPictureProps,
+        room,
+    }: &PictureFrameProps,
 ) -> Html {
-    let room = use_node_ref();
-    let (width, height) = use_size(&room);
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
     let is_alone = props.side.is_none();
-    let has_tools = is_alone && width >= TOOLS_FROM.0 && height >= TOOLS_FROM.1;
-    let above = (if has_tools { TOP_ROW.1 } else { TOP_ROW.0 } * props.text).ceil();
-    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX && focus.has_books;
-    let has_menu = has_tools && focus.is_interactive && (focus.followed.is_some() || is_crowded);
+    let has_tools = is_alone && width >= TOOLS_WIDTH_MIN_PX && height >= TOOLS_HEIGHT_MIN_PX;
+    let top_row_px = (if has_tools {
+        TOOLS_ROW_PX
+    } else {
+        LEGEND_ROW_PX
+    } * props.text)
+        .ceil();
+    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room.has_books;
+    let has_menu = has_tools && room.is_interactive && (room.followed.is_some() || is_crowded);
     // The menu takes the legend's place.
-    let below = if has_menu {
-        (TOP_ROW.0 * props.text).ceil()
+    let bottom_row_px = if has_menu {
+        (LEGEND_ROW_PX * props.text).ceil()
     } else {
         0.0
     };
-    let size = (width.floor(), (height - above - below).max(0.0).floor());
-    let colour = focus.followed.as_ref().map_or(String::new(), |it| {
-        format!("; --rumor: var(--person-{})", it.colour)
+    let size @ (board_width, board_height) = (
+        width.floor(),
+        (height - top_row_px - bottom_row_px).max(0.0).floor(),
+    );
+    let rumor_style = room.followed.as_ref().map_or(String::new(), |followed| {
+        format!("; --rumor: var(--person-{})", followed.colour)
     });
     let style = format!(
-        "--top-row: {}px; --bottom-row: {}px{colour}",
-        px(above),
-        px(below)
+        "--top-row: {}px; --bottom-row: {}px{rumor_style}",
+        px(top_row_px),
+        px(bottom_row_px)
     );
     let class = classes!(
         "picture-room",
@@ -119,9 +132,13 @@ fn FocusedPicture(
         has_menu.then_some("with-menu")
     );
     html! {
-        <div {class} {style} ref={room}>
-            if has_menu { { following::menu(&props.dispatch, &props.snapshot, focus.choice, focus.followed.as_ref()) } }
-            if size.0 > 0.0 && size.1 > 0.0 { <Board picture={props.clone()} {size} {has_tools} focus={focus.clone()} /> }
+        <div {class} {style} ref={container}>
+            if has_menu {
+                { following::follow_menu(&props.dispatch, &props.snapshot, room.choice, room.followed.as_ref()) }
+            }
+            if board_width > 0.0 && board_height > 0.0 {
+                <Board picture={props.clone()} {size} {has_tools} room={room.clone()} />
+            }
         </div>
     }
 }

@@ -31,14 +31,14 @@ pub struct ProtocolDialogProps {
 
 /// The protocol on display, and the configuration that the room would get with it.
 #[derive(Clone, Copy, PartialEq)]
-struct Chosen {
+struct Selection {
     entry: Entry,
     config: ProtocolConfig,
 }
 
-impl Chosen {
-    fn of(entry: Entry, now: ProtocolConfig) -> Self {
-        let config = entry.applied_to(now);
+impl Selection {
+    fn of(entry: Entry, running_config: ProtocolConfig) -> Self {
+        let config = entry.applied_to(running_config);
         Self { entry, config }
     }
 }
@@ -46,44 +46,48 @@ impl Chosen {
 /// The dialog. Nothing changes until one of its two buttons is pressed.
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
-    let (dispatch, now) = (&props.dispatch, props.now);
+    let (dispatch, running_config) = (&props.dispatch, props.now);
     let timing = use_context::<RoomContext>().and_then(|room| room.timing);
-    let chosen = use_state_eq(|| {
-        let running = entries().find(|entry| entry.is_in(&now));
-        Chosen::of(
-            running.expect("every room has a built-in membership protocol"),
-            now,
+    let selection = use_state_eq(|| {
+        let running_entry = entries().find(|entry| entry.is_in(&running_config));
+        Selection::of(
+            running_entry.expect("every room has a built-in membership protocol"),
+            running_config,
         )
     });
     html! {
         <Window {dispatch} class="protocols" title="Protocol">
             <div class="protocol-panes">
                 <Toolbar class="protocol-list" label="Protocols">
-                    { for Purpose::ALL.map(|purpose| group(purpose, now, &chosen)) }
+                    { for Purpose::ALL.map(|purpose| purpose_group(purpose, running_config, &selection)) }
                     <div>
                         <h3>{ "Your own" }</h3>
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { details(dispatch, now, timing, &chosen) }
+                { protocol_details(dispatch, running_config, timing, &selection) }
             </div>
         </Window>
     }
 }
 
 /// The protocols with one purpose, under its heading.
-fn group(purpose: Purpose, now: ProtocolConfig, chosen: &UseStateHandle<Chosen>) -> Html {
+fn purpose_group(
+    purpose: Purpose,
+    running_config: ProtocolConfig,
+    selection: &UseStateHandle<Selection>,
+) -> Html {
     let rows = entries().filter(|entry| entry.guide.purpose == purpose).map(|entry| {
-        let is_shown = (entry == chosen.entry).to_string();
+        let is_selected = (entry == selection.entry).to_string();
         html! {
             <button
                 type="button"
                 class="quiet"
-                aria-pressed={is_shown}
-                onclick={store_on_click(chosen, Chosen::of(entry, now))}
+                aria-pressed={is_selected}
+                onclick={store_on_click(selection, Selection::of(entry, running_config))}
             >
                 <span>{ entry.guide.title }</span>
-                <small>{ if entry.is_in(&now) { "running now" } else { entry.guide.tagline } }</small>
+                <small>{ if entry.is_in(&running_config) { "running now" } else { entry.guide.tagline } }</small>
             </button>
         }
     });
@@ -91,23 +95,23 @@ fn group(purpose: Purpose, now: ProtocolConfig, chosen: &UseStateHandle<Chosen>)
 }
 
 /// The chosen protocol: its idea, its picture, its paper, its options, and the buttons that run it.
-fn details(
+fn protocol_details(
     dispatch: &Callback<Action>,
-    now: ProtocolConfig,
+    running_config: ProtocolConfig,
     timing: Option<Timing>,
-    chosen: &UseStateHandle<Chosen>,
+    selection: &UseStateHandle<Selection>,
 ) -> Html {
-    let Chosen { entry, config } = **chosen;
+    let Selection { entry, config } = **selection;
     let (showcase, conflict) = (Showcase::of(&entry), config.conflict());
-    let options = (0..entry.about.options.len()).map(|place| option(chosen, place));
-    let use_it = press_all(
+    let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
+    let use_in_room = press_all(
         dispatch,
         [
             Action::Dialog(None),
             Action::Command(format!("protocol {config}")),
         ],
     );
-    let show_me = press_all(
+    let open_showcase = press_all(
         dispatch,
         [
             Action::Scenario(showcase.index),
@@ -118,34 +122,38 @@ fn details(
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
             <p>{ showcase.idea() }</p>
-            <Still key={entry.about.name} {entry} />
+            <ProtocolPreview key={entry.about.name} {entry} />
             { small("note", entry.about.paper) }
             if !entry.about.options.is_empty() {
                 { fold("Options", html! { <div class="options">{ for options }</div> }) }
             }
-            if let Some(why) = &conflict {
-                <p class="trouble" role="alert">{ format!("{}.", capital(why)) }</p>
+            if let Some(reason) = &conflict {
+                <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
             }
-            if config != now && conflict.is_none() {
-                { for timing.and_then(|timing| warning(dispatch, timing, config)) }
+            if config != running_config && conflict.is_none() {
+                { for timing.and_then(|timing| timing_warning(dispatch, timing, config)) }
             }
             <p
                 class="protocol-buttons"
             >
-                <button type="button" disabled={config == now || conflict.is_some()} onclick={use_it}>
+                <button type="button" disabled={config == running_config || conflict.is_some()} onclick={use_in_room}>
                     { "Use it in my room" }
                 </button>
-                <button type="button" class="primary" onclick={show_me}>{ "Show me" }</button>
+                <button type="button" class="primary" onclick={open_showcase}>{ "Show me" }</button>
             </p>
         </section>
     }
 }
 
 /// The reason why the room's timing does not suit a protocol, with a button that changes both; `None` if it suits.
-fn warning(dispatch: &Callback<Action>, timing: Timing, config: ProtocolConfig) -> Option<Html> {
+fn timing_warning(
+    dispatch: &Callback<Action>,
+    timing: Timing,
+    config: ProtocolConfig,
+) -> Option<Html> {
     let objection = timing.objection(&config)?;
-    let both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
-    let onclick = press_all(dispatch, [Action::Dialog(None), Action::Room(both)]);
+    let change_both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
+    let onclick = press_all(dispatch, [Action::Dialog(None), Action::Room(change_both)]);
     Some(html! {
         <p class="protocol-timing" role="note">
             { objection.sentence }
@@ -158,27 +166,32 @@ fn warning(dispatch: &Callback<Action>, timing: Timing, config: ProtocolConfig) 
 }
 
 /// The fields of an option: its word if it has several, and its number if it has one. The tooltip explains it.
-fn option(chosen: &UseStateHandle<Chosen>, place: usize) -> Html {
-    let Chosen { entry, config } = **chosen;
-    let (option, label) = (&entry.about.options[place], entry.guide.labels[place]);
-    let (word, number) = config.option(entry.layer, place);
-    let with = move |word, number| Chosen {
+fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
+    let Selection { entry, config } = **selection;
+    let (option, label) = (&entry.about.options[index], entry.guide.labels[index]);
+    let (word_index, number) = config.option(entry.layer, index);
+    let with_option = move |word_index, number| Selection {
         entry,
-        config: config.with(entry.layer, place, word, number),
+        config: config.with(entry.layer, index, word_index, number),
     };
-    let on_word = store(chosen).reform(move |word| with(word, number));
-    let on_number = store(chosen).reform(move |event: Event| {
+    let on_word = store(selection).reform(move |word_index| with_option(word_index, number));
+    let on_number = store(selection).reform(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let changed = with(word, input.value().trim().parse().unwrap_or(number));
+        let changed = with_option(word_index, input.value().trim().parse().unwrap_or(number));
         // The field shows the number that was accepted.
-        input.set_value(&changed.config.option(entry.layer, place).1.to_string());
+        let (_, accepted) = changed.config.option(entry.layer, index);
+        input.set_value(&accepted.to_string());
         changed
     });
     let has_words = option.words.len() > 1;
-    let words = option.words.iter().map(|word| (*word).into()).collect();
+    let words = option
+        .words
+        .iter()
+        .map(|word_index| (*word_index).into())
+        .collect();
     html! {
-        <div key={format!("{} {place}", entry.about.name)} class="option" title={option.is}>
-            if has_words { { choice(option.words[0], "field column", label, words, word, on_word) } }
+        <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>
+            if has_words { { choice(option.words[0], "field column", label, words, word_index, on_word) } }
             if option.number.is_some() {
                 <label class="field column">
                     <span>{ if has_words { "K" } else { label } }</span>
@@ -190,13 +203,13 @@ fn option(chosen: &UseStateHandle<Chosen>, place: usize) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct StillProps {
+struct ProtocolPreviewProps {
     entry: Entry,
 }
 
-/// The picture of a protocol's scenario at its telling moment. As a component of its own it plays the scenario only once.
+/// The picture of a protocol's scenario at its most typical moment. It is a component, so that the scenario is played only once.
 #[component]
-fn Still(props: &StillProps) -> Html {
+fn ProtocolPreview(props: &ProtocolPreviewProps) -> Html {
     let Some(snapshot) = still(Showcase::of(&props.entry)) else {
         return Html::default();
     };

@@ -20,21 +20,22 @@ pub(crate) struct ScenarioMenuProps {
     pub(crate) seed: AttrValue,
 }
 
+/// The menu, whose button shows the title of the run.
 #[component]
 pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
     let dispatch = &props.dispatch;
-    let seed = use_node_ref();
+    let seed_input = use_node_ref();
     let onsubmit = {
-        let seed = seed.clone();
-        let now = props.seed.clone();
+        let seed_input = seed_input.clone();
+        let current_seed = props.seed.clone();
         on_submit(dispatch, move || {
-            let Some(input) = seed.cast::<HtmlInputElement>() else {
+            let Some(input) = seed_input.cast::<HtmlInputElement>() else {
                 return Action::Seed(String::new());
             };
-            let typed = input.value();
+            let typed_seed = input.value();
             // The field shows the run's seed until a new one is accepted.
-            input.set_value(&now);
-            Action::Seed(typed)
+            input.set_value(&current_seed);
+            Action::Seed(typed_seed)
         })
     };
     let face = html! {
@@ -55,7 +56,7 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                 >
                     <label for="seed">{ "Seed" }</label>
                     <input
-                        ref={seed}
+                        ref={seed_input}
                         id="seed"
                         class="number"
                         inputmode="numeric"
@@ -77,34 +78,36 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                 </form>
                 { button(dispatch, "", "Open a file…", Action::AskForFile) }
             </div>
-            <Scenarios dispatch={dispatch.clone()} chosen={props.scenario} />
+            <ScenarioList dispatch={dispatch.clone()} selected={props.scenario} />
         </Popover>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ScenariosProps {
+struct ScenarioListProps {
     dispatch: Callback<Action>,
-    chosen: Option<usize>,
+    selected: Option<usize>,
 }
 
 /// The number of scenarios that the menu lists before those of the well-known protocols.
 const FIRST_SCENARIOS: usize = 6;
 
-/// The scenarios, each with the first sentence of its story. As a component of its own it is computed only while the menu is open.
+/// The scenarios, each with the first sentence of its story. It is a component, so that it is computed only while the menu is open.
 #[component]
-fn Scenarios(props: &ScenariosProps) -> Html {
+fn ScenarioList(props: &ScenarioListProps) -> Html {
     // Their indexes are released, so new scenarios stand at the end of the list; the menu has the empty room there.
-    let empty = SCENARIOS.iter().position(|it| it.slug == "empty-room");
-    let newer = empty.map_or(IN_THE_MENU, |at| at + 1);
+    let empty_room_index = SCENARIOS
+        .iter()
+        .position(|scenario| scenario.slug == "empty-room");
+    let first_newer = empty_room_index.map_or(IN_THE_MENU, |index| index + 1);
     let order = (0..FIRST_SCENARIOS)
-        .chain(newer..IN_THE_MENU)
-        .chain(FIRST_SCENARIOS..newer);
-    let scenarios = order.map(|at| (at, &SCENARIOS[at])).map(|(at, scenario)| {
-        let is_on = (props.chosen == Some(at)).to_string();
-        let onclick = press(&props.dispatch, Action::Scenario(at));
+        .chain(first_newer..IN_THE_MENU)
+        .chain(FIRST_SCENARIOS..first_newer);
+    let scenarios = order.map(|index| (index, &SCENARIOS[index])).map(|(index, scenario)| {
+        let is_selected = (props.selected == Some(index)).to_string();
+        let onclick = press(&props.dispatch, Action::Scenario(index));
         html! {
-            <button key={at} type="button" class="scenario" aria-pressed={is_on} {onclick}>
+            <button key={index} type="button" class="scenario" aria-pressed={is_selected} {onclick}>
                 <span>{ scenario.title() }</span>
                 <small>{ scenario.summary() }</small>
             </button>

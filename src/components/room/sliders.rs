@@ -16,29 +16,30 @@ pub(crate) struct SlidersProps {
     pub(crate) choice: ProtocolConfig,
 }
 
-/// The sliders. As a component of their own they are computed only while their menu is open.
+/// The sliders. They are a component, so that they are computed only while their menu is open.
 #[component]
 pub(crate) fn Sliders(props: &SlidersProps) -> Html {
-    let all = sliders(&props.settings, &props.choice).into_iter();
-    html! { <div class="sliders">{ for all.map(|dial| slider(&props.dispatch, dial)) }</div> }
+    let sliders = sliders(&props.settings, &props.choice).into_iter();
+    html! { <div class="sliders">{ for sliders.map(|slider| slider_field(&props.dispatch, slider)) }</div> }
 }
 
-fn slider(dispatch: &Callback<Action>, dial: Slider) -> Html {
-    let (name, value, commands) = (dial.name, dial.value, dial.commands);
-    let last = commands.len() - 1;
+/// A slider with its label and its value. Each of its positions gives a command.
+fn slider_field(dispatch: &Callback<Action>, slider: Slider) -> Html {
+    let (name, value, commands) = (slider.name, slider.value, slider.commands);
+    let last_position = commands.len() - 1;
     let onchange = dispatch.reform(move |event: Event| {
-        let place = typed(&event).parse().unwrap_or(0_usize).min(last);
-        Action::Command(commands[place].clone())
+        let position = typed(&event).parse().unwrap_or(0_usize).min(last_position);
+        Action::Command(commands[position].clone())
     });
     html! {
         <div key={name} class="fault">
-            <label for={format!("dial-{name}")}>{ dial.label }</label>
+            <label for={format!("dial-{name}")}>{ slider.label }</label>
             <input
                 id={format!("dial-{name}")}
                 type="range"
                 min="0"
-                max={last.to_string()}
-                value={dial.place.to_string()}
+                max={last_position.to_string()}
+                value={slider.place.to_string()}
                 aria-valuetext={value.clone()}
                 {onchange}
             />

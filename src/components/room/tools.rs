@@ -19,46 +19,55 @@ use crate::protocol::ProtocolConfig;
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct RoomState {
+    /// The name of the protocol, for its button.
     pub(crate) protocol: String,
+    /// The state of the network in a word or two, for its menu.
     pub(crate) network: String,
     pub(crate) has_nodes: bool,
     pub(crate) has_running: bool,
     pub(crate) has_frozen: bool,
     pub(crate) is_split: bool,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
-    pub(crate) choice: ProtocolConfig,
+    pub(crate) protocol_config: ProtocolConfig,
 }
 
 impl RoomState {
     pub(crate) fn of(snapshot: &Snapshot) -> Self {
-        let has = |status| snapshot.nodes.iter().any(|node| node.status == status);
-        let (choice, is_split) = (snapshot.choice, !snapshot.sides.is_empty());
-        let name = choice.about().spelled();
-        let everywhere = match &snapshot.faults[..] {
+        let has_status = |status| snapshot.nodes.iter().any(|node| node.status == status);
+        let (config, is_split) = (snapshot.choice, !snapshot.sides.is_empty());
+        let name = config.about().spelled();
+        let global_fault = match &snapshot.faults[..] {
             [only] if snapshot.schedules.is_empty() => only.what.strip_suffix(" everywhere"),
             _ => None,
         };
         Self {
             // A failure detector or an overlay is what such a room is about.
-            protocol: match choice.about_membership() {
-                about if about.keeps_watch || about.has_partial_views() => {
-                    format!("{} + {name}", capital(about.spelled()))
+            protocol: match config.about_membership() {
+                membership if membership.keeps_watch || membership.has_partial_views() => {
+                    format!("{} + {name}", capital(membership.spelled()))
                 }
                 _ => capital(name),
             },
-            network: match (everywhere, snapshot.faults.len() + snapshot.schedules.len()) {
+            network: match (
+                global_fault,
+                snapshot.faults.len() + snapshot.schedules.len(),
+            ) {
                 _ if is_split => "Partition".to_owned(),
                 (Some(fault), _) => capital(fault),
                 (None, 0) => "No loss".to_owned(),
                 (None, count) => counted(count as u64, "fault"),
             },
             has_nodes: !snapshot.nodes.is_empty(),
-            has_running: has(Status::Up),
-            has_frozen: has(Status::Frozen),
+            has_running: has_status(Status::Up),
+            has_frozen: has_status(Status::Frozen),
             is_split,
             settings: Rc::clone(&snapshot.settings),
-            choice,
+            protocol_config: config,
         }
+    }
+
+    fn is_all_frozen(&self) -> bool {
+        self.has_frozen && !self.has_running
     }
 }
 
@@ -80,56 +89,219 @@ pub(crate) struct RoomToolsProps {
 }
 
 /// The most letters of a protocol or a state of the network that leave room for the word before it.
-const SHORT_NAME: usize = 9;
+const SHORT_VALUE_CHARS_MAX: usize = 9;
 
 fn command(line: &str) -> Action {
     Action::Command(line.to_owned())
 }
 
+/// A button that acts on the whole room.
+struct RoomButton {
+    class: &'static str,
+    icon_path: &'static str,
+    accessible_name: &'static str,
+    /// The label on wide screens.
+    label: &'static str,
+    /// The label on a phone.
+    narrow_label: &'static str,
+    action: Action,
+    is_enabled: bool,
+}
+
+impl RoomButton {
+    fn add_node() -> Self {
+        Self {
+            class: "",
+            icon_path: lucide::PLUS,
+            accessible_name: "Add node",
+            label: "Add node",
+            narrow_label: "Node",
+            action: command("new 1"),
+            is_enabled: true,
+        }
+    }
+
+    fn freeze_or_thaw(state: &RoomState) -> Self {
+        let (icon_path, label, line) = if state.is_all_frozen() {
+            (lucide::FLAME, "Thaw all", "thaw")
+        } else {
+            (lucide::SNOWFLAKE, "Freeze all", "freeze")
+        };
+        Self {
+            class: "freeze-all",
+            icon_path,
+            accessible_name: label,
+            label,
+            narrow_label: "All",
+            action: command(line),
+            is_enabled: state.has_nodes,
+        }
+    }
+
+    fn split_or_heal(state: &RoomState) -> Self {
+        let (icon_path, accessible_name, label, action) = if state.is_split {
+            (lucide::MERGE, "Heal the room", "Heal", command("heal"))
+        } else {
+            (lucide::SPLIT, "Split the room", "Split", Action::Split)
+        };
+        Self {
+            class: "split off-narrow",
+            icon_path,
+            accessible_name,
+            label,
+            narrow_label: label,
+            action,
+            is_enabled: state.has_nodes,
+        }
+    }
+
+    fn view(self, dispatch: &Callback<Action>) -> Html {
+        let Self {
+            class,
+            accessible_name,
+            is_enabled,
+            action,
+            ..
+        } = self;
+        html! {
+            <button
+                type="button"
+                {class}
+                aria-label={accessible_name}
+                disabled={!is_enabled}
+                onclick={press(dispatch, action)}
+            >
+                { icon(self.icon_path) }
+                <span class="off-narrow">{ self.label }</span>
+                <span class="narrow-only">{ self.narrow_label }</span>
+            </button>
+        }
+    }
+}
+
+/// The toolbar.
 #[component]
 pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
     let (dispatch, state) = (&props.dispatch, &props.state);
-    // The name has a verb and its object; a phone shows the object, a wider screen all that `face` has.
-    let act = |class: &'static str,
-               path,
-               name: &'static str,
-               face: [&'static str; 2],
-               action,
-               can: bool| {
-        html! {
-            <button type="button" {class} aria-label={name} disabled={!can} onclick={press(dispatch, action)}>
-                { icon(path) }
-                <span class="off-narrow">{ face[0] }</span>
-                <span class="narrow-only">{ face[1] }</span>
-            </button>
-        }
-    };
-    let is_all_frozen = state.has_frozen && !state.has_running;
-    let (path, name, line) = if is_all_frozen {
-        (lucide::FLAME, "Thaw all", "thaw")
-    } else {
-        (lucide::SNOWFLAKE, "Freeze all", "freeze")
-    };
-    let freeze = act(
-        "freeze-all",
-        path,
-        name,
-        [name, "All"],
-        command(line),
-        state.has_nodes,
+    html! {
+        <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
+            <Toolbar class="run-tools" label="Run">
+                <ScenarioMenu {dispatch} scenario={props.scenario} title={&props.title} seed={&props.seed} />
+                <button
+                    type="button"
+                    class="protocol off-narrow"
+                    title="Choose the protocol"
+                    onclick={press(dispatch, Action::Dialog(Some(Dialog::Protocol)))}
+                >
+                    { labelled_value("Protocol", &state.protocol) }
+                </button>
+                <Popover
+                    class="dials off-narrow"
+                    title="Loss, latency, TTL and more"
+                    face={labelled_value("Network", &state.network)}
+                >
+                    { network_controls(dispatch, state) }
+                </Popover>
+            </Toolbar>
+            <Toolbar class="room-actions" label="Everyone">
+                { RoomButton::add_node().view(dispatch) }
+                { RoomButton::freeze_or_thaw(state).view(dispatch) }
+                { RoomButton::split_or_heal(state).view(dispatch) }
+                { overflow_menu(props) }
+            </Toolbar>
+            { view_toolbar(props) }
+        </section>
+    }
+}
+
+/// The content of a button that shows a choice, such as the protocol.
+fn labelled_value(label: &'static str, value: &str) -> Html {
+    let class = classes!(
+        "chosen",
+        (value.chars().count() > SHORT_VALUE_CHARS_MAX).then_some("long")
     );
-    let (path, split_name, word, split) = if state.is_split {
-        (lucide::MERGE, "Heal the room", "Heal", command("heal"))
-    } else {
-        (lucide::SPLIT, "Split the room", "Split", Action::Split)
+    html! { <><span class="kind">{ label }</span>{ " " }<span {class}>{ value.to_owned() }</span></> }
+}
+
+/// The content of the Network menu.
+fn network_controls(dispatch: &Callback<Action>, state: &RoomState) -> Html {
+    html! {
+        <>
+            <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.protocol_config} />
+            <NetworkFaults {dispatch} />
+        </>
+    }
+}
+
+/// Returns the kinds of views that can be opened, the room first.
+fn available_views(props: &RoomToolsProps) -> impl Iterator<Item = View> {
+    View::KINDS
+        .into_iter()
+        .filter(|kind| *kind != View::Compare || props.can_compare)
+}
+
+/// The menu of rare actions and of views. On a phone it also has what the toolbar has no room for.
+fn overflow_menu(props: &RoomToolsProps) -> Html {
+    let (dispatch, state) = (&props.dispatch, &props.state);
+    let split = RoomButton::split_or_heal(state);
+    let view_item = |class, view: View| {
+        toggle(
+            dispatch,
+            class,
+            view.label(),
+            view == props.view,
+            Some(Action::View(view)),
+        )
     };
-    let kinds = View::KINDS.into_iter();
-    let kinds = kinds.filter(|kind| *kind != View::Compare || props.can_compare);
+    let charts = available_views(props).skip(1);
+    let charts = charts.map(|view| {
+        view_item(
+            if view == View::Tree {
+                ""
+            } else {
+                "narrow-only"
+            },
+            view,
+        )
+    });
+    let open_protocols = Action::Dialog(Some(Dialog::Protocol));
+    html! {
+        <Popover
+            class="quiet wordless everyone"
+            label="Other actions"
+            title="Other actions"
+            face={icon(lucide::ELLIPSIS)}
+        >
+            { button(dispatch, "", "Add twelve nodes", command("new 12")) }
+            if state.has_frozen && !state.is_all_frozen() { { button(dispatch, "", "Thaw all", command("thaw")) } }
+            if state.has_nodes {
+                { button(dispatch, "narrow-only", split.accessible_name, split.action) }
+                { button(dispatch, "danger", "Stop all", command("stop")) }
+            }
+            { small("group", "Show") }
+            <div
+                class="view-rows"
+            >
+                { for View::ROOM.map(|view| view_item("", view)) }
+                { for charts }
+                if props.inspector.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
+            </div>
+            <div class="narrow-only">
+                { small("group", format!("Network: {}", state.network)) }
+                { network_controls(dispatch, state) }
+            </div>
+            { button(dispatch, "narrow-only", format!("Protocol: {}…", state.protocol), open_protocols) }
+        </Popover>
+    }
+}
+
+/// The buttons that switch between the views, and the one that closes the inspector.
+fn view_toolbar(props: &RoomToolsProps) -> Html {
+    let dispatch = &props.dispatch;
     // The tree is in the menu, and has a button only while it is shown.
-    let buttons = kinds
-        .clone()
-        .filter(|kind| *kind != View::Tree || props.view == View::Tree);
-    let views = buttons.map(|kind| {
+    let kinds =
+        available_views(props).filter(|kind| *kind != View::Tree || props.view == View::Tree);
+    let buttons = kinds.map(|kind| {
         let view = if kind == View::Both { props.room } else { kind };
         html! {
             <button
@@ -144,94 +316,22 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
             </button>
         }
     });
-    let view_row = |class, view: View| {
-        let is_on = view == props.view;
-        toggle(
-            dispatch,
-            class,
-            view.label(),
-            is_on,
-            Some(Action::View(view)),
-        )
-    };
-    let named = |name: &'static str, value: &str| {
-        let class = classes!(
-            "chosen",
-            (value.chars().count() > SHORT_NAME).then_some("long")
-        );
-        html! { <><span class="kind">{ name }</span>{ " " }<span {class}>{ value.to_owned() }</span></> }
-    };
-    let protocol = Action::Dialog(Some(Dialog::Protocol));
-    let sliders = html! {
-        <>
-            <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.choice} />
-            <NetworkFaults {dispatch} />
-        </>
-    };
     html! {
-        <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
-            <Toolbar class="run-tools" label="Run">
-                <ScenarioMenu {dispatch} scenario={props.scenario} title={&props.title} seed={&props.seed} />
+        <Toolbar class="view-tools off-narrow" label="View">
+            <div class="views">{ for buttons }</div>
+            // The menu opens the inspector, and this closes it.
+            if props.inspector == Some(true) {
                 <button
                     type="button"
-                    class="protocol off-narrow"
-                    title="Choose the protocol"
-                    onclick={press(dispatch, protocol.clone())}
+                    class="quiet wordless"
+                    aria-label="Inspector"
+                    title="Inspector (I)"
+                    aria-expanded="true"
+                    onclick={press(dispatch, Action::Inspector)}
                 >
-                    { named("Protocol", &state.protocol) }
+                    { icon(lucide::PANEL_RIGHT) }
                 </button>
-                <Popover
-                    class="dials off-narrow"
-                    title="Loss, latency, TTL and more"
-                    face={named("Network", &state.network)}
-                >
-                    { sliders.clone() }
-                </Popover>
-            </Toolbar>
-            <Toolbar class="room-actions" label="Everyone">
-                { act("", lucide::PLUS, "Add node", ["Add node", "Node"], command("new 1"), true) }
-                { freeze }
-                { act("split off-narrow", path, split_name, [word, word], split.clone(), state.has_nodes) }
-                <Popover
-                    class="quiet wordless everyone"
-                    label="Other actions"
-                    title="Other actions"
-                    face={icon(lucide::ELLIPSIS)}
-                >
-                    { button(dispatch, "", "Add twelve nodes", command("new 12")) }
-                    if state.has_frozen && !is_all_frozen { { button(dispatch, "", "Thaw all", command("thaw")) } }
-                    if state.has_nodes {
-                        { button(dispatch, "narrow-only", split_name, split) }
-                        { button(dispatch, "danger", "Stop all", command("stop")) }
-                    }
-                    { small("group", "Show") }
-                    <div
-                        class="view-rows"
-                    >
-                        { for View::ROOM.map(|view| view_row("", view)) }
-                        { for kinds.skip(1).map(|view| view_row(if view == View::Tree { "" } else { "narrow-only" }, view)) }
-                        if props.inspector.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
-                    </div>
-                    <div class="narrow-only">{ small("group", format!("Network: {}", state.network)) }{ sliders }</div>
-                    { button(dispatch, "narrow-only", format!("Protocol: {}…", state.protocol), protocol) }
-                </Popover>
-            </Toolbar>
-            <Toolbar class="view-tools off-narrow" label="View">
-                <div class="views">{ for views }</div>
-                // The menu opens the inspector, and this closes it.
-                if props.inspector == Some(true) {
-                    <button
-                        type="button"
-                        class="quiet wordless"
-                        aria-label="Inspector"
-                        title="Inspector (I)"
-                        aria-expanded="true"
-                        onclick={press(dispatch, Action::Inspector)}
-                    >
-                        { icon(lucide::PANEL_RIGHT) }
-                    </button>
-                }
-            </Toolbar>
-        </section>
+            }
+        </Toolbar>
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::widgets::lucide;
+use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
 use crate::display::geometry::{Size, Spot, px};
@@ -16,26 +17,37 @@ use messages::{Messages, Ways};
 
 mod messages;
 
+/// The height of a tag, relative to the font size of names.
+const TAG_HEIGHT_EM: f64 = NOTE.0;
+/// The font size of a tag, relative to that of names.
+const TAG_FONT_EM: f64 = NOTE.1;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct LessonPictureProps {
     pub figure: Rc<Figure>,
-    pub moving: Animation,
+    pub animation: Animation,
     /// Messages do not move.
     pub is_still: bool,
     /// The text size; 1 is the default.
-    pub text: f64,
+    pub text_scale: f64,
 }
 
 /// The picture, as large as the space allows, with its legend.
 #[component]
 pub(super) fn LessonPicture(props: &LessonPictureProps) -> Html {
-    let (room, figure) = (use_node_ref(), &props.figure);
-    let size = use_size(&room);
+    let (container, figure) = (use_node_ref(), &props.figure);
+    let size @ (width, height) = use_size(&container);
     html! {
-        <div class="figure" style={colours(figure)}>
-            <div class="figure-room" ref={room}>
-                if size.0 > 0.0 && size.1 > 0.0 {
-                    <Drawing {figure} {size} text={props.text} moving={props.moving.clone()} is_still={props.is_still} />
+        <div class="figure" style={colour_style(figure)}>
+            <div class="figure-room" ref={container}>
+                if width > 0.0 && height > 0.0 {
+                    <FigureDrawing
+                        {figure}
+                        {size}
+                        text_scale={props.text_scale}
+                        animation={props.animation.clone()}
+                        is_still={props.is_still}
+                    />
                 }
             </div>
             { legend(figure) }
@@ -44,40 +56,40 @@ pub(super) fn LessonPicture(props: &LessonPictureProps) -> Html {
 }
 
 /// Returns the style that gives the news the colour of its origin, and other books one that differs from it.
-pub(super) fn colours(figure: &Figure) -> String {
+pub(super) fn colour_style(figure: &Figure) -> String {
     /// The colours that are near orange.
-    const WARM: [usize; 4] = [1, 6, 7, 10];
-    let news = figure.about.map_or(0, |at| figure.people[at].colour);
-    let other = usize::from(!WARM.contains(&news));
-    format!("--news: var(--person-{news}); --other: var(--person-{other})")
+    const WARM_COLOURS: [usize; 4] = [1, 6, 7, 10];
+    let news_colour = figure.about.map_or(0, |index| figure.people[index].colour);
+    let other_colour = usize::from(!WARM_COLOURS.contains(&news_colour));
+    format!("--news: var(--person-{news_colour}); --other: var(--person-{other_colour})")
 }
 
-/// The legend.
+/// The legend of a lesson's picture.
 pub(super) fn legend(figure: &Figure) -> Html {
     let keys = figure.keys.iter();
-    let keys = keys.map(|(class, words)| html! { <li class={*class}>{ words }</li> });
+    let keys = keys.map(|(class, label)| html! { <li class={*class}>{ label }</li> });
     html! { <ul class="figure-keys" aria-hidden="true">{ for keys }</ul> }
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct DrawingProps {
+pub(super) struct FigureDrawingProps {
     pub figure: Rc<Figure>,
     pub size: Size,
     #[prop_or(1.0)]
-    pub text: f64,
+    pub text_scale: f64,
     #[prop_or_default]
-    pub moving: Option<Animation>,
+    pub animation: Option<Animation>,
     #[prop_or_default]
     pub is_still: bool,
 }
 
 /// The picture at a given size.
 #[component]
-pub(super) fn Drawing(props: &DrawingProps) -> Html {
+pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
     let (figure, size) = (&props.figure, props.size);
-    let inputs = (figure.plan.clone(), figure.widths(), size, props.text);
-    let placing = use_memo(inputs, |(plan, widths, size, text)| {
-        place(plan, widths, *size, *text)
+    let inputs = (figure.plan.clone(), figure.widths(), size, props.text_scale);
+    let placing = use_memo(inputs, |(plan, widths, size, text_scale)| {
+        place(plan, widths, *size, *text_scale)
     });
     let ends: Vec<(usize, usize)> = figure.links.iter().map(|link| link.ends).collect();
     let ways: Rc<Ways> = use_memo(
@@ -87,117 +99,156 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
             ends.iter().map(way).collect()
         },
     );
-    let font = placing.font;
+    let font_size = placing.font;
     let lines = figure.links.iter().zip(ways.iter()).map(|(link, (_, way))| {
-        html! { <path key={link.ends.0 << 16 | link.ends.1} class={link.stroke.class()} d={curve(*way)} /> }
+        let (from, to) = link.ends;
+        html! { <path key={from << 16 | to} class={link.stroke.class()} d={curve_path(*way)} /> }
     });
     let headings = placing.headings.iter().map(|(spot, heading)| {
         html! { <text class="figure-heading" x={px(spot.x)} y={px(spot.y)}>{ heading }</text> }
     });
     let walls = placing.seating.walls().into_iter();
-    let walls = walls.filter(|_| figure.has_walls).map(|it| wall(it, font));
+    let walls = walls
+        .filter(|_| figure.has_walls)
+        .map(|ends| brick_wall(ends, font_size));
     let people = figure.people.iter().enumerate();
-    let delivered = figure.delivered.as_ref().map(|(at, content)| {
-        let (spot, reach) = (placing.spot(*at), placing.sizes[*at].1 / 2.0);
-        // Towards the middle, where there is room.
-        let way = if spot.y > size.1 / 2.0 { -1.0 } else { 1.0 };
-        let (tip, base) = (spot.y + way * reach, spot.y + way * (reach + 0.9 * font));
-        let d = format!(
-            "M{} {}l{} {}h{}z",
-            px(spot.x),
-            px(tip),
-            px(-0.5 * font),
-            px(base - tip + way),
-            px(font)
-        );
-        let centre = Spot::at(spot.x, base + way * NOTE.0 * font / 2.0);
-        html! {
-            <g class="figure-delivered">
-                <path {d} />
-                { tag("", content, centre_inside(centre, content, font, size), font) }
-            </g>
-        }
-    });
+    let delivered = figure
+        .delivered
+        .as_ref()
+        .map(|(index, content)| delivery_bubble(content, *index, &placing, size));
     html! {
         <svg
             class="figure-drawing"
-            viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+            viewBox={view_box(size)}
             role="img"
             aria-label={figure.words()}
-            style={format!("font-size: {}px", px(font))}
+            style={format!("font-size: {}px", px(font_size))}
         >
             <g>{ for headings }</g>
             <g class="figure-lines">{ for lines }</g>
             <g>{ for walls }</g>
-            <Messages {figure} placing={&placing} {ways} moving={props.moving.clone()} is_still={props.is_still} />
-            <g>{ for people.clone().map(|(at, it)| person(it, at, &placing)) }</g>
-            <g>{ for people.filter_map(|(at, it)| fault(it, at, &placing, size)) }</g>
+            <Messages {figure} placing={&placing} {ways} animation={props.animation.clone()} is_still={props.is_still} />
+            <g>{ for people.clone().map(|(index, person)| person_shape(person, index, &placing)) }</g>
+            <g>{ for people.filter_map(|(index, person)| fault_tag(person, index, &placing, size)) }</g>
             { for delivered }
         </svg>
     }
 }
 
+/// A speech bubble with the content of the message that the person at an index has just received.
+fn delivery_bubble(
+    content: &str,
+    index: usize,
+    placing: &Placing,
+    picture_size @ (_, picture_height): Size,
+) -> Html {
+    let (spot, font_size) = (placing.spot(index), placing.font);
+    let half_height = half_height(placing, index);
+    // Towards the middle, where there is room: -1 is up, 1 is down.
+    let direction = if spot.y > picture_height / 2.0 {
+        -1.0
+    } else {
+        1.0
+    };
+    let (tip_y, base_y) = (
+        spot.y + direction * half_height,
+        spot.y + direction * (half_height + 0.9 * font_size),
+    );
+    let pointer = format!(
+        "M{} {}l{} {}h{}z",
+        px(spot.x),
+        px(tip_y),
+        px(-0.5 * font_size),
+        px(base_y - tip_y + direction),
+        px(font_size)
+    );
+    let centre = Spot::at(spot.x, base_y + direction * TAG_HEIGHT_EM * font_size / 2.0);
+    html! {
+        <g class="figure-delivered">
+            <path d={pointer} />
+            { tag("", content, centre_inside(centre, content, font_size, picture_size), font_size) }
+        </g>
+    }
+}
+
+/// Returns half the height of the person at an index.
+fn half_height(placing: &Placing, index: usize) -> f64 {
+    let (_, height) = placing.sizes[index];
+    height / 2.0
+}
+
 /// Returns the SVG path of a line.
-fn curve(Way { from, via, to }: Way) -> String {
+fn curve_path(Way { from, via, to }: Way) -> String {
     let [from, via, to] = [from, via, to].map(|spot| format!("{} {}", px(spot.x), px(spot.y)));
     format!("M{from}Q{via} {to}")
 }
 
 /// A wall of two rows of bricks.
-fn wall((from, to): (Spot, Spot), font: f64) -> Html {
-    let half = font * 0.35;
-    let (x, y) = if from.x == to.x {
-        (half, 0.0)
+fn brick_wall((from, to): (Spot, Spot), font_size: f64) -> Html {
+    let half_thickness = font_size * 0.35;
+    let (offset_x, offset_y) = if from.x == to.x {
+        (half_thickness, 0.0)
     } else {
-        (0.0, half)
+        (0.0, half_thickness)
     };
     let row = |side: f64| {
-        let end = |it: Spot| format!("{} {}", px(it.x + side * x), px(it.y + side * y));
+        let end = |spot: Spot| {
+            format!(
+                "{} {}",
+                px(spot.x + side * offset_x),
+                px(spot.y + side * offset_y)
+            )
+        };
         html! { <path d={format!("M{}L{}", end(from), end(to))} /> }
     };
     html! { <g class="figure-wall">{ row(-1.0) }{ row(1.0) }</g> }
 }
 
-/// A box with round ends around the origin.
-fn rounded(class: &'static str, (width, height): Size, radius: f64) -> Html {
+/// A rectangle with round corners, centred on the origin.
+fn rounded_rect(class: &'static str, (width, height): Size, radius: f64) -> Html {
     html! {
         <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(radius)} />
     }
 }
 
 /// Returns the size of a [`tag`].
-fn tag_size(text: &str, font: f64) -> Size {
-    let wide = (width_of(text) * NOTE.1 + 1.0).max(NOTE.0);
-    (wide * font, NOTE.0 * font)
+fn tag_size(text: &str, font_size: f64) -> Size {
+    let width_em = (width_of(text) * TAG_FONT_EM + 1.0).max(TAG_HEIGHT_EM);
+    (width_em * font_size, TAG_HEIGHT_EM * font_size)
 }
 
 /// A short text in a box.
-fn tag(class: &'static str, text: &str, centre: Spot, font: f64) -> Html {
-    let size = tag_size(text, font);
+fn tag(class: &'static str, text: &str, centre: Spot, font_size: f64) -> Html {
+    let size @ (_, height) = tag_size(text, font_size);
     html! {
         <g class={classes!("figure-tag", class)} transform={format!("translate({} {})", px(centre.x), px(centre.y))}>
-            { rounded("", size, size.1 / 6.0) }
+            { rounded_rect("", size, height / 6.0) }
             <text>{ text }</text>
         </g>
     }
 }
 
 /// Returns the nearest centre at which a tag is within the picture.
-fn centre_inside(centre: Spot, text: &str, font: f64, size: Size) -> Spot {
-    let half = (tag_size(text, font).0 / 2.0).min(size.0 / 2.0);
-    Spot::at(centre.x.clamp(half, size.0 - half), centre.y)
+fn centre_inside(centre: Spot, text: &str, font_size: f64, (picture_width, _): Size) -> Spot {
+    let (tag_width, _) = tag_size(text, font_size);
+    let half_width = (tag_width / 2.0).min(picture_width / 2.0);
+    Spot::at(
+        centre.x.clamp(half_width, picture_width - half_width),
+        centre.y,
+    )
 }
 
-/// Returns the distance from a person's centre down to that of their book.
-fn book_below(placing: &Placing, at: usize) -> f64 {
-    placing.sizes[at].1 / 2.0 + (0.3 + NOTE.0 / 2.0) * placing.font
+/// Returns the distance from a person's centre down to the centre of their book's tag.
+fn book_offset(placing: &Placing, index: usize) -> f64 {
+    half_height(placing, index) + (0.3 + TAG_HEIGHT_EM / 2.0) * placing.font
 }
 
 /// A person with their name, their state and their book.
-fn person(person: &Person, at: usize, placing: &Placing) -> Html {
-    let (spot, size, font) = (placing.spot(at), placing.sizes[at], placing.font);
-    // Its corners tell this tone from a full one without colour.
-    let round = if person.tone == Tone::Other {
+fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
+    let (spot, font_size) = (placing.spot(index), placing.font);
+    let size @ (width, height) = placing.sizes[index];
+    // Squarer corners set this tone apart without the help of colour.
+    let corner_ratio = if person.tone == Tone::Other {
         0.24
     } else {
         0.5
@@ -205,13 +256,13 @@ fn person(person: &Person, at: usize, placing: &Placing) -> Html {
     let has_name = placing.has_names || person.is_marked;
     let name = if has_name {
         short(&person.name)
-    } else if size.0 >= 1.5 * font {
+    } else if width >= 1.5 * font_size {
         person.abbreviation.clone()
     } else {
         String::new()
     };
-    let ring = (size.0 + font * 0.55, size.1 + font * 0.55);
-    let below = Spot::at(0.0, book_below(placing, at));
+    let ring_size @ (_, ring_height) = (width + font_size * 0.55, height + font_size * 0.55);
+    let book_centre = Spot::at(0.0, book_offset(placing, index));
     let class = classes!(
         "figure-person",
         person.tone.class(),
@@ -221,23 +272,23 @@ fn person(person: &Person, at: usize, placing: &Placing) -> Html {
     html! {
         <g key={&*person.name} {class} style={format!("transform: translate({}px, {}px)", px(spot.x), px(spot.y))}>
             <title>{ format!("{} {}", person.name, person.state) }</title>
-            if person.is_marked { { rounded("figure-ring", ring, ring.1 * round + 1.0) } }
-            { rounded("figure-body", size, size.1 * round) }
+            if person.is_marked { { rounded_rect("figure-ring", ring_size, ring_height * corner_ratio + 1.0) } }
+            { rounded_rect("figure-body", size, height * corner_ratio) }
             <text class={(!has_name).then_some("abbreviated")}>{ name }</text>
-            if person.tone == Tone::Frozen { { snowflake(size, font) } }
+            if person.tone == Tone::Frozen { { frozen_badge(size, font_size) } }
             if let Some(book) = person.book.as_ref().filter(|_| placing.has_notes) {
-                { tag("figure-book", book, below, font) }
+                { tag("figure-book", book, book_centre, font_size) }
             }
         </g>
     }
 }
 
 /// The badge at the upper right of a frozen person of that size.
-fn snowflake((width, height): Size, font: f64) -> Html {
+fn frozen_badge((width, height): Size, font_size: f64) -> Html {
     /// The size of an icon's drawing.
-    const ICON: f64 = 24.0;
+    const ICON_SIZE: f64 = 24.0;
     let (x, y) = (width / 2.0 - height * 0.1, -height * 0.4);
-    let scale = font.min(height * 0.6) / ICON;
+    let scale = font_size.min(height * 0.6) / ICON_SIZE;
     html! {
         <g
             class="figure-snowflake"
@@ -249,17 +300,22 @@ fn snowflake((width, height): Size, font: f64) -> Html {
     }
 }
 
-/// The note on a person's faults.
-fn fault(person: &Person, at: usize, placing: &Placing, size: Size) -> Option<Html> {
-    let (text, spot, font) = (person.fault.as_ref()?, placing.spot(at), placing.font);
-    let away = placing.sizes[at].1 / 2.0 + (0.45 + NOTE.0 / 2.0) * font;
+/// The tag with a person's faults: below them if there is room, or else above.
+fn fault_tag(
+    person: &Person,
+    index: usize,
+    placing: &Placing,
+    size @ (_, picture_height): Size,
+) -> Option<Html> {
+    let (text, spot, font_size) = (person.fault.as_ref()?, placing.spot(index), placing.font);
+    let offset = half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
     let has_book = placing.has_notes && person.book.is_some();
-    let is_below = !has_book && spot.y + away + font < size.1;
-    let centre = Spot::at(spot.x, spot.y + if is_below { away } else { -away });
+    let is_below = !has_book && spot.y + offset + font_size < picture_height;
+    let centre = Spot::at(spot.x, spot.y + if is_below { offset } else { -offset });
     Some(tag(
         "figure-fault",
         text,
-        centre_inside(centre, text, font, size),
-        font,
+        centre_inside(centre, text, font_size, size),
+        font_size,
     ))
 }

@@ -1,4 +1,4 @@
-//! The place Learn: the lessons, what goes further, and the real failures, with what is done.
+//! The place Learn: the lessons, further topics and the real failures, with ticks for those that are done.
 
 use yew::prelude::*;
 
@@ -33,36 +33,37 @@ pub(crate) struct LearnProps {
     pub(crate) finished: Vec<String>,
 }
 
+/// The galleries of lessons, challenges and real failures.
 #[component]
 pub(crate) fn Learn(props: &LearnProps) -> Html {
     let (dispatch, finished) = (&props.dispatch, &props.finished);
-    let next = next_lesson(finished);
-    let open = |at| Action::Lesson(LessonAction::Open(at));
-    let lessons = LESSONS.iter().enumerate().map(|(at, lesson)| {
+    let next_index = next_lesson(finished);
+    let open_lesson = |index| Action::Lesson(LessonAction::Open(index));
+    let lessons = LESSONS.iter().enumerate().map(|(index, lesson)| {
         let tile = Tile {
-            title: format!("{}. {}", at + 1, lesson.title()),
-            text: TOPICS[at],
-            lesson: Some(lesson.slug),
+            title: format!("{}. {}", index + 1, lesson.title()),
+            subtitle: TOPICS[index],
+            lesson_slug: Some(lesson.slug),
             is_done: is_done(lesson.slug, finished),
-            is_next: next == Some(at),
+            is_next: next_index == Some(index),
         };
-        tile.button(dispatch, open(at))
+        tile.button(dispatch, open_lesson(index))
     });
-    let resume = next.map(|at| {
-        let verb = if at == 0 { "Begin" } else { "Continue" };
+    let resume_button = next_index.map(|index| {
+        let verb = if index == 0 { "Begin" } else { "Continue" };
         button(
             dispatch,
             "primary",
-            format!("{verb} with lesson {}", at + 1),
-            open(at),
+            format!("{verb} with lesson {}", index + 1),
+            open_lesson(index),
         )
     });
-    let done = |all: &[BuiltIn]| {
-        let count = all
+    let done_count = |lessons: &[BuiltIn]| {
+        let count = lessons
             .iter()
             .filter(|lesson| is_done(lesson.slug, finished))
             .count();
-        html! { <small>{ format!(" {count} of {} done", all.len()) }</small> }
+        html! { <small>{ format!(" {count} of {} done", lessons.len()) }</small> }
     };
     html! {
         <>
@@ -74,17 +75,17 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 <div class="learn-actions">
                     <Printer series={Series::default()} />
                     { manual_link("manual-teachers.html", "For teachers") }
-                    { for resume }
+                    { for resume_button }
                 </div>
             </div>
-            <h3>{ "The basics" }{ done(LESSONS) }</h3>
+            <h3>{ "The basics" }{ done_count(LESSONS) }</h3>
             <ul class="gallery">{ for lessons }</ul>
             <h3>{ "Going further" }</h3>
             <ul class="gallery">{ further_tiles(dispatch, finished) }</ul>
             <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
-            <ul class="gallery">{ challenges(dispatch, finished) }</ul>
-            <h3>{ "Real failures" }{ done(FAILURES) }</h3>
-            { failures(dispatch, finished) }
+            <ul class="gallery">{ challenge_tiles(dispatch, finished) }</ul>
+            <h3>{ "Real failures" }{ done_count(FAILURES) }</h3>
+            { failure_gallery(dispatch, finished) }
         </>
     }
 }
@@ -108,20 +109,20 @@ fn further_tiles(dispatch: &Callback<Action>, finished: &[String]) -> Html {
 }
 
 /// The tiles of the challenges. Each opens in Write.
-fn challenges(dispatch: &Callback<Action>, finished: &[String]) -> Html {
-    let tile = |(at, challenge): (usize, &Challenge)| {
+fn challenge_tiles(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+    let tile = |(index, challenge): (usize, &Challenge)| {
         let tile = Tile {
             is_done: is_done(challenge.name, finished),
             ..Tile::plain(challenge.title(), challenge.topic)
         };
-        let open = DraftsAction::Assignment(Assignment::FIRST_CHALLENGE + at);
+        let open = DraftsAction::Assignment(Assignment::FIRST_CHALLENGE + index);
         tile.button(dispatch, Action::Write(WriteAction::Drafts(open)))
     };
     CHALLENGES.iter().enumerate().map(tile).collect()
 }
 
-/// The three ways on after the last lesson.
-pub(super) fn ways_on(dispatch: &Callback<Action>) -> Html {
+/// The three tiles that are offered after the last lesson.
+pub(super) fn next_steps(dispatch: &Callback<Action>) -> Html {
     let failures = Tile::plain(
         "Real failures",
         "How gossip broke Amazon S3, Consul and others",
@@ -135,31 +136,31 @@ pub(super) fn ways_on(dispatch: &Callback<Action>) -> Html {
 }
 
 /// The list of real failures. Each opens as a lesson.
-pub(crate) fn failures(dispatch: &Callback<Action>, finished: &[String]) -> Html {
-    let tiles = FAILURES.iter().enumerate().map(|(at, failure)| {
+pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+    let tiles = FAILURES.iter().enumerate().map(|(index, failure)| {
         let tile = Tile {
             title: failure.title(),
-            text: failure.whose(),
-            lesson: Some(failure.slug),
+            subtitle: failure.whose(),
+            lesson_slug: Some(failure.slug),
             is_done: is_done(failure.slug, finished),
             is_next: false,
         };
-        tile.button(dispatch, Action::Lesson(LessonAction::Failure(at)))
+        tile.button(dispatch, Action::Lesson(LessonAction::Failure(index)))
     });
     html! { <ul class="gallery">{ for tiles }</ul> }
 }
 
 fn is_done(slug: &str, finished: &[String]) -> bool {
-    finished.iter().any(|done| done == slug)
+    finished.iter().any(|finished_slug| finished_slug == slug)
 }
 
 /// An entry of a gallery.
 #[derive(Default)]
 struct Tile {
     title: String,
-    text: &'static str,
-    /// The built-in lesson whose picture it shows.
-    lesson: Option<&'static str>,
+    subtitle: &'static str,
+    /// The name of the built-in lesson whose picture it shows.
+    lesson_slug: Option<&'static str>,
     is_done: bool,
     /// It is the lesson to take next.
     is_next: bool,
@@ -167,15 +168,16 @@ struct Tile {
 
 impl Tile {
     /// Returns a tile without a picture.
-    fn plain(title: &str, text: &'static str) -> Self {
+    fn plain(title: &str, subtitle: &'static str) -> Self {
         let title = title.to_owned();
         Self {
             title,
-            text,
+            subtitle,
             ..Self::default()
         }
     }
 
+    /// The tile as a list item, whose button sends `action`.
     fn button(self, dispatch: &Callback<Action>, action: Action) -> Html {
         let class = classes!(
             self.is_done.then_some("done"),
@@ -184,13 +186,13 @@ impl Tile {
         html! {
             <li>
                 <button type="button" {class} onclick={press(dispatch, action)}>
-                    if let Some(slug) = self.lesson { <Thumbnail {slug} /> }
+                    if let Some(slug) = self.lesson_slug { <Thumbnail {slug} /> }
                     <span>
                         <strong>
                             { self.title }
                             if self.is_done { { icon(lucide::CHECK) }<span class="unseen">{ ", done" }</span> }
                         </strong>
-                        <small>{ self.text }</small>
+                        <small>{ self.subtitle }</small>
                     </span>
                 </button>
             </li>

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::figure::LessonPicture;
-use super::hands::{self, Hands};
-use super::learn::ways_on;
-use super::text::rich;
+use super::learn::next_steps;
+use super::show_of_hands::{self, HandCounts};
+use super::text::rich_text;
 use super::worksheet::Printer;
 use crate::base::english::{capital, counted, whole};
 use crate::components::widgets::controls::{button, press, toggle};
@@ -30,40 +30,35 @@ pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
 }
 
 /// The label of the one button that leads from a lesson to the playground.
-const TO_PLAYGROUND: &str = "Open it in the playground";
+const PLAYGROUND_LABEL: &str = "Open it in the playground";
 
-/// The same, with the buttons that print the lessons of the series.
+/// The toolbar during a lesson. With a `setting` it also has the buttons that print the lessons of the series.
 pub(crate) fn lesson_tools(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
     setting: Option<&Setting>,
 ) -> Html {
-    let lessons = lesson.titles.iter().enumerate().map(|(at, title)| {
-        let action = Some(Action::Lesson(LessonAction::Open(at)));
-        let label = format!("{}. {title}", at + 1);
-        toggle(dispatch, "scenario", label, at == lesson.at, action)
+    let lessons = lesson.titles.iter().enumerate().map(|(index, title)| {
+        let action = Some(Action::Lesson(LessonAction::Open(index)));
+        let label = format!("{}. {title}", index + 1);
+        toggle(dispatch, "scenario", label, index == lesson.at, action)
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
-    // It gives way to the button that the lesson itself offers, and keeps its space.
-    let is_away = setting.is_some_and(|setting| setting.leads_to_playground);
-    let class = if is_away { "quiet away" } else { "quiet" };
+    let face = html! {
+        <span class="lesson-place chosen">
+            { format!("{} {} of {}", lesson.called, lesson.at + 1, lesson.titles.len()) }
+            <span class="lesson-title">{ format!(": {title}") }</span>
+        </span>
+    };
+    // The button to the playground gives way to the button that the lesson itself offers, and keeps its space.
+    let is_hidden = setting.is_some_and(|setting| setting.leads_to_playground);
+    let class = if is_hidden { "quiet away" } else { "quiet" };
     html! {
         <section class="room-tools" aria-label="The lessons">
             <Toolbar class="lesson-tools" label="Lesson">
-                <Popover
-                    class="quiet"
-                    title="Choose a lesson"
-                    face={html! {
-                    <span class="lesson-place chosen">
-                        { format!("{} {} of {}", lesson.called, lesson.at + 1, lesson.titles.len()) }
-                        <span class="lesson-title">{ format!(": {title}") }</span>
-                    </span>
-                }}
-                >
-                    { for lessons }
-                </Popover>
-                { button(dispatch, class, TO_PLAYGROUND, Action::Lesson(LessonAction::Leave)) }
-                if let Some(setting) = setting { <Printer series={setting.series.clone()} at={lesson.at} /> }
+                <Popover class="quiet" title="Choose a lesson" {face}>{ for lessons }</Popover>
+                { button(dispatch, class, PLAYGROUND_LABEL, Action::Lesson(LessonAction::Leave)) }
+                if let Some(setting) = setting { <Printer series={setting.series.clone()} open_index={lesson.at} /> }
             </Toolbar>
         </section>
     }
@@ -103,79 +98,52 @@ pub(crate) struct LessonPageProps {
     pub problems: Rc<[String]>,
 }
 
-/// The lesson.
+/// The lesson: its text, its picture or its report or recap, and its buttons.
 #[component]
 pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
     let (dispatch, view, setting) = (&props.dispatch, &props.view, &props.setting);
     let figure = props.figure.as_deref();
     // Once a teacher counts hands, every question asks for them. They are kept by question.
-    let is_counting = use_state_eq(|| false);
-    let raised = use_state_eq(BTreeMap::<String, Hands>::new);
+    let is_counting_hands = use_state_eq(|| false);
+    let hands_by_question = use_state_eq(BTreeMap::<String, HandCounts>::new);
     let [question, ..] = &view.worksheet;
-    let hands = raised.get(question).cloned().unwrap_or_default();
+    let hands = hands_by_question.get(question).cloned().unwrap_or_default();
     let on_hands = {
-        let (raised, question) = (raised.clone(), question.clone());
+        let (hands_by_question, question) = (hands_by_question.clone(), question.clone());
         Callback::from(move |hands| {
-            let mut all = (*raised).clone();
-            all.insert(question.clone(), hands);
-            raised.set(all);
+            let mut updated = (*hands_by_question).clone();
+            updated.insert(question.clone(), hands);
+            hands_by_question.set(updated);
         })
     };
     let has_guesses = !view.guesses.is_empty();
     let hands_button = has_guesses.then(|| {
-        let onclick = store_on_click(&is_counting, !*is_counting);
+        let onclick = store_on_click(&is_counting_hands, !*is_counting_hands);
         html! {
-            <button type="button" class="quiet" aria-pressed={is_counting.to_string()} {onclick}>
+            <button type="button" class="quiet" aria-pressed={is_counting_hands.to_string()} {onclick}>
                 { "Show of hands" }
             </button>
         }
     });
-    let is_first = view.at == 0 && setting.progress.0 == 0;
+    let (step_index, _) = setting.progress;
+    let is_first_step = view.at == 0 && step_index == 0;
     html! {
         <>
-            <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
-                <div class="lesson-text">
-                    if !view.lead.is_empty() {
-                        <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>
-                            { rich(&view.lead, None) }
-                        </p>
-                    }
-                    <p
-                        class="lesson-main"
-                    >
-                        { rich(&view.text, figure) }
-                    </p>
-                    if let Some(trouble) = &props.trouble { <p class="lesson-trouble">{ trouble }</p> }
-                    if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }
-                </div>
-                if let Some((number, words)) = &view.count {
-                    <p class="lesson-count">
-                        <strong>{ number }</strong>
-                        { " " }
-                        <span>{ *words }</span>
-                        <small>
-                            { match &view.before {
-                        Some(before) => format!("{before} before"),
-                        None => view.clock.clone(),
-                    } }
-                        </small>
-                    </p>
-                }
-            </section>
-            if is_first && !props.problems.is_empty() { { problems(&props.problems) } }
+            { text_panel(props) }
+            if is_first_step && !props.problems.is_empty() { { problem_list(&props.problems) } }
             if let Some(story) = &setting.story {
                 <section class="lesson-page" aria-label="What really happened" tabindex="0">
-                    <div class="lesson-story">{ report(story) }</div>
+                    <div class="lesson-story">{ incident_report(story) }</div>
                 </section>
             } else if !setting.recap.is_empty() {
-                { recap(dispatch, &setting.recap) }
+                { recap_page(dispatch, &setting.recap) }
             } else {
                 <div class="lesson-stage">
                     if let Some(figure) = &props.figure {
                         <LessonPicture
                             {figure}
-                            text={props.text}
-                            moving={props.moving.clone()}
+                            text_scale={props.text}
+                            animation={props.moving.clone()}
                             is_still={props.is_still}
                         />
                     }
@@ -183,54 +151,94 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                     <div
                         class="lesson-asides"
                     >
-                        if has_guesses && *is_counting { { hands::fields(&view.guesses, &hands, &on_hands) } }
-                        if let Some((guesses, right)) = &setting.judged { { hands::bars(guesses, *right, &hands) } }
-                        { for figure.and_then(card) }
+                        if has_guesses && *is_counting_hands {
+                            { show_of_hands::count_fields(&view.guesses, &hands, &on_hands) }
+                        }
+                        if let Some((guesses, right_index)) = &setting.judged {
+                            { show_of_hands::result_bars(guesses, *right_index, &hands) }
+                        }
+                        { for figure.and_then(person_card) }
                     </div>
                 </div>
             }
-            { for setting.usage.iter().map(|it| usage(dispatch, it)) }
-            { buttons(props, hands_button) }
+            { for setting.usage.iter().map(|usage| usage_line(dispatch, usage)) }
+            { button_bar(props, hands_button) }
         </>
     }
 }
 
+/// The step's text, and beside it the number to watch.
+fn text_panel(props: &LessonPageProps) -> Html {
+    let (view, setting) = (&props.view, &props.setting);
+    let count_note = view
+        .before
+        .as_ref()
+        .map_or_else(|| view.clock.clone(), |before| format!("{before} before"));
+    html! {
+        <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
+            <div class="lesson-text">
+                if !view.lead.is_empty() {
+                    <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>
+                        { rich_text(&view.lead, None) }
+                    </p>
+                }
+                <p
+                    class="lesson-main"
+                >
+                    { rich_text(&view.text, props.figure.as_deref()) }
+                </p>
+                if let Some(error) = &props.trouble { <p class="lesson-trouble">{ error }</p> }
+                if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }
+            </div>
+            if let Some((number, label)) = &view.count {
+                <p class="lesson-count">
+                    <strong>{ number }</strong>
+                    { " " }
+                    <span>{ *label }</span>
+                    <small>{ count_note }</small>
+                </p>
+            }
+        </section>
+    }
+}
+
 /// The guesses and things to try, and the buttons that go back and on.
-fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
+fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
     let (dispatch, view, setting) = (&props.dispatch, &props.view, &props.setting);
-    let act = |class, label: &str, action| {
+    let lesson_button = |class, label: &str, action| {
         button(dispatch, class, label.to_owned(), Action::Lesson(action))
     };
     let guesses = view.guesses.iter().enumerate();
-    let guesses = guesses.map(|(at, guess)| act("guess", guess, LessonAction::Guess(at)));
+    let guesses =
+        guesses.map(|(index, guess)| lesson_button("guess", guess, LessonAction::Guess(index)));
     let tries = view.tries.iter().enumerate();
-    let tries = tries.filter(|(at, _)| Some(*at) != setting.next_try);
-    let tries = tries.map(|(at, label)| act("quiet", label, LessonAction::Try(at)));
+    let tries = tries.filter(|(index, _)| Some(*index) != setting.next_try);
+    let tries = tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
     let can_skip = setting.next_try.is_some() && view.at + 1 < view.titles.len();
     // The first click gives the button another meaning, which the second click of a double click does not mean.
     let advance = send_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
     });
-    let (here, stops) = setting.progress;
-    let dots =
-        (0..stops).map(|at| html! { <i class={classes!((at <= here).then_some("past"))} /> });
+    let (step_index, step_count) = setting.progress;
+    let dots = (0..step_count)
+        .map(|index| html! { <i class={classes!((index <= step_index).then_some("past"))} /> });
     html! {
         <Toolbar class="lesson-buttons" label="What to do next">
             <div class="lesson-choices">
                 { for guesses }
-                { for hands }
+                { for hands_button }
                 { for tries }
-                if let Some(account) = &view.account {
+                if let Some(incident) = &view.account {
                     <Popover
                         class="quiet account upward"
                         title="The report of the real failure"
                         face={html! { { "What really happened" } }}
                     >
-                        { report(account) }
+                        { incident_report(incident) }
                     </Popover>
                 }
                 if can_skip {
-                    { act("quiet", "Next lesson", LessonAction::Open(view.at + 1)) }
+                    { lesson_button("quiet", "Next lesson", LessonAction::Open(view.at + 1)) }
                 }
             </div>
             // They stay where they are from step to step.
@@ -242,7 +250,7 @@ fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
                 >
                     { "Back" }
                 </button>
-                <span class="lesson-dots" role="img" aria-label={format!("Step {} of {stops}", here + 1)}>
+                <span class="lesson-dots" role="img" aria-label={format!("Step {} of {step_count}", step_index + 1)}>
                     { for dots }
                 </span>
                 <button type="button" class="primary" data-place="play" onclick={advance}>{ &view.next }</button>
@@ -252,35 +260,35 @@ fn buttons(props: &LessonPageProps, hands: Option<Html>) -> Html {
 }
 
 /// The report of the real failure, with its sources.
-fn report(account: &IncidentReport) -> Html {
-    let sources = account.sources.iter().map(|(address, name)| {
+fn incident_report(incident: &IncidentReport) -> Html {
+    let sources = incident.sources.iter().map(|(address, name)| {
         html! { <li><a href={address.clone()} target="_blank" rel="noopener">{ name }</a></li> }
     });
     html! {
         <>
-            <h2>{ &account.whose }</h2>
-            { for account.story.lines().map(|paragraph| html! { <p>{ paragraph }</p> }) }
+            <h2>{ &incident.whose }</h2>
+            { for incident.story.lines().map(|paragraph| html! { <p>{ paragraph }</p> }) }
             <ul>{ for sources }</ul>
         </>
     }
 }
 
-/// The ideas of all lessons, and the ways on.
-fn recap(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
-    let ideas = ideas.iter().enumerate().map(|(at, (title, terms))| {
-        html! { <li><strong>{ capital(terms) }</strong><small>{ format!("{}. {title}", at + 1) }</small></li> }
+/// The ideas of all lessons, each as the lesson's title and its terms, and what to do next.
+fn recap_page(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
+    let ideas = ideas.iter().enumerate().map(|(index, (title, terms))| {
+        html! { <li><strong>{ capital(terms) }</strong><small>{ format!("{}. {title}", index + 1) }</small></li> }
     });
     html! {
         <section class="lesson-page lesson-recap" aria-label="Recap">
             <ol>{ for ideas }</ol>
             <h2>{ "Three ways on" }</h2>
-            { ways_on(dispatch) }
+            { next_steps(dispatch) }
         </section>
     }
 }
 
 /// The line that says where the idea is used, with a button that opens it in the playground: a protocol in its own scenario.
-fn usage(dispatch: &Callback<Action>, usage: &Usage) -> Html {
+fn usage_line(dispatch: &Callback<Action>, usage: &Usage) -> Html {
     let (dispatch, commands) = (dispatch.clone(), usage.commands.clone());
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
         Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {
@@ -299,13 +307,13 @@ fn usage(dispatch: &Callback<Action>, usage: &Usage) -> Html {
         <p class="lesson-usage">
             { &usage.text }
             { " " }
-            <button type="button" class="inline" {onclick}>{ TO_PLAYGROUND }</button>
+            <button type="button" class="inline" {onclick}>{ PLAYGROUND_LABEL }</button>
         </p>
     }
 }
 
 /// The card of a person, if the step shows one.
-fn card(figure: &Figure) -> Option<Html> {
+fn person_card(figure: &Figure) -> Option<Html> {
     let card = figure.card.as_ref()?;
     let person = &figure.people[card.person];
     let facts = card.facts.iter();
@@ -323,8 +331,10 @@ fn card(figure: &Figure) -> Option<Html> {
 }
 
 /// The mistakes in a teacher's file.
-fn problems(problems: &[String]) -> Html {
-    let rows = problems.iter().map(|it| html! { <li>{ whole(it) }</li> });
+fn problem_list(problems: &[String]) -> Html {
+    let rows = problems
+        .iter()
+        .map(|problem| html! { <li>{ whole(problem) }</li> });
     html! {
         <details class="lesson-problems" open=true>
             <summary>{ format!("This file has {}", counted(problems.len() as u64, "problem")) }</summary>

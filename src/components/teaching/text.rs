@@ -2,31 +2,32 @@
 
 use yew::prelude::*;
 
-use crate::components::room::caption::with_units;
+use crate::components::room::caption::bind_units;
 use crate::display::people::{colour_class, mentions};
 use crate::page::lesson::figure::Figure;
 
-/// Writes the words between stars in bold, and the names of the people in a picture in their colours.
-pub(super) fn rich(text: &str, figure: Option<&Figure>) -> Html {
-    let text = with_units(text);
+/// The text with the words between stars in bold, and the names of the people in a picture in their colours.
+pub(super) fn rich_text(text: &str, figure: Option<&Figure>) -> Html {
+    let text = bind_units(text);
     let parts = text.split('*').enumerate();
-    let parts = parts.map(|(at, part)| match at % 2 {
-        0 => with_people(part, figure),
+    let parts = parts.map(|(index, part)| match index % 2 {
+        0 => with_coloured_names(part, figure),
         _ => html! { <strong>{ part }</strong> },
     });
     html! { <>{ for parts }</> }
 }
 
-fn with_people(text: &str, figure: Option<&Figure>) -> Html {
+/// The text with the names of the people in a picture in their colours.
+fn with_coloured_names(text: &str, figure: Option<&Figure>) -> Html {
     let people = figure.map_or(&[][..], |figure| &figure.people);
     let names: Vec<&str> = people.iter().map(|person| &*person.name).collect();
-    let (mut parts, mut done) = (Vec::new(), 0);
-    for (place, at) in mentions(text, &names) {
-        let class = classes!("named", colour_class(people[at].colour));
+    let (mut parts, mut written_up_to) = (Vec::new(), 0);
+    for (range, index) in mentions(text, &names) {
+        let class = classes!("named", colour_class(people[index].colour));
         parts.push(
-            html! { <>{ &text[done..place.start] }<b {class}>{ &text[place.clone()] }</b></> },
+            html! { <>{ &text[written_up_to..range.start] }<b {class}>{ &text[range.clone()] }</b></> },
         );
-        done = place.end;
+        written_up_to = range.end;
     }
-    html! { <>{ for parts }{ &text[done..] }</> }
+    html! { <>{ for parts }{ &text[written_up_to..] }</> }
 }

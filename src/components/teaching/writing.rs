@@ -15,7 +15,7 @@ use crate::page::writing::assignment::Assignment;
 use crate::page::writing::bug_hunt::HuntView;
 use crate::page::writing::drafts::DraftsView;
 use crate::page::writing::report::{Problem, Report};
-use editor::{Editor, reveal};
+use editor::{Editor, scroll_to_lines};
 use node::NodePanel;
 
 pub(crate) mod bug_hunt;
@@ -31,7 +31,7 @@ mod task;
 pub struct WritingPanelProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// What it shows.
+    /// The state of the exercise and the editor.
     pub view: WritingView,
     /// A node to show with it.
     pub node: Option<Rc<NodeView>>,
@@ -39,7 +39,20 @@ pub struct WritingPanelProps {
     pub answer: Option<Rc<Answer>>,
 }
 
-/// What the page adds to the panel's view.
+/// The reference of the script language, beside the editor.
+fn reference_pane(on_close: Callback<MouseEvent>) -> Html {
+    html! {
+        <aside class="reference" aria-label="Reference">
+            <div class="reference-top">
+                <h2>{ "Reference" }</h2>
+                <button type="button" class="quiet" onclick={on_close}>{ "Close" }</button>
+            </div>
+            <script-reference tabindex="0" role="group" aria-label="Functions and language" />
+        </aside>
+    }
+}
+
+/// The panel's data that its properties, which are released, cannot get.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct PanelContext {
     pub(crate) report: Report,
@@ -55,7 +68,7 @@ pub(crate) struct PanelContext {
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let (dispatch, view) = (&props.dispatch, &props.view);
     let context = use_context::<PanelContext>().unwrap_or_else(|| PanelContext {
-        report: task::plain_report(view),
+        report: task::report_from_view(view),
         drafts: DraftsView {
             code: view.loaded.clone(),
             ..DraftsView::default()
@@ -65,19 +78,19 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let (report, drafts) = (&context.report, &context.drafts);
     let editor = use_node_ref();
     let shows_reference = use_state_eq(|| false);
-    let act = |action| press(dispatch, Action::Write(action));
-    let problem = report.problem.map(|Problem { is_mistake, line }| {
-        let word = if is_mistake { "Mistake" } else { "Warning" };
+    let on_click = |action| press(dispatch, Action::Write(action));
+    let problem_button = report.problem.map(|Problem { is_mistake, line }| {
+        let severity = if is_mistake { "Mistake" } else { "Warning" };
         let editor = editor.clone();
-        let onclick = move |_| reveal(&editor, line, line);
+        let onclick = move |_| scroll_to_lines(&editor, line, line);
         html! {
-            <button type="button" class={classes!("inline", word.to_lowercase())} {onclick}>
-                { format!("{word} in line {line}") }
+            <button type="button" class={classes!("inline", severity.to_lowercase())} {onclick}>
+                { format!("{severity} in line {line}") }
             </button>
         }
     });
     let room_status = match (&view.traced, context.room_runs_code) {
-        (Some(what), _) => what,
+        (Some(trace_text), _) => trace_text,
         (None, Some(true)) => {
             "The room runs this code. Select a node or a message to see its lines."
         }
@@ -85,10 +98,11 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         (None, None) if report.runs_in_room_of_step => "Run it here opens the room of this step.",
         (None, None) => "The room runs a built-in protocol until you press Run it here.",
     };
-    let heading = match &report.search {
-        _ if drafts.is_puzzle => bug_hunt::Heading::Puzzle,
-        Some(task) if view.is_done => bug_hunt::Heading::LastStep(task),
-        _ => bug_hunt::Heading::Plain,
+    let (_, step_count) = view.at;
+    let purpose = match &report.search {
+        _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
+        Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
+        _ => bug_hunt::SearchPurpose::Plain,
     };
     html! {
         <>
@@ -96,11 +110,11 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                 <div class="task-pane">
                     if !drafts.names.is_empty() { { drafts::assignment_menu(dispatch, &drafts.assignment) } }
                     if let Some(hunt) = &context.hunt {
-                        { bug_hunt::script_hunt(dispatch, hunt, &heading) }
-                    } else if view.at.1 == 0 {
+                        { bug_hunt::script_hunt(dispatch, hunt, &purpose) }
+                    } else if step_count == 0 {
                         { task::free_writing(dispatch, report) }
                     } else {
-                        { task::task(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
+                        { task::exercise_step(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
                     }
                 </div>
                 <div class="code-pane">
@@ -117,7 +131,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         <button
                             type="button"
                             title="All nodes in the room run your protocol"
-                            onclick={act(WriteAction::Run)}
+                            onclick={on_click(WriteAction::Run)}
                         >
                             { "Run it here" }
                         </button>
@@ -125,7 +139,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                             type="button"
                             class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
                             title="Search small rooms with faults for a case in which your protocol fails"
-                            onclick={act(WriteAction::Bugs(BugAction::Search))}
+                            onclick={on_click(WriteAction::Bugs(BugAction::Search))}
                         >
                             { "Find a bug" }
                         </button>
@@ -136,36 +150,24 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         key={drafts.openings}
                         {dispatch}
                         element={&editor}
-                        loaded={view.loaded.clone()}
-                        loads={report.loads}
+                        loaded_code={view.loaded.clone()}
+                        load_count={report.loads}
                         code={drafts.code.clone()}
                         marks={view.marks.clone()}
-                        scroll={report.scroll}
+                        scroll_request={report.scroll}
                     />
-                    // Not with `for` beside the editor: that would be created anew, without what was typed.
+                    // A list rendered with `for` beside the editor would make Yew create the editor anew, without what was typed.
                     <p class="code-status">
                         <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
                         if context.room_runs_code == Some(false) {
                             { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
                         }
-                        { for problem }
+                        { for problem_button }
                     </p>
                 </div>
             </aside>
-            if *shows_reference {
-                <aside class="reference" aria-label="Reference">
-                    <div class="reference-top">
-                        <h2>{ "Reference" }</h2>
-                        <button type="button" class="quiet" onclick={store_on_click(&shows_reference, false)}>
-                            { "Close" }
-                        </button>
-                    </div>
-                    <script-reference tabindex="0" role="group" aria-label="Functions and language" />
-                </aside>
-            }
-            if let Some(node) = &props.node {
-                <NodePanel {dispatch} {node} card={None} answer={props.answer.clone()} />
-            }
+            if *shows_reference { { reference_pane(store_on_click(&shows_reference, false)) } }
+            if let Some(node) = &props.node { <NodePanel {dispatch} {node} card={None} answer={props.answer.clone()} /> }
         </>
     }
 }

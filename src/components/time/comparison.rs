@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::analysis::measures::Values;
 use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
-use crate::components::inspector::history::{RunsMenu, VARIATIONS, variations};
+use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
 use crate::components::room::picture::Picture;
 use crate::components::widgets::controls::{button, choice, small};
 use crate::components::widgets::handlers::{on_submit, value_of};
@@ -56,47 +56,50 @@ pub struct CompareViewProps {
 #[component]
 pub fn CompareView(props: &CompareViewProps) -> Html {
     let (dispatch, comparison, refused) = (&props.dispatch, &props.comparison, &props.refused);
-    let (current, other) = comparison.places;
-    let picture = |(snapshot, moving): &(Rc<Snapshot>, Animation), side: Side| {
+    let (current_index, other_index) = comparison.places;
+    let picture = |(snapshot, animation): &(Rc<Snapshot>, Animation), side: Side| {
         html! {
             <Picture
                 {dispatch}
                 {snapshot}
-                moving={moving.clone()}
+                moving={animation.clone()}
                 selected={props.selected}
                 lit={&props.lit}
                 layout={props.layout}
                 text={props.text}
                 is_still={props.is_still}
                 is_dark={props.is_dark}
-                side={side}
+                {side}
             />
         }
     };
-    let name = |at: usize| comparison.lines.get(at).map_or("", |line| &line.name);
+    let run_name = |index: usize| comparison.lines.get(index).map_or("", |line| &line.name);
     let sentences = comparison.sentences.iter().map(|sentence| {
         html! { <p key={&**sentence} title={sentence.clone()}>{ sentence }</p> }
     });
     // Agreement says nothing about failure detection.
     let (lines, measures) = (&comparison.lines, &comparison.measures);
     let has_detector = measures.iter().any(Values::has_failure_detection);
-    let names: Vec<String> = lines.iter().map(|it| format!("Run {}", it.name)).collect();
+    let names: Vec<String> = lines
+        .iter()
+        .map(|line| format!("Run {}", line.name))
+        .collect();
     let measures = measure_table(&names, measures);
     html! {
         <div class="compare-room">
             if !refused.is_empty() { <p id="compare-refused" class="refused">{ refused }</p> }
             <div class="compare-sides">
-                { head(dispatch, comparison, Side::Current, Some(current)) }
-                <div class="compare-picture" role="group" aria-label={format!("Run {}", name(0))}>
+                { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
+                <div class="compare-picture" role="group" aria-label={format!("Run {}", run_name(0))}>
                     { picture(&props.current, Side::Current) }
                 </div>
-                { head(dispatch, comparison, Side::Other, other) }
+                { side_header(dispatch, comparison, Side::Other, other_index) }
                 if let Some(other) = &props.other {
                     // This picture takes no input: commands act on the current run.
                     <div
                         class="compare-picture"
                         role="img"
-                        aria-label={format!("Picture of run {}; the text below describes it", name(1))}
+                        aria-label={format!("Picture of run {}; the text below describes it", run_name(1))}
                     >
                         <div class="compare-still" inert=true>{ picture(other, Side::Other) }</div>
                     </div>
@@ -106,11 +109,19 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             </div>
             if props.other.is_some() {
                 <div class="compare-below">
-                    if has_detector { { measures.clone() } } else { <Chart {dispatch} {comparison} text={props.text} /> }
-                    <div class="compare-words" role="group" aria-label="What differs">
+                    if has_detector {
+                        { measures.clone() }
+                    } else {
+                        <AgreementChart {dispatch} {comparison} text_scale={props.text} />
+                    }
+                    <div
+                        class="compare-words"
+                        role="group"
+                        aria-label="What differs"
+                    >
                         { for sentences }
-                        if let Some(at) = comparison.parted_at {
-                            { button(dispatch, "small", format!("Go to {}", tenths(at)), Action::Time(TimeAction::Seek(at))) }
+                        if let Some(time) = comparison.parted_at {
+                            { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
                         }
                         if !has_detector {
                             <details class="chart-more"><summary>{ "All measures" }</summary>{ measures }</details>
@@ -122,32 +133,34 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
     }
 }
 
-/// The place of the other run while there is none: suggested settings for it.
+/// The suggested settings that stand in place of the other run while there is none.
 fn suggestions(dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="compare-invitation">
             { small("", "Compare this run with the same run under another setting: same seed, same commands, same \
                 clock. Type a setting above, or choose one.") }
-            { variations(dispatch, Side::Other) }
+            { variation_buttons(dispatch, Side::Other) }
         </div>
     }
 }
 
 /// The controls above a picture: the choice of its run, and the field for another setting.
-fn head(
+fn side_header(
     dispatch: &Callback<Action>,
     comparison: &Comparison,
     side: Side,
-    place: Option<usize>,
+    run_index: Option<usize>,
 ) -> Html {
-    let (current, _) = comparison.places;
+    let (current_index, _) = comparison.places;
     // The current run cannot be compared with itself.
-    let offered = comparison.runs.iter().enumerate();
-    let offered = offered.filter(|(at, _)| side == Side::Current || *at != current);
-    let chosen = offered.clone().position(|(at, _)| Some(at) == place);
-    let offered = offered.map(|(_, (id, label))| (*id, AttrValue::from(label.clone())));
-    let (ids, labels): (Vec<_>, Vec<_>) = offered.unzip();
-    let on_choice = dispatch.reform(move |at: usize| match (side, ids.get(at)) {
+    let options = comparison.runs.iter().enumerate();
+    let options = options.filter(|(index, _)| side == Side::Current || *index != current_index);
+    let selected_index = options
+        .clone()
+        .position(|(index, _)| Some(index) == run_index);
+    let options = options.map(|(_, (id, label))| (*id, AttrValue::from(label.clone())));
+    let (ids, labels): (Vec<_>, Vec<_>) = options.unzip();
+    let on_choice = dispatch.reform(move |index: usize| match (side, ids.get(index)) {
         (Side::Current, Some(id)) => Action::Runs(RunAction::Switch(*id)),
         (Side::Other, Some(id)) => Action::Runs(RunAction::Compare(*id)),
         (_, None) => Action::Refuse("that run was deleted".to_owned()),
@@ -156,19 +169,19 @@ fn head(
         Side::Current => ("compare-current", "This run"),
         Side::Other => ("compare-other", "Against"),
     };
-    let run = place.and_then(|at| comparison.runs.get(at));
+    let run = run_index.and_then(|index| comparison.runs.get(index));
     let run = run.map(|(id, _)| *id);
     html! {
         <div class="compare-head">
-            if let Some(chosen) = chosen { { choice(id, "field", label, labels, chosen, on_choice) } }
-            if side == Side::Current && chosen.is_none() {
+            if let Some(selected_index) = selected_index {
+                { choice(id, "field", label, labels, selected_index, on_choice) }
+            }
+            if side == Side::Current && selected_index.is_none() {
                 <p class="compare-alone">{ "This run" }</p>
             } else {
-                <SettingField {dispatch} {side} {run} is_alone={chosen.is_none()} />
+                <SettingField {dispatch} {side} {run} is_alone={selected_index.is_none()} />
             }
-            if side == Side::Current {
-                <RunsMenu {dispatch} />
-            }
+            if side == Side::Current { <RunsMenu {dispatch} /> }
         </div>
     }
 }
@@ -178,6 +191,7 @@ struct SettingFieldProps {
     dispatch: Callback<Action>,
     side: Side,
     run: Option<RunId>,
+    /// There is no other run yet.
     is_alone: bool,
 }
 
@@ -195,7 +209,7 @@ fn SettingField(props: &SettingFieldProps) -> Html {
     let onsubmit = on_submit(&props.dispatch, move || {
         Action::Runs(RunAction::Vary(side, value_of(&input)))
     });
-    let (id, example, does) = match side {
+    let (id, example, tooltip) = match side {
         Side::Current => (
             "under-current",
             "loss 10%",
@@ -212,7 +226,7 @@ fn SettingField(props: &SettingFieldProps) -> Html {
     } else {
         "or with"
     };
-    let list = format!("{id}-list");
+    let datalist_id = format!("{id}-list");
     html! {
         <form class="field under" {onsubmit}>
             <label for={id}>{ label }</label>
@@ -223,35 +237,40 @@ fn SettingField(props: &SettingFieldProps) -> Html {
                 placeholder={example}
                 autocomplete="off"
                 spellcheck="false"
-                list={list.clone()}
+                list={datalist_id.clone()}
                 title="Any setting or command, like loss 30%, set topology ring or at 5s kill ada. Separate several with ;"
             />
-            <datalist id={list}>{ for VARIATIONS.map(|line| html! { <option value={line} /> }) }</datalist>
-            <button type="submit" title={does}>{ "Try" }</button>
+            <datalist id={datalist_id}>{ for VARIATIONS.map(|setting| html! { <option value={setting} /> }) }</datalist>
+            <button type="submit" title={tooltip}>{ "Try" }</button>
         </form>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ChartProps {
+struct AgreementChartProps {
     dispatch: Callback<Action>,
     comparison: Rc<Comparison>,
-    text: f64,
+    text_scale: f64,
 }
 
 /// The agreement in both runs over time.
 #[component]
-fn Chart(props: &ChartProps) -> Html {
-    let (dispatch, comparison, text) = (&props.dispatch, &props.comparison, props.text);
-    let room = use_node_ref();
-    let (width, height) = use_size(&room);
-    let (plot, drawn) = pair(&comparison.lines, (width, height), text, comparison.until);
-    let now = plot.cursor("cursor now", comparison.now);
+fn AgreementChart(props: &AgreementChartProps) -> Html {
+    let (dispatch, comparison, text_scale) = (&props.dispatch, &props.comparison, props.text_scale);
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
+    let (plot, chart_shapes) = pair(
+        &comparison.lines,
+        (width, height),
+        text_scale,
+        comparison.until,
+    );
+    let now_cursor = plot.cursor("cursor now", comparison.now);
     let onclick = dispatch.reform(move |event: MouseEvent| {
         Action::Time(TimeAction::Seek(plot.instant(f64::from(event.offset_x()))))
     });
     html! {
-        <div class="compare-chart" ref={room}>
+        <div class="compare-chart" ref={container}>
             if width > 0.0 && height > 0.0 {
                 <svg
                     class="chart-drawing"
@@ -262,8 +281,8 @@ fn Chart(props: &ChartProps) -> Html {
                     {onclick}
                 >
                     <rect class="ground" width={px(width)} height={px(height)} />
-                    { shapes(&drawn) }
-                    { for now.map(|now| shapes(&[now])) }
+                    { shapes(&chart_shapes) }
+                    { for now_cursor.map(|now_cursor| shapes(&[now_cursor])) }
                 </svg>
             }
         </div>

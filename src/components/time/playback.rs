@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::timeline::Timeline;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, tenths};
-use crate::components::question::MeterOr;
+use crate::components::question::QuestionMeterOr;
 use crate::components::room::meter::Meter;
 use crate::components::widgets::controls::press;
 use crate::components::widgets::handlers::{store_on_click, typed};
@@ -46,83 +46,77 @@ pub struct TransportProps {
     pub is_primary: bool,
 }
 
-/// The labels, tooltips and actions of the two step buttons.
-struct Steps {
-    back: &'static str,
-    back_keys: &'static str,
-    backward: Action,
-    on: &'static str,
-    on_keys: &'static str,
-    forward: Action,
+/// The size of a step.
+#[derive(Clone, Copy, PartialEq)]
+enum StepUnit {
+    Event,
+    Round,
 }
 
-const BY_EVENT: Steps = Steps {
-    back: "Step one event back",
-    back_keys: "One event back (,)",
-    backward: Action::Time(TimeAction::StepBack),
-    on: "Step one event",
-    on_keys: "One event forward (.)",
-    forward: Action::Time(TimeAction::StepEvent),
-};
+/// A button that steps through time.
+struct StepButton {
+    label: &'static str,
+    tooltip: &'static str,
+    action: TimeAction,
+}
 
-const BY_ROUND: Steps = Steps {
-    back: "Step one round back",
-    back_keys: "One round back (<)",
-    backward: Action::Time(TimeAction::RoundBack),
-    on: "Step one round",
-    on_keys: "One round forward (>)",
-    forward: Action::Time(TimeAction::StepRound),
-};
+impl StepUnit {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Event => "event",
+            Self::Round => "round",
+        }
+    }
+
+    fn back_button(self) -> StepButton {
+        match self {
+            Self::Event => StepButton {
+                label: "Step one event back",
+                tooltip: "One event back (,)",
+                action: TimeAction::StepBack,
+            },
+            Self::Round => StepButton {
+                label: "Step one round back",
+                tooltip: "One round back (<)",
+                action: TimeAction::RoundBack,
+            },
+        }
+    }
+
+    fn forward_button(self) -> StepButton {
+        match self {
+            Self::Event => StepButton {
+                label: "Step one event",
+                tooltip: "One event forward (.)",
+                action: TimeAction::StepEvent,
+            },
+            Self::Round => StepButton {
+                label: "Step one round",
+                tooltip: "One round forward (>)",
+                action: TimeAction::StepRound,
+            },
+        }
+    }
+}
 
 /// The time controls.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let (dispatch, snapshot, strip) = (&props.dispatch, &props.snapshot, &props.strip);
-    let (now, speed) = (props.now, props.speed);
+    let now = props.now;
     let (is_playing, is_running) = (props.is_playing, props.is_running);
-    let by_round = use_state_eq(|| false);
-    let play = match (is_playing, is_running) {
+    let step_unit = use_state_eq(|| StepUnit::Event);
+    let play_label = match (is_playing, is_running) {
         (_, true) => "Stop",
         (true, false) => "Pause",
         (false, false) if now == SimTime::ZERO => "Start",
         (false, false) => "Play",
     };
-    let onspeed = dispatch.reform(|event: InputEvent| {
-        let speed = typed(&event).parse().unwrap_or(REAL_TIME);
-        Action::Time(TimeAction::Speed(speed))
-    });
-
-    let speeds = SPEEDS[speed];
-    let (badge, title) = if strip.is_live {
-        ("LIVE", "This is the latest instant of the run")
-    } else {
-        (
-            "REPLAY",
-            "This is the run's past. A command given here starts a new run and keeps this one; End goes to the live edge",
-        )
-    };
-    let steps = if *by_round { BY_ROUND } else { BY_EVENT };
-    let unit = |label: &'static str, is_round: bool| {
-        let is_on = *by_round == is_round;
-        let onclick = store_on_click(&by_round, is_round);
-        html! {
-            <button
-                type="button"
-                class="segment"
-                data-stays=""
-                title={format!("Step by one {label}")}
-                aria-pressed={is_on.to_string()}
-                {onclick}
-            >
-                { label }
-            </button>
-        }
-    };
+    let (back, forward) = (step_unit.back_button(), step_unit.forward_button());
     // While the strip is empty, these buttons have no use.
-    let is_blank = strip.goes_to == SimTime::ZERO;
+    let is_strip_empty = strip.goes_to == SimTime::ZERO;
     let is_paused = !is_playing && !is_running;
-    // What is not worth a look is still there for screen readers.
-    let unless = |is_useful: bool| (!is_useful).then_some("unseen");
+
     html! {
         <section
             class={classes!("transport", is_paused.then_some("paused"), is_playing.then_some("playing"))}
@@ -133,7 +127,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     type="button"
                     class="begin-again quiet wordless"
                     aria-label="Begin again"
-                    disabled={is_blank && !strip.can_undo}
+                    disabled={is_strip_empty && !strip.can_undo}
                     title="Start this run again. Undo brings it back"
                     onclick={press(dispatch, Action::Reset)}
                 >
@@ -142,10 +136,10 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <button
                     type="button"
                     class="step quiet wordless"
-                    aria-label={steps.back}
-                    title={steps.back_keys}
-                    disabled={is_blank}
-                    onclick={press(dispatch, steps.backward)}
+                    aria-label={back.label}
+                    title={back.tooltip}
+                    disabled={is_strip_empty}
+                    onclick={press(dispatch, Action::Time(back.action))}
                 >
                     { icon(lucide::STEP_BACK) }
                 </button>
@@ -153,74 +147,29 @@ pub fn Transport(props: &TransportProps) -> Html {
                     type="button"
                     class={classes!("play", props.is_primary.then_some("primary"))}
                     data-place="play"
-                    aria-label={play}
+                    aria-label={play_label}
                     title="Start or pause (space)"
                     onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
                 >
                     { icon(if is_paused { lucide::PLAY } else { lucide::PAUSE }) }
-                    <span>{ play }</span>
+                    <span>{ play_label }</span>
                 </button>
                 <button
                     type="button"
                     class="step quiet wordless"
-                    aria-label={steps.on}
-                    title={steps.on_keys}
-                    onclick={press(dispatch, steps.forward)}
+                    aria-label={forward.label}
+                    title={forward.tooltip}
+                    onclick={press(dispatch, Action::Time(forward.action))}
                 >
                     { icon(lucide::STEP_FORWARD) }
                 </button>
-                <Popover
-                    class="upward quiet speed"
-                    title="Speed, and the size of a step"
-                    face={html! {
-                        <><span class="unseen">{ "Speed " }</span><span class="pace">{ speeds.label }</span></>
-                    }}
-                >
-                    <label class="group" for="speed">{ "Speed" }</label>
-                    <input
-                        id="speed"
-                        type="range"
-                        min="0"
-                        max={(SPEEDS.len() - 1).to_string()}
-                        step="1"
-                        value={speed.to_string()}
-                        aria-valuetext={speeds.spoken}
-                        oninput={onspeed}
-                        ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))}
-                        title="[ slower, ] faster, double-click for real time"
-                    />
-                    <p class="group">{ "Step by" }</p>
-                    <div class="views" role="group" aria-label="Size of a step">
-                        { unit("event", false) }
-                        { unit("round", true) }
-                    </div>
-                </Popover>
+                { speed_menu(dispatch, props.speed, &step_unit) }
             </Toolbar>
             <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
-            <div class="clock" aria-label="Clock" role="group">
-                <span class="time" title={seconds(now)}>{ tenths(now) }</span>
-                <div class="which">
-                    if let Some(keeping) = &props.keeping {
-                        <span title="This machine is too slow for the chosen speed">
-                            { format!("actual {keeping}") }
-                        </span>
-                    }
-                    <span
-                        class={classes!("round", unless(*by_round))}
-                    >
-                        { format!("round {}", snapshot.round) }
-                    </span>
-                    <span class={classes!("run-name", unless(strip.run != FIRST_RUN))}>
-                        { format!("run {}", strip.run) }
-                    </span>
-                    <span class={classes!("badge", badge.to_lowercase(), unless(!strip.is_live))} {title}>
-                        { badge }
-                    </span>
-                </div>
-            </div>
+            { clock(props, *step_unit) }
             <div class="standing">
                 <p class="figures">
-                    <MeterOr><Meter {snapshot} /></MeterOr>
+                    <QuestionMeterOr><Meter {snapshot} /></QuestionMeterOr>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
                         <strong>{ grouped(snapshot.summary.sent) }</strong>
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
@@ -228,6 +177,95 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </p>
             </div>
         </section>
+    }
+}
+
+/// The menu with the slider for the speed, and the choice of the size of a step.
+fn speed_menu(
+    dispatch: &Callback<Action>,
+    speed_index: usize,
+    step_unit: &UseStateHandle<StepUnit>,
+) -> Html {
+    let speed = SPEEDS[speed_index];
+    let oninput = dispatch.reform(|event: InputEvent| {
+        Action::Time(TimeAction::Speed(
+            typed(&event).parse().unwrap_or(REAL_TIME),
+        ))
+    });
+    let unit_button = |unit: StepUnit| {
+        html! {
+            <button
+                type="button"
+                class="segment"
+                data-stays=""
+                title={format!("Step by one {}", unit.name())}
+                aria-pressed={(**step_unit == unit).to_string()}
+                onclick={store_on_click(step_unit, unit)}
+            >
+                { unit.name() }
+            </button>
+        }
+    };
+    let face = html! { <><span class="unseen">{ "Speed " }</span><span class="pace">{ speed.label }</span></> };
+    html! {
+        <Popover class="upward quiet speed" title="Speed, and the size of a step" {face}>
+            <label class="group" for="speed">{ "Speed" }</label>
+            <input
+                id="speed"
+                type="range"
+                min="0"
+                max={(SPEEDS.len() - 1).to_string()}
+                step="1"
+                value={speed_index.to_string()}
+                aria-valuetext={speed.spoken}
+                {oninput}
+                ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))}
+                title="[ slower, ] faster, double-click for real time"
+            />
+            <p class="group">{ "Step by" }</p>
+            <div class="views" role="group" aria-label="Size of a step">
+                { unit_button(StepUnit::Event) }
+                { unit_button(StepUnit::Round) }
+            </div>
+        </Popover>
+    }
+}
+
+/// The current time, and beside it the round, the name of the run, and whether this is its past.
+fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
+    let (strip, now) = (&props.strip, props.now);
+    let (badge, title) = if strip.is_live {
+        ("LIVE", "This is the latest instant of the run")
+    } else {
+        (
+            "REPLAY",
+            "This is the run's past. A command given here starts a new run and keeps this one; End goes to the live edge",
+        )
+    };
+    // What is not worth a look is still there for screen readers.
+    let hidden_unless = |is_useful: bool| (!is_useful).then_some("unseen");
+    html! {
+        <div class="clock" aria-label="Clock" role="group">
+            <span class="time" title={seconds(now)}>{ tenths(now) }</span>
+            <div class="which">
+                if let Some(actual_speed) = &props.keeping {
+                    <span title="This machine is too slow for the chosen speed">
+                        { format!("actual {actual_speed}") }
+                    </span>
+                }
+                <span
+                    class={classes!("round", hidden_unless(step_unit == StepUnit::Round))}
+                >
+                    { format!("round {}", props.snapshot.round) }
+                </span>
+                <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN))}>
+                    { format!("run {}", strip.run) }
+                </span>
+                <span class={classes!("badge", badge.to_lowercase(), hidden_unless(!strip.is_live))} {title}>
+                    { badge }
+                </span>
+            </div>
+        </div>
     }
 }
 

@@ -14,10 +14,10 @@ use crate::history::runs::MarkKind;
 use crate::history::timeline::{Strip, curve, next_of, stops, stretch};
 use crate::page::action::{Action, TimeAction};
 
-/// The number of steps of the scrubber; the last is the live edge.
-const PLACES: u64 = 1_000;
-/// The width of a stop, in CSS pixels: a touch target.
-const STOP_PX: f64 = 26.0;
+/// The number of steps of the scrubber; the last is the end of the strip.
+const SCRUBBER_STEPS: u64 = 1_000;
+/// The width of a stop, the button for the commands at one point of the strip, in CSS pixels: a touch target.
+const STOP_WIDTH_PX: f64 = 26.0;
 
 /// Properties of [`Timeline`].
 #[derive(PartialEq, Properties)]
@@ -38,45 +38,50 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
     let live_at = strip.live_at.max(now);
     // Planned commands are to the right of the live edge.
-    let goes_to = strip.goes_to.max(live_at);
-    let whole = goes_to.as_micros();
+    let end = strip.goes_to.max(live_at);
+    let end_us = end.as_micros();
     // Rounded to the nearest step, so that the scrubber stays where it was put. Only the end itself is the last step.
-    let place = if (strip.is_live && now >= goes_to) || whole == 0 {
-        PLACES
+    let step = if (strip.is_live && now >= end) || end_us == 0 {
+        SCRUBBER_STEPS
     } else {
-        let nearest = (now.as_micros() as f64 / whole as f64 * PLACES as f64).round() as u64;
-        nearest.min(PLACES - 1)
+        let nearest =
+            (now.as_micros() as f64 / end_us as f64 * SCRUBBER_STEPS as f64).round() as u64;
+        nearest.min(SCRUBBER_STEPS - 1)
+    };
+    // Whole steps and the remainder are scaled apart, so that the product cannot overflow.
+    let time_at = move |step: u64| {
+        SimTime::from_micros(
+            end_us / SCRUBBER_STEPS * step + end_us % SCRUBBER_STEPS * step / SCRUBBER_STEPS,
+        )
     };
     let oninput = dispatch.reform(
         move |event: InputEvent| match typed(&event).parse::<u64>() {
-            Ok(place) if place < PLACES => Action::Time(TimeAction::Seek(SimTime::from_micros(
-                whole / PLACES * place + whole % PLACES * place / PLACES,
-            ))),
-            _ if goes_to > live_at => Action::Time(TimeAction::Seek(goes_to)),
+            Ok(step) if step < SCRUBBER_STEPS => Action::Time(TimeAction::Seek(time_at(step))),
+            _ if end > live_at => Action::Time(TimeAction::Seek(end)),
             _ => Action::Time(TimeAction::SeekLive),
         },
     );
-    let spoken = if strip.is_live && goes_to > now {
-        format!("{} of {}, live", tenths(now), tenths(goes_to))
+    let spoken_time = if strip.is_live && end > now {
+        format!("{} of {}, live", tenths(now), tenths(end))
     } else if strip.is_live {
         format!("{}, live", tenths(now))
     } else {
-        format!("{} of {}", tenths(now), tenths(goes_to))
+        format!("{} of {}", tenths(now), tenths(end))
     };
     html! {
         <div class="timeline">
-            <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} seen={props.seen} />
+            <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} range={props.seen} />
             <input
                 id="scrubber"
                 type="range"
-                style={format!("--place: {place}")}
+                style={format!("--place: {step}")}
                 min="0"
-                max={PLACES.to_string()}
+                max={SCRUBBER_STEPS.to_string()}
                 step="1"
-                value={place.to_string()}
-                disabled={whole == 0}
+                value={step.to_string()}
+                disabled={end_us == 0}
                 aria-label="Time in the run"
-                aria-valuetext={spoken}
+                aria-valuetext={spoken_time}
                 {oninput}
                 title="Drag to move through time. A command given in the past starts a new run and keeps this one."
             />
@@ -90,34 +95,36 @@ struct StopsProps {
     dispatch: Callback<Action>,
     strip: Rc<Strip>,
     now: SimTime,
-    seen: Option<(SimTime, SimTime)>,
+    range: Option<(SimTime, SimTime)>,
 }
 
 /// The strip: the run's commands as stops, with the coverage curve behind them.
 #[component]
 fn Stops(props: &StopsProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
-    let room = use_node_ref();
-    let (width, _) = use_size(&room);
-    let places = (width / STOP_PX).max(1.0) as usize;
-    let stops = use_memo((Rc::clone(strip), places), |(strip, places)| {
-        stops(&strip.marks, strip.goes_to, *places)
-    });
-    let line = use_memo(
+    let container = use_node_ref();
+    let (width, _) = use_size(&container);
+    let stop_count_max = (width / STOP_WIDTH_PX).max(1.0) as usize;
+    let stops = use_memo(
+        (Rc::clone(strip), stop_count_max),
+        |(strip, stop_count_max)| stops(&strip.marks, strip.goes_to, *stop_count_max),
+    );
+    let curve_points = use_memo(
         (Rc::clone(&strip.points), strip.live_at, strip.goes_to),
         |(points, live_at, until)| curve(points, *live_at, *until),
     );
-    let share = |at: SimTime| at.as_micros() as f64 / strip.goes_to.as_micros().max(1) as f64;
+    let fraction_of =
+        |time: SimTime| time.as_micros() as f64 / strip.goes_to.as_micros().max(1) as f64;
     // Before anything was computed, past and future look the same.
-    let is_split = strip.goes_to > strip.live_at;
-    let buttons = stops.iter().enumerate().map(|(i, stop)| {
-        let is_here = stop.ats.contains(&now);
+    let has_future = strip.goes_to > strip.live_at;
+    let buttons = stops.iter().enumerate().map(|(index, stop)| {
+        let is_current = stop.ats.contains(&now);
         html! {
             <button
-                key={i}
+                key={index}
                 type="button"
-                class={classes!("stop", mark_class(stop.kind), is_here.then_some("here"), stop.is_to_come.then_some("to-come"))}
-                style={format!("--at: {:.4}", share(stop.ats[0]))}
+                class={classes!("stop", mark_class(stop.kind), is_current.then_some("here"), stop.is_to_come.then_some("to-come"))}
+                style={format!("--at: {:.4}", fraction_of(stop.ats[0]))}
                 title={stop.what.clone()}
                 aria-label={stop.what.clone()}
                 onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
@@ -127,15 +134,19 @@ fn Stops(props: &StopsProps) -> Html {
             </button>
         }
     });
-    let stretch = props.seen.and_then(|seen| stretch(seen, strip.goes_to));
-    let stretch = stretch.map(|(from, wide)| {
-        html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {wide:.4}")} aria-hidden="true" /> }
+    let range_bounds = props.range.and_then(|range| stretch(range, strip.goes_to));
+    let range_highlight = range_bounds.map(|(from, width)| {
+        html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {width:.4}")} aria-hidden="true" /> }
     });
     html! {
-        <div class="strip" ref={room}>
-            { for stretch }
-            if is_split {
-                <span class="to-come-from" style={format!("--from: {:.4}", share(strip.live_at))} aria-hidden="true" />
+        <div class="strip" ref={container}>
+            { for range_highlight }
+            if has_future {
+                <span
+                    class="to-come-from"
+                    style={format!("--from: {:.4}", fraction_of(strip.live_at))}
+                    aria-hidden="true"
+                />
             }
             <svg
                 class="curve"
@@ -144,19 +155,19 @@ fn Stops(props: &StopsProps) -> Html {
                 aria-hidden="true"
                 focusable="false"
             >
-                <polygon points={area(&line)} />
+                <polygon points={area_points(&curve_points)} />
             </svg>
             <Toolbar class="stops" label="Commands on the strip">{ for buttons }</Toolbar>
         </div>
     }
 }
 
-/// Closes a curve along the bottom of the strip.
-fn area(line: &str) -> String {
-    let x = |point: Option<&str>| Some(point?.split_once(',')?.0.to_owned());
-    let mut points = line.split_whitespace();
-    match x(points.clone().next()).zip(x(points.next_back())) {
-        Some((first, last)) => format!("{first},1000 {line} {last},1000"),
+/// Returns the points of a polygon: those of a curve, closed along the bottom of the strip.
+fn area_points(curve: &str) -> String {
+    let x_of = |point: Option<&str>| point?.split_once(',').map(|(x, _)| x.to_owned());
+    let mut points = curve.split_whitespace();
+    match x_of(points.clone().next()).zip(x_of(points.next_back())) {
+        Some((first, last)) => format!("{first},1000 {curve} {last},1000"),
         None => String::new(),
     }
 }

@@ -6,6 +6,14 @@ use yew::prelude::*;
 use super::handlers::{picked, store_on_click, typed};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
+/// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
+pub(crate) const BAR_LEVELS: u32 = 20;
+
+/// Returns the `tabindex` of an element that can take the focus, and that the Tab key stops at or skips.
+pub(crate) fn tab_index(is_tab_stop: bool) -> &'static str {
+    if is_tab_stop { "0" } else { "-1" }
+}
+
 /// Returns a click handler that sends `action`.
 #[must_use]
 pub fn press(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
@@ -38,10 +46,10 @@ pub fn button(
 
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
 pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
-    let is_on = **is_unfolded;
-    let onclick = store_on_click(is_unfolded, !is_on);
+    let is_expanded = **is_unfolded;
+    let onclick = store_on_click(is_unfolded, !is_expanded);
     html! {
-        <button type="button" class="narrow-only unfold" aria-expanded={is_on.to_string()} {onclick}>
+        <button type="button" class="narrow-only unfold" aria-expanded={is_expanded.to_string()} {onclick}>
             { "Tools" }
         </button>
     }
@@ -60,11 +68,16 @@ pub(crate) fn fold(title: &'static str, content: Html) -> Html {
 
 /// The buttons that save a picture as a file.
 pub fn save_picture(dispatch: &Callback<Action>, figure: Figure) -> Html {
-    let save = |label, format| {
+    let save_button = |label, format| {
         let kind = FileKind::Picture(figure, format);
         button(dispatch, "small", label, Action::Download(kind))
     };
-    html! { <span class="saves">{ save("Save as SVG", Format::Svg) }{ save("Save as PNG", Format::Png) }</span> }
+    html! {
+        <span class="saves">
+            { save_button("Save as SVG", Format::Svg) }
+            { save_button("Save as PNG", Format::Png) }
+        </span>
+    }
 }
 
 /// A button that is on or off; without an action it is disabled.
@@ -85,31 +98,34 @@ pub fn toggle(
     }
 }
 
-/// A select with a label. `chosen` is the index of the selected option, and `on_choice` gets that of a new one.
+/// A select with a label. `selected_index` is the index of the selected option, and `on_choice` gets that of a new one.
 pub fn choice(
     id: &'static str,
     class: &'static str,
     label: &'static str,
     options: Vec<AttrValue>,
-    chosen: usize,
+    selected_index: usize,
     on_choice: Callback<usize>,
 ) -> Html {
-    html! { <Select {id} {class} {label} {options} {chosen} {on_choice} /> }
+    html! { <Select {id} {class} {label} {options} {selected_index} {on_choice} /> }
 }
 
 /// Returns the index of a value among the options of a [`choice`]; 0 if it is none of them.
-pub(crate) fn index_of<T: PartialEq>(all: impl IntoIterator<Item = T>, value: T) -> usize {
-    all.into_iter().position(|it| it == value).unwrap_or(0)
+pub(crate) fn index_of<T: PartialEq>(options: impl IntoIterator<Item = T>, value: T) -> usize {
+    options
+        .into_iter()
+        .position(|option| option == value)
+        .unwrap_or(0)
 }
 
-/// The button that stops a running job, or lets a stopped one go on; `run` returns the action for that.
+/// The button that stops a running job, or continues a stopped one. `set_running` returns the action for either.
 pub(crate) fn stop_or_continue(
     dispatch: &Callback<Action>,
     is_running: bool,
-    run: fn(bool) -> Action,
+    set_running: fn(bool) -> Action,
 ) -> Html {
     let label = if is_running { "Stop" } else { "Go on" };
-    button(dispatch, "", label, run(!is_running))
+    button(dispatch, "", label, set_running(!is_running))
 }
 
 #[derive(PartialEq, Properties)]
@@ -118,7 +134,7 @@ struct SelectProps {
     class: &'static str,
     label: &'static str,
     options: Vec<AttrValue>,
-    chosen: usize,
+    selected_index: usize,
     on_choice: Callback<usize>,
 }
 
@@ -127,16 +143,16 @@ fn Select(props: &SelectProps) -> Html {
     let select = use_node_ref();
     // After the first choice by a user, a select ignores the `selected` attributes of its options.
     use_effect_with(
-        (select.clone(), props.chosen, props.options.len()),
-        |(select, chosen, _)| {
+        (select.clone(), props.selected_index, props.options.len()),
+        |(select, selected_index, _)| {
             if let Some(select) = select.cast::<HtmlSelectElement>() {
-                select.set_selected_index(i32::try_from(*chosen).unwrap_or(0));
+                select.set_selected_index(i32::try_from(*selected_index).unwrap_or(0));
             }
         },
     );
     let onchange = props.on_choice.reform(|event: Event| picked(&event));
-    let options = props.options.iter().enumerate().map(|(i, option)| {
-        html! { <option key={i} selected={i == props.chosen}>{ option }</option> }
+    let options = props.options.iter().enumerate().map(|(index, option)| {
+        html! { <option key={index} selected={index == props.selected_index}>{ option }</option> }
     });
     html! {
         <label class={props.class}>
@@ -185,39 +201,45 @@ pub fn filter(
 }
 
 /// The column headers of a table.
-pub fn heads(class: &'static str, heads: &[&'static str]) -> Html {
-    let heads = heads.iter().map(|head| {
-        html! { <th scope="col">{ *head }</th> }
+pub fn heads(class: &'static str, labels: &[&'static str]) -> Html {
+    let labels = labels.iter().map(|label| {
+        html! { <th scope="col">{ *label }</th> }
     });
-    html! { <thead {class}><tr>{ for heads }</tr></thead> }
+    html! { <thead {class}><tr>{ for labels }</tr></thead> }
 }
 
 /// A table row: its header, then its cells, each with its CSS class.
 pub fn row(
     class: &'static str,
-    head: impl Into<AttrValue>,
+    header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
 ) -> Html {
-    row_with(class, head, cells, Html::default())
+    row_with(class, header, cells, Html::default())
 }
 
 /// A table row of numbers, after its header.
 pub(crate) fn number_row(
-    head: impl Into<AttrValue>,
+    header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = String>,
 ) -> Html {
-    row("", head, cells.into_iter().map(|it| ("number", it.into())))
+    row(
+        "",
+        header,
+        cells.into_iter().map(|text| ("number", text.into())),
+    )
 }
 
 /// A table row as in [`row`], with further cells at its end.
 pub fn row_with(
     class: &'static str,
-    head: impl Into<AttrValue>,
+    header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
-    more: Html,
+    last_cells: Html,
 ) -> Html {
-    let head = head.into();
-    html! { <tr key={&*head} {class}><th scope="row">{ head }</th>{ for cells.into_iter().map(cell) }{ more }</tr> }
+    let header = header.into();
+    html! {
+        <tr key={&*header} {class}><th scope="row">{ header }</th>{ for cells.into_iter().map(cell) }{ last_cells }</tr>
+    }
 }
 
 /// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.

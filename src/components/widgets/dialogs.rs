@@ -55,22 +55,27 @@ pub fn Window(props: &WindowProps) -> Html {
     }
 }
 
-/// The display preferences; `density` is the size of the cards, `None` for the one that fits.
+/// The dialog with the display preferences; `density` is the size of the cards, `None` for the one that fits.
 pub(crate) fn display_window(
     dispatch: &Callback<Action>,
     display: Display,
     density: Option<Density>,
 ) -> Html {
-    let on_theme = dispatch.reform(move |i: usize| {
-        let theme = Theme::ALL.get(i).copied().unwrap_or_default();
+    let on_theme = dispatch.reform(move |index: usize| {
+        let theme = Theme::ALL.get(index).copied().unwrap_or_default();
         Action::Display(Display { theme, ..display })
     });
-    let on_text = dispatch.reform(move |i: usize| {
-        let text = TEXT_SIZES.get(i).copied().unwrap_or(100);
+    let on_text_size = dispatch.reform(move |index: usize| {
+        let text = TEXT_SIZES.get(index).copied().unwrap_or(100);
         Action::Display(Display { text, ..display })
     });
-    let on_density = dispatch.reform(|i: usize| {
-        Action::Density(i.checked_sub(1).and_then(|i| Density::ALL.get(i).copied()))
+    // The first option is "automatic".
+    let on_density = dispatch.reform(|index: usize| {
+        Action::Density(
+            index
+                .checked_sub(1)
+                .and_then(|index| Density::ALL.get(index).copied()),
+        )
     });
     let on_still = dispatch.reform(move |still| Action::Display(Display { still, ..display }));
     let on_shortcuts = dispatch.reform(move |shortcuts| {
@@ -80,18 +85,20 @@ pub(crate) fn display_window(
         })
     });
     let themes = Theme::ALL.map(|theme| theme.name().into()).to_vec();
-    let theme = index_of(Theme::ALL, display.theme);
-    let sizes = TEXT_SIZES.map(|size| format!("{size}%").into()).to_vec();
-    let size = index_of(TEXT_SIZES, display.text);
+    let theme_index = index_of(Theme::ALL, display.theme);
+    let sizes = TEXT_SIZES
+        .map(|text_size| format!("{text_size}%").into())
+        .to_vec();
+    let size_index = index_of(TEXT_SIZES, display.text);
     let densities = std::iter::once("automatic".into())
         .chain(Density::ALL.map(|density| density.name().into()))
         .collect();
-    let chosen = density.map_or(0, |density| index_of(Density::ALL, density) + 1);
+    let density_index = density.map_or(0, |density| index_of(Density::ALL, density) + 1);
     html! {
         <Window {dispatch} title="Display">
-            { choice("theme", "field column", "Colours", themes, theme, on_theme) }
-            { choice("text-size", "field column", "Size of text", sizes, size, on_text) }
-            { choice("density", "field column", "Cards", densities, chosen, on_density) }
+            { choice("theme", "field column", "Colours", themes, theme_index, on_theme) }
+            { choice("text-size", "field column", "Size of text", sizes, size_index, on_text_size) }
+            { choice("density", "field column", "Cards", densities, density_index, on_density) }
             { check("still", "No moving dots: draw arrows instead", display.still, on_still) }
             { check("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
         </Window>

@@ -17,20 +17,21 @@ pub(crate) struct Disclosure {
 /// Returns the state of the element behind `details`.
 #[hook]
 pub(crate) fn use_disclosure(details: &NodeRef) -> Disclosure {
-    let state = use_state_eq(|| false);
-    let (is_open, details) = (*state, details.clone());
-    let closed = details.clone();
-    let update = Callback::from(move |will_toggle: bool| {
+    let open_state = use_state_eq(|| false);
+    let (is_open, details) = (*open_state, details.clone());
+    let details_to_close = details.clone();
+    // Copies the element's state, or the opposite if a click is about to toggle it.
+    let sync_state = Callback::from(move |will_toggle: bool| {
         if let Some(details) = details.cast::<HtmlDetailsElement>() {
-            state.set(details.open() != will_toggle);
+            open_state.set(details.open() != will_toggle);
         }
     });
     Disclosure {
         is_open,
-        onclick: update.reform(|_| true),
-        ontoggle: update.reform(|_| false),
-        close: update.reform(move |()| {
-            if let Some(details) = closed.cast::<HtmlDetailsElement>() {
+        onclick: sync_state.reform(|_| true),
+        ontoggle: sync_state.reform(|_| false),
+        close: sync_state.reform(move |()| {
+            if let Some(details) = details_to_close.cast::<HtmlDetailsElement>() {
                 details.set_open(false);
             }
             false

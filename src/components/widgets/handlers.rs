@@ -13,7 +13,7 @@ pub(crate) fn store<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     Callback::from(move |value| state.set(value))
 }
 
-/// Returns a click handler that stores `value` in a state.
+/// Returns a click handler that stores `value_property` in a state.
 pub(crate) fn store_on_click<T: Copy + 'static>(
     state: &UseStateHandle<T>,
     value: T,
@@ -26,14 +26,14 @@ pub(crate) fn store_typed(text: &UseStateHandle<String>) -> Callback<InputEvent>
     store(text).reform(|event: InputEvent| typed(&event))
 }
 
-/// Returns a handler that sends an action for some events.
+/// Returns a handler that sends the action that `action_for` returns for an event, if there is one.
 pub(crate) fn send_some<E: 'static>(
     dispatch: &Callback<Action>,
-    action: impl Fn(E) -> Option<Action> + 'static,
+    action_for: impl Fn(E) -> Option<Action> + 'static,
 ) -> Callback<E> {
     let dispatch = dispatch.clone();
     Callback::from(move |event| {
-        if let Some(action) = action(event) {
+        if let Some(action) = action_for(event) {
             dispatch.emit(action);
         }
     })
@@ -53,10 +53,10 @@ pub(crate) fn on_submit(
 /// Returns a handler that sends an action for some keys, and consumes those.
 pub(crate) fn on_key(
     dispatch: &Callback<Action>,
-    action: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,
+    action_for: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,
 ) -> Callback<KeyboardEvent> {
     send_some(dispatch, move |event| {
-        action(&event).inspect(|_| consume(&event))
+        action_for(&event).inspect(|_| consume(&event))
     })
 }
 
@@ -87,17 +87,20 @@ pub(crate) fn menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
 
 /// Returns the value of the input, text area or select that an event comes from.
 pub(crate) fn typed(event: &Event) -> String {
-    value(&event.target().into())
+    value_property(&event.target().into())
 }
 
 /// Returns the value of an input or a select; empty if it is not on the page.
 pub(crate) fn value_of(field: &NodeRef) -> String {
-    value(&field.get().into())
+    value_property(&field.get().into())
 }
 
-fn value(field: &JsValue) -> String {
+/// Returns the property `value` of an element; empty if it has none.
+fn value_property(field: &JsValue) -> String {
     let value = js_sys::Reflect::get(field, &"value".into()).ok();
-    value.and_then(|it| it.as_string()).unwrap_or_default()
+    value
+        .and_then(|value| value.as_string())
+        .unwrap_or_default()
 }
 
 /// Returns the index of the chosen option of the select that an event comes from.
@@ -106,8 +109,8 @@ pub(crate) fn picked(event: &Event) -> usize {
     usize::try_from(select.selected_index()).unwrap_or(0)
 }
 
-/// Returns a reference for a select that follows `value`. After the first choice by a user, a select ignores the `selected` attributes of
-/// its options. Unless `is_listed`, the option without a value is selected.
+/// Returns a reference for a select that follows `value_property`. After the first choice by a user, a select ignores
+/// the `selected` attributes of its options. Unless `is_listed`, the option without a value is selected.
 #[hook]
 pub(crate) fn use_select(value: String, is_listed: bool) -> NodeRef {
     let select = use_node_ref();

@@ -22,7 +22,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
     if verb.is_some() {
         return commands_dialog(dispatch, verb);
     }
-    let keys = KEYS.map(|(key, meaning)| line(html! { <kbd>{ key }</kbd> }, meaning));
+    let keys = KEYS.map(|(key, meaning)| help_row(html! { <kbd>{ key }</kbd> }, meaning));
     html! {
         <Window {dispatch} title="Help">
             <h3>{ "First steps" }</h3>
@@ -31,39 +31,39 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
                 { manual_link("manual-tour.html", "Take the tour") }
                 { manual_link("manual.html", "Manual") }
                 { manual_link("manual-glossary.html", "Glossary") }
-                { all_commands(dispatch, "inline") }
+                { all_commands_button(dispatch, "inline") }
             </p>
-            { table("help keys", "Keys", "Key", keys.into_iter()) }
+            { help_table("help keys", "Keys", "Key", keys.into_iter()) }
         </Window>
     }
 }
 
 /// All commands, or those that begin with `verb`, and the placeholders that they use.
 pub(crate) fn commands_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> Html {
-    let is_shown = |other: &str| verb.is_none_or(|verb| verb == other);
-    let forms = || GRAMMAR.iter().filter(|form| is_shown(form.verb));
+    let is_listed = |candidate: &str| verb.is_none_or(|verb| verb == candidate);
+    let forms = || GRAMMAR.iter().filter(|form| is_listed(form.verb));
     let commands = forms().flat_map(|form| {
-        let example = verb.map(|_| code_line(form.example, "an example"));
-        std::iter::once(code_line(form.usage, form.meaning)).chain(example)
+        let example = verb.map(|_| code_row(form.example, "an example"));
+        std::iter::once(code_row(form.usage, form.meaning)).chain(example)
     });
-    let settings = settings().filter(|_| is_shown("set"));
+    let settings = settings().filter(|_| is_listed("set"));
     let settings =
-        settings.map(|(name, values, meaning)| code_line(format!("set {name} {values}"), meaning));
+        settings.map(|(name, values, meaning)| code_row(format!("set {name} {values}"), meaning));
     let protocols = protocol::forms().filter(|_| verb == Some("protocol"));
-    let protocols = protocols.map(|(usage, is)| code_line(usage, is));
+    let protocols = protocols.map(|(usage, meaning)| code_row(usage, meaning));
     let placeholders = PLACEHOLDERS
         .into_iter()
         .filter(|(word, _)| forms().any(|form| form.usage.contains(word)));
-    let placeholders = placeholders.map(|(word, meaning)| code_line(word, meaning));
+    let placeholders = placeholders.map(|(word, meaning)| code_row(word, meaning));
     let rows = commands
         .chain(settings)
         .chain(protocols)
         .chain(placeholders);
     html! {
         <Window {dispatch} title="Help">
-            { table("help", "Commands", "Command", rows) }
+            { help_table("help", "Commands", "Command", rows) }
             <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
-            if verb.is_some() { { all_commands(dispatch, "") } }
+            if verb.is_some() { { all_commands_button(dispatch, "") } }
         </Window>
     }
 }
@@ -71,11 +71,12 @@ pub(crate) fn commands_dialog(dispatch: &Callback<Action>, verb: Option<&'static
 /// A link to a page of the manual; nothing in a build without one (`scripts/finish.sh`).
 pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
     let document = web_sys::window().and_then(|window| window.document());
-    let help = document.and_then(|document| document.query_selector("link[rel=help]").ok()?);
-    html! { if help.is_some() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
+    let help_link = document.and_then(|document| document.query_selector("link[rel=help]").ok()?);
+    html! { if help_link.is_some() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
 }
 
-fn all_commands(dispatch: &Callback<Action>, class: &'static str) -> Html {
+/// The button that opens the list of all commands.
+fn all_commands_button(dispatch: &Callback<Action>, class: &'static str) -> Html {
     button(
         dispatch,
         class,
@@ -84,27 +85,28 @@ fn all_commands(dispatch: &Callback<Action>, class: &'static str) -> Html {
     )
 }
 
-fn table(
+/// A table of things and their meanings; `first_header` names the things.
+fn help_table(
     class: &'static str,
     title: &'static str,
-    head: &'static str,
+    first_header: &'static str,
     rows: impl Iterator<Item = Html>,
 ) -> Html {
     html! {
         <table {class}>
             <caption><h3>{ title }</h3></caption>
-            { heads("unseen", &[head, "Meaning"]) }
+            { heads("unseen", &[first_header, "Meaning"]) }
             <tbody>{ for rows }</tbody>
         </table>
     }
 }
 
-fn code_line(code: impl Into<AttrValue>, meaning: impl Into<AttrValue>) -> Html {
+fn code_row(code: impl Into<AttrValue>, meaning: impl Into<AttrValue>) -> Html {
     let code = code.into();
-    line(html! { <code>{ code }</code> }, meaning)
+    help_row(html! { <code>{ code }</code> }, meaning)
 }
 
-fn line(what: Html, meaning: impl Into<AttrValue>) -> Html {
+fn help_row(term: Html, meaning: impl Into<AttrValue>) -> Html {
     let meaning = meaning.into();
-    html! { <tr><th scope="row">{ what }</th><td>{ meaning }</td></tr> }
+    html! { <tr><th scope="row">{ term }</th><td>{ meaning }</td></tr> }
 }

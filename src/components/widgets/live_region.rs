@@ -3,6 +3,6 @@
 use yew::prelude::*;
 
 /// The live region. The log is not live: its messages would drown out everything else.
-pub fn live(said: &AttrValue) -> Html {
-    html! { <div class="unseen" role="status" aria-live="polite">{ said }</div> }
+pub fn live(announcement: &AttrValue) -> Html {
+    html! { <div class="unseen" role="status" aria-live="polite">{ announcement }</div> }
 }

@@ -34,65 +34,40 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let root = use_node_ref();
     let disclosure = use_disclosure(&root);
     let is_open = disclosure.is_open;
-    let close = move || disclosure.close.emit(());
-    // A `summary` can take the focus.
-    let leave = {
+    let on_close = disclosure.close.clone();
+    let close = move || on_close.emit(());
+    let close_and_refocus = {
         let (root, close) = (root.clone(), close.clone());
         move || {
             close();
             let root = root.cast::<Element>();
             if let Some(Ok(Some(summary))) = root.map(|root| root.query_selector("summary")) {
+                // A `summary` can take the focus.
                 let _ = summary.unchecked_into::<HtmlElement>().focus();
             }
         }
     };
-    // Closes the panel on a click elsewhere, and on Escape anywhere.
-    {
-        let (root, close) = (root.clone(), close.clone());
-        use_effect_with(is_open, move |is_open| {
-            let document = web_sys::window().and_then(|window| window.document());
-            let listeners = document.filter(|_| *is_open).map(|document| {
-                let escape = close.clone();
-                let beside = move |event: &Event| {
-                    let at = event.target().and_then(|at| at.dyn_into::<Node>().ok());
-                    let root = root.cast::<Node>();
-                    if root.is_some_and(|root| !root.contains(at.as_ref())) {
-                        close();
-                    }
-                };
-                [
-                    EventListener::new(&document, "pointerdown", beside),
-                    EventListener::new(&document, "keydown", move |event| {
-                        let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
-                        if key.as_deref() == Some("Escape") {
-                            escape();
-                        }
-                    }),
-                ]
-            });
-            move || drop(listeners)
-        });
-    }
+    use_dismiss(&root, is_open, disclosure.close.clone());
     let onkeydown = {
-        let (root, leave) = (root.clone(), leave.clone());
+        let (root, close_and_refocus) = (root.clone(), close_and_refocus.clone());
         Callback::from(move |event: KeyboardEvent| {
             if is_open && move_focus(&root, &event).is_some() {
                 consume(&event);
             }
             if event.key() == "Escape" && is_open {
                 event.stop_propagation();
-                leave();
+                close_and_refocus();
             }
         })
     };
     let onfocusout = {
         let (root, close) = (root.clone(), close.clone());
         Callback::from(move |event: FocusEvent| {
-            let to = event.related_target();
-            let to = to.and_then(|to| to.dyn_into::<Node>().ok());
+            let new_focus = event.related_target();
+            let new_focus = new_focus.and_then(|new_focus| new_focus.dyn_into::<Node>().ok());
             // A click on something that takes no focus leaves it open: it may be in the panel itself.
-            if let (Some(root), Some(to)) = (root.cast::<Node>(), to)
-                && !root.contains(Some(&to))
+            if let (Some(root), Some(new_focus)) = (root.cast::<Node>(), new_focus)
+                && !root.contains(Some(&new_focus))
             {
                 close();
             }
@@ -100,16 +75,16 @@ pub fn Popover(props: &PopoverProps) -> Html {
     };
     // A form closes it only when it is submitted: a click on its button may reveal a missing field.
     let onclick = {
-        let leave = leave.clone();
+        let close_and_refocus = close_and_refocus.clone();
         Callback::from(move |event: MouseEvent| {
             if is_within(&event, "button[type=button]") && !is_within(&event, "[data-stays]") {
-                leave();
+                close_and_refocus();
             }
         })
     };
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         if !is_within(&event, "[data-stays]") {
-            leave();
+            close_and_refocus();
         }
     });
     html! {
@@ -128,6 +103,37 @@ pub fn Popover(props: &PopoverProps) -> Html {
     }
 }
 
+/// While `is_open`, calls `on_dismiss` for a press outside of `root`, and for Escape anywhere.
+#[hook]
+fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()>) {
+    let root = root.clone();
+    use_effect_with(is_open, move |is_open| {
+        let document = web_sys::window().and_then(|window| window.document());
+        let listeners = document.filter(|_| *is_open).map(|document| {
+            let on_escape = on_dismiss.clone();
+            let pointer_listener = EventListener::new(&document, "pointerdown", move |event| {
+                let target = event
+                    .target()
+                    .and_then(|target| target.dyn_into::<Node>().ok());
+                if root
+                    .cast::<Node>()
+                    .is_some_and(|root| !root.contains(target.as_ref()))
+                {
+                    on_dismiss.emit(());
+                }
+            });
+            let key_listener = EventListener::new(&document, "keydown", move |event| {
+                let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
+                if key.as_deref() == Some("Escape") {
+                    on_escape.emit(());
+                }
+            });
+            [pointer_listener, key_listener]
+        });
+        move || drop(listeners)
+    });
+}
+
 /// Returns whether the target of an event, or an element around it, matches a selector.
 fn is_within(event: &Event, selector: &str) -> bool {
     let target = event.target_dyn_into::<Element>();
@@ -136,19 +142,20 @@ fn is_within(event: &Event, selector: &str) -> bool {
 
 /// Moves the focus from a button to the next or the previous one with the vertical arrow keys; `None` for other keys and controls.
 fn move_focus(root: &NodeRef, event: &KeyboardEvent) -> Option<()> {
-    let is_back = match &*event.key() {
+    let is_backward = match &*event.key() {
         "ArrowDown" => false,
         "ArrowUp" => true,
         _ => return None,
     };
-    let from = event.target_dyn_into::<HtmlElement>()?;
-    let all = root
+    let current = event.target_dyn_into::<HtmlElement>()?;
+    let buttons = root
         .cast::<Element>()?
         .query_selector_all("summary, button:enabled")
         .ok()?;
-    let all = (0..all.length()).filter_map(|at| all.get(at)?.dyn_into::<HtmlElement>().ok());
-    let shown: Vec<_> = all.filter(|button| button.offset_width() > 0).collect();
-    let at = shown.iter().position(|button| *button == from)?;
-    let step = if is_back { shown.len() - 1 } else { 1 };
-    shown[(at + step) % shown.len()].focus().ok()
+    let buttons = (0..buttons.length())
+        .filter_map(|index| buttons.get(index)?.dyn_into::<HtmlElement>().ok());
+    let visible: Vec<_> = buttons.filter(|button| button.offset_width() > 0).collect();
+    let index = visible.iter().position(|button| *button == current)?;
+    let step = if is_backward { visible.len() - 1 } else { 1 };
+    visible[(index + step) % visible.len()].focus().ok()
 }

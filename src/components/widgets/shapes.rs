@@ -2,28 +2,44 @@
 
 use yew::prelude::*;
 
-use crate::display::geometry::px;
+use crate::display::geometry::{Size, px};
 use crate::display::svg::Shape;
 
-/// Shapes, from the back to the front.
+/// The SVG elements of shapes, which are given from the back to the front.
 pub fn shapes(shapes: &[Shape]) -> Html {
-    shapes.iter().map(shape).collect()
+    shapes.iter().map(shape_element).collect()
 }
 
-fn shape(of: &Shape) -> Html {
-    match of {
-        Shape::Line { class, from, to } => html! {
-            <line class={*class} x1={px(from.0)} y1={px(from.1)} x2={px(to.0)} y2={px(to.1)} />
-        },
-        Shape::Rect { class, at, size } => html! {
-            <rect class={*class} x={px(at.0)} y={px(at.1)} width={px(size.0)} height={px(size.1)} />
-        },
-        Shape::Path { class, d } => html! { <path class={*class} d={d.clone()} /> },
-        Shape::Text { class, at, text } => {
-            html! { <text class={*class} x={px(at.0)} y={px(at.1)}>{ text }</text> }
+fn shape_element(shape: &Shape) -> Html {
+    match *shape {
+        Shape::Line {
+            class,
+            from: (x1, y1),
+            to: (x2, y2),
+        } => html! { <line {class} x1={px(x1)} y1={px(y1)} x2={px(x2)} y2={px(y2)} /> },
+        Shape::Rect {
+            class,
+            at: (x, y),
+            size: (width, height),
+        } => {
+            html! { <rect {class} x={px(x)} y={px(y)} width={px(width)} height={px(height)} /> }
         }
-        Shape::Group { at, shapes } => html! {
-            <g transform={format!("translate({} {})", px(at.0), px(at.1))}>{ for shapes.iter().map(shape) }</g>
+        Shape::Path { class, ref d } => html! { <path {class} d={d.clone()} /> },
+        Shape::Text {
+            class,
+            at: (x, y),
+            ref text,
+        } => html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> },
+        Shape::Group {
+            at: (x, y),
+            ref shapes,
+        } => html! {
+            <g transform={format!("translate({} {})", px(x), px(y))}>{ for shapes.iter().map(shape_element) }</g>
         },
     }
+}
+
+/// Returns the `viewBox` of an SVG whose coordinates are CSS pixels.
+pub(crate) fn view_box((width, height): Size) -> String {
+    format!("0 0 {} {}", px(width), px(height))
 }

@@ -12,12 +12,12 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
     {
         let size = size.clone();
         use_effect_with(node.clone(), move |node| {
-            let measured = node.cast::<Element>().and_then(|element| {
-                let watched = element.clone();
+            let observation = node.cast::<Element>().and_then(|element| {
+                let observed_element = element.clone();
                 let measure = move || {
                     size.set((
-                        f64::from(watched.client_width()),
-                        f64::from(watched.client_height()),
+                        f64::from(observed_element.client_width()),
+                        f64::from(observed_element.client_height()),
                     ));
                 };
                 measure();
@@ -27,7 +27,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
                 Some((observer, closure))
             });
             move || {
-                if let Some((observer, _closure)) = measured {
+                if let Some((observer, _closure)) = observation {
                     observer.disconnect();
                 }
             }

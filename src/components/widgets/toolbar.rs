@@ -26,23 +26,23 @@ pub struct ToolbarProps {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let bar = use_node_ref();
     {
-        let (bar, seen) = (bar.clone(), use_mut_ref(|| None));
+        let (bar, previous) = (bar.clone(), use_mut_ref(|| None));
         let size = use_size(&bar);
         // Any rendering may have brought other buttons, and a new size may have hidden some. Asking about visibility after each rendering
         // would force the browser to compute the page's layout twice.
         use_effect(move || {
-            let now = (size, buttons_of(&bar));
-            let mut seen = seen.borrow_mut();
-            if seen.as_ref() != Some(&now) {
-                make_one_stop(&bar, None);
-                *seen = Some(now);
+            let current = (size, all_buttons(&bar));
+            let mut previous = previous.borrow_mut();
+            if previous.as_ref() != Some(&current) {
+                assign_tab_stop(&bar, None);
+                *previous = Some(current);
             }
         });
     }
     let onkeydown = {
         let bar = bar.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let is_back = match event.key().as_str() {
+            let is_backward = match event.key().as_str() {
                 "ArrowRight" | "ArrowDown" => false,
                 "ArrowLeft" | "ArrowUp" => true,
                 _ => return,
@@ -50,24 +50,27 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             if has_modifier(&event) || event.shift_key() {
                 return;
             }
-            let items = items(&bar);
+            let buttons = reachable_buttons(&bar);
             let target = event.target_dyn_into::<HtmlElement>();
-            let Some(at) = items.iter().position(|item| Some(item) == target.as_ref()) else {
+            let Some(index) = buttons
+                .iter()
+                .position(|button| Some(button) == target.as_ref())
+            else {
                 return;
             };
-            let to = if is_back {
-                (at + items.len() - 1) % items.len()
+            let target_index = if is_backward {
+                (index + buttons.len() - 1) % buttons.len()
             } else {
-                (at + 1) % items.len()
+                (index + 1) % buttons.len()
             };
             consume(&event);
             // An enabled button can take the focus.
-            let _ = items[to].focus();
+            let _ = buttons[target_index].focus();
         })
     };
     let onfocusin = {
         let bar = bar.clone();
-        Callback::from(move |event: FocusEvent| make_one_stop(&bar, event.target_dyn_into()))
+        Callback::from(move |event: FocusEvent| assign_tab_stop(&bar, event.target_dyn_into()))
     };
     html! {
         <div
@@ -84,51 +87,61 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 }
 
 /// Returns all buttons, and whether each is disabled.
-fn buttons_of(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
+fn all_buttons(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
     let bar = bar.cast::<Element>();
-    let Some(Ok(all)) = bar.map(|bar| bar.query_selector_all("button, summary")) else {
+    let Some(Ok(buttons)) = bar.map(|bar| bar.query_selector_all("button, summary")) else {
         return Vec::new();
     };
-    let all = (0..all.length()).filter_map(|at| all.get(at)?.dyn_into::<HtmlElement>().ok());
-    all.map(|item| {
-        // A button that is away is invisible and only keeps its place.
-        let is_away = item.closest(".away").ok().flatten().is_some();
-        let is_disabled = is_away || item.has_attribute("disabled");
-        (item, is_disabled)
-    })
-    .collect()
+    let buttons = (0..buttons.length())
+        .filter_map(|index| buttons.get(index)?.dyn_into::<HtmlElement>().ok());
+    buttons
+        .map(|button| {
+            // A button that is away is invisible and only keeps its place.
+            let is_invisible = button.closest(".away").ok().flatten().is_some();
+            let is_disabled = is_invisible || button.has_attribute("disabled");
+            (button, is_disabled)
+        })
+        .collect()
 }
 
-/// Returns the enabled buttons, without those in an open menu.
-fn items(bar: &NodeRef) -> Vec<HtmlElement> {
-    let buttons = buttons_of(bar).into_iter();
+/// Returns the buttons that the arrow keys reach: those that are enabled, visible, and not in an open menu.
+fn reachable_buttons(bar: &NodeRef) -> Vec<HtmlElement> {
+    let buttons = all_buttons(bar).into_iter();
     let Some(bar) = bar.cast::<Element>() else {
         return Vec::new();
     };
-    let is_in_menu = |item: &HtmlElement| {
-        let menu = item.closest("details > :not(summary)").ok().flatten();
+    let is_in_menu = |button: &HtmlElement| {
+        let menu = button.closest("details > :not(summary)").ok().flatten();
         menu.is_some_and(|menu| menu != bar && bar.contains(Some(&menu)))
     };
-    let is_item = |item: &HtmlElement| !is_in_menu(item) && item.offset_width() > 0;
+    let is_reachable = |button: &HtmlElement| !is_in_menu(button) && button.offset_width() > 0;
     let enabled = buttons.filter(|(_, is_disabled)| !is_disabled);
-    enabled.map(|(item, _)| item).filter(is_item).collect()
+    enabled
+        .map(|(button, _)| button)
+        .filter(is_reachable)
+        .collect()
 }
 
-/// Gives one button the Tab stop: `this`, or else the one that had it, or else the pressed one, or the primary one.
-fn make_one_stop(bar: &NodeRef, this: Option<HtmlElement>) {
-    let items = items(bar);
-    let is = |name: &'static str, value: &'static str| {
-        move |item: &&HtmlElement| item.get_attribute(name).as_deref() == Some(value)
+/// Gives one button the Tab stop: the `preferred` one, or else the one that had it, the pressed one, the primary one, or the first.
+fn assign_tab_stop(bar: &NodeRef, preferred: Option<HtmlElement>) {
+    let buttons = reachable_buttons(bar);
+    let has_attribute = |name: &'static str, value: &'static str| {
+        move |button: &&HtmlElement| button.get_attribute(name).as_deref() == Some(value)
     };
-    let this = this.filter(|this| items.contains(this));
-    let is_primary = |item: &&HtmlElement| item.class_name().split(' ').any(|it| it == "primary");
-    let stop = this
+    let preferred = preferred.filter(|button| buttons.contains(button));
+    let is_primary = |button: &&HtmlElement| {
+        button
+            .class_name()
+            .split(' ')
+            .any(|class| class == "primary")
+    };
+    let tab_stop = preferred
         .as_ref()
-        .or_else(|| items.iter().find(is("tabindex", "0")))
-        .or_else(|| items.iter().find(is("aria-pressed", "true")))
-        .or_else(|| items.iter().find(is_primary))
-        .or_else(|| items.first());
-    for item in &items {
-        item.set_tab_index(if Some(item) == stop { 0 } else { -1 });
+        .or_else(|| buttons.iter().find(has_attribute("tabindex", "0")))
+        .or_else(|| buttons.iter().find(has_attribute("aria-pressed", "true")))
+        .or_else(|| buttons.iter().find(is_primary))
+        .or_else(|| buttons.first());
+    for button in &buttons {
+        button.set_tab_index(if Some(button) == tab_stop { 0 } else { -1 });
     }
 }

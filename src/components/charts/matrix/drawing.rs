@@ -6,7 +6,7 @@ use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
-use super::{MatrixViewProps, Place, TopicWords, keys, who};
+use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, small};
 use crate::components::widgets::handlers::{send_some, store};
@@ -16,102 +16,104 @@ use crate::display::matrix::{Cell, Matrix};
 use crate::message::NodeId;
 use crate::page::action::Action;
 
-/// The number of nodes in the list of those most behind.
-const NAMED_MAX: usize = 12;
+/// The most nodes in the ranking beside the drawing.
+const RANKED_MAX: usize = 12;
 /// The number of rows and columns in the lens.
-const LENS: usize = 9;
+const LENS_CELLS: usize = 9;
 /// The smallest mark on the drawing, in CSS pixels: smaller ones are invisible.
-const MARK_PX: f64 = 7.0;
+const FRAME_MIN_PX: f64 = 7.0;
 /// The space for numbers at the left and upper edge of the drawing, in CSS pixels, as in the style sheet.
-const GUTTER: (f64, f64) = (34.0, 26.0);
-/// The smallest distance between two of these numbers.
-const TICK_PX: f64 = 44.0;
+const GUTTER_LEFT_PX: f64 = 34.0;
+const GUTTER_TOP_PX: f64 = 26.0;
+/// The smallest distance between two of these numbers, in CSS pixels.
+const TICK_SPACING_PX: f64 = 44.0;
 
 /// The matrix as coloured squares, for rooms in which numbers would be too small. A lens shows the cells around the pointer or the
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
 #[component]
-pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
-    let (dispatch, matrix, lit) = (&props.dispatch, &props.matrix, &props.lit);
-    let (room, canvas) = (use_node_ref(), use_node_ref());
-    let size = use_size(&room);
-    let cursor = use_state_eq(|| (0_usize, 0_usize));
-    let side = side(matrix.rows.len(), (size.0 - GUTTER.0, size.1 - GUTTER.1));
-    let painted = canvas.clone();
+pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
+    let (dispatch, matrix, highlights) = (&props.dispatch, &props.matrix, &props.lit);
+    let (container, canvas) = (use_node_ref(), use_node_ref());
+    let (width, height) = use_size(&container);
+    let cursor = use_state_eq(CellIndex::default);
+    let cell_px = cell_size(
+        matrix.rows.len(),
+        (width - GUTTER_LEFT_PX, height - GUTTER_TOP_PX),
+    );
+    let canvas_ref = canvas.clone();
     use_effect_with((Rc::clone(matrix), props.is_dark), move |(matrix, _)| {
-        if let Some(canvas) = painted.cast::<HtmlCanvasElement>() {
+        if let Some(canvas) = canvas_ref.cast::<HtmlCanvasElement>() {
             // Without a canvas the page still has the lens and the list.
-            let _ = draw(&canvas, matrix);
+            let _ = paint_cells(&canvas, matrix);
         }
     });
-    let go = store(&cursor);
-    let onkeydown = keys(dispatch, matrix, *cursor, go.clone());
-    let at_pointer = {
+    let on_move = store(&cursor);
+    let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move.clone());
+    let cell_at_pointer = {
         let last = matrix.rows.len().saturating_sub(1);
         move |event: &MouseEvent| {
-            let at = |offset: i32| ((f64::from(offset).max(0.0) / side) as usize).min(last);
-            (at(event.offset_y()), at(event.offset_x()))
+            let index_at =
+                |offset: i32| ((f64::from(offset).max(0.0) / cell_px) as usize).min(last);
+            CellIndex {
+                row: index_at(event.offset_y()),
+                column: index_at(event.offset_x()),
+            }
         }
     };
     let onclick = {
         // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
-        let ask = who(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
+        let ask = cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
         send_some(dispatch, move |_: MouseEvent| ask.clone())
     };
     let onpointermove = {
         let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
         Callback::from(move |event: PointerEvent| {
-            let to = at_pointer(&event);
-            let pointed = who(&matrix, to).map(|(node, origin)| Pointed::Cell(node, origin));
+            let target = cell_at_pointer(&event);
+            let pointed =
+                cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
             dispatch.emit(Action::Point(pointed));
-            go.emit(to);
+            on_move.emit(target);
         })
     };
-    let nodes = matrix.rows.len();
-    let last = nodes.saturating_sub(1);
-    let (row, column) = (cursor.0.min(last), cursor.1.min(last));
-    let words = matrix.said(row, column).unwrap_or_default();
-    let place = |node: NodeId, origin: NodeId| {
+    let node_count = matrix.rows.len();
+    let last = node_count.saturating_sub(1);
+    let (row, column) = (cursor.row.min(last), cursor.column.min(last));
+    let cell_description = matrix.said(row, column).unwrap_or_default();
+    let cell_of = |node: NodeId, origin: NodeId| {
         let row = matrix.rows.iter().position(|row| row.id == node)?;
-        let column = matrix.columns.iter().position(|it| it.id == origin)?;
-        Some((row, column))
+        let column = matrix
+            .columns
+            .iter()
+            .position(|column| column.id == origin)?;
+        Some(CellIndex { row, column })
     };
     let marked = props.asked.iter().map(|cell| ("asked", *cell));
-    let marked = marked.chain(lit.cells.iter().map(|cell| ("lit", *cell)));
-    let marks = marked
-        .filter_map(|(class, (node, origin))| Some(square(class, place(node, origin)?, side)));
-    let of_selected = matrix
+    let marked = marked.chain(highlights.cells.iter().map(|cell| ("lit", *cell)));
+    let marks = marked.filter_map(|(class, (node, origin))| {
+        Some(cell_frame(class, cell_of(node, origin)?, cell_px))
+    });
+    let selected_row = matrix
         .rows
         .iter()
         .position(|row| Some(row.id) == props.selected);
-    let band = |class: &'static str, row: usize| {
-        let style = format!("top: {:.2}px; height: {side:.2}px", row as f64 * side);
+    let row_band = |class: &'static str, row: usize| {
+        let style = format!("top: {:.2}px; height: {cell_px:.2}px", row as f64 * cell_px);
         html! { <span class={classes!("matrix-band", class)} {style} /> }
     };
-    let mut behind: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
-    sort::sort_by_key(&mut behind, |row| std::cmp::Reverse(row.lag));
-    let rest = behind.len().saturating_sub(NAMED_MAX);
-    let named = behind.iter().take(NAMED_MAX);
-    let named = named.map(|of| number_row(of.name.to_string(), [of.lag.to_string()]));
-    let TopicWords {
-        about,
-        lag,
-        most,
-        none,
-        ..
-    } = TopicWords::of(matrix.topic);
-    let origins = matrix.columns.len();
-    let label = format!("{about}, as squares: {nodes} nodes by {origins} origins.");
-    let edge = side * nodes as f64;
-    let style = format!("width: {edge:.2}px; height: {edge:.2}px");
+    let description = TopicTexts::of(matrix.topic).description;
+    let origin_count = matrix.columns.len();
+    let label = format!("{description}, as squares: {node_count} nodes by {origin_count} origins.");
+    let drawing_px = cell_px * node_count as f64;
+    let style = format!("width: {drawing_px:.2}px; height: {drawing_px:.2}px");
     // A new element for each cell, so that screen readers announce it.
     let id = format!("matrix-{row}-{column}");
     html! {
         <div class="matrix-large">
-            <div class="matrix-canvas" ref={room}>
+            <div class="matrix-canvas" ref={container}>
                 <div class="matrix-map" style={style.clone()} data-point="own">
                     <canvas
                         ref={canvas}
-                        class={classes!((side < 1.0).then_some("shrunk"))}
+                        class={classes!((cell_px < 1.0).then_some("shrunk"))}
                         {style}
                         role="img"
                         aria-label={label}
@@ -125,9 +127,9 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
                         tabindex="0"
                         aria-activedescendant={id.clone()}
                         {onkeydown}
-                        aria-rowcount={nodes.to_string()}
+                        aria-rowcount={node_count.to_string()}
                         aria-colcount={matrix.columns.len().to_string()}
-                        aria-label={format!("{about}; arrow keys move, Enter asks why")}
+                        aria-label={format!("{description}; arrow keys move, Enter asks why")}
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
                             <span
@@ -137,54 +139,67 @@ pub(super) fn Drawing(props: &MatrixViewProps) -> Html {
                                 role="gridcell"
                                 aria-colindex={(column + 1).to_string()}
                             >
-                                { words.clone() }
+                                { cell_description.clone() }
                             </span>
                         </div>
-                        { for of_selected.map(|row| band("selected", row)) }
+                        { for selected_row.map(|row| row_band("selected", row)) }
                         { for marks }
-                        { square("cursor", (row, column), side) }
+                        { cell_frame("cursor", CellIndex { row, column }, cell_px) }
                     </div>
-                    { ticks(nodes, side) }
+                    { ticks(node_count, cell_px) }
                 </div>
             </div>
             <div class="matrix-side">
-                <p class="cell-words" aria-hidden="true">{ words }</p>
-                { lens(matrix, (row, column)) }
+                <p class="cell-words" aria-hidden="true">{ cell_description }</p>
+                { lens(matrix, CellIndex { row, column }) }
             </div>
-            <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={most}>
-                if behind.is_empty() {
-                    { small("note", none) }
-                } else {
-                    <table class="numbers">
-                        <caption><h2>{ most }</h2></caption>
-                        <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ lag }</th></tr></thead>
-                        <tbody>{ for named }</tbody>
-                    </table>
-                    if rest > 0 { { small("more", format!("and {rest} more")) } }
-                }
-            </div>
+            { ranking(matrix) }
+        </div>
+    }
+}
+
+/// The list of the nodes with the highest numbers, such as those that are most behind.
+fn ranking(matrix: &Matrix) -> Html {
+    let texts = TopicTexts::of(matrix.topic);
+    let mut ranked: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
+    sort::sort_by_key(&mut ranked, |row| std::cmp::Reverse(row.lag));
+    let unlisted = ranked.len().saturating_sub(RANKED_MAX);
+    let rows = ranked.iter().take(RANKED_MAX);
+    let rows = rows.map(|row| number_row(row.name.to_string(), [row.lag.to_string()]));
+    html! {
+        <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={texts.ranking_title}>
+            if ranked.is_empty() {
+                { small("note", texts.empty_ranking) }
+            } else {
+                <table class="numbers">
+                    <caption><h2>{ texts.ranking_title }</h2></caption>
+                    <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ texts.score_label }</th></tr></thead>
+                    <tbody>{ for rows }</tbody>
+                </table>
+                if unlisted > 0 { { small("more", format!("and {unlisted} more")) } }
+            }
         </div>
     }
 }
 
 /// Returns the number of rows between two numbers on the edge of the drawing.
-fn label_interval(nodes: usize, side: f64) -> Option<usize> {
+fn label_interval(node_count: usize, cell_px: f64) -> Option<usize> {
     let steps = [10, 20, 50, 100, 200, 500, 1_000];
     let mut fitting = steps
         .into_iter()
-        .filter(|step| *step as f64 * side >= TICK_PX);
-    fitting.next().filter(|step| *step <= nodes)
+        .filter(|step| *step as f64 * cell_px >= TICK_SPACING_PX);
+    fitting.next().filter(|step| *step <= node_count)
 }
 
 /// The row and column numbers on the left and upper edge.
-fn ticks(nodes: usize, side: f64) -> Html {
-    let step = label_interval(nodes, side).unwrap_or(nodes.max(1));
-    let numbers = (step..=nodes).step_by(step).map(|number| {
-        let at = format!("{:.1}px", (number as f64 - 0.5) * side);
+fn ticks(node_count: usize, cell_px: f64) -> Html {
+    let step = label_interval(node_count, cell_px).unwrap_or(node_count.max(1));
+    let numbers = (step..=node_count).step_by(step).map(|number| {
+        let offset = format!("{:.1}px", (number as f64 - 0.5) * cell_px);
         html! {
             <>
-                <span class="matrix-tick above" style={format!("left: {at}")}>{ number }</span>
-                <span class="matrix-tick beside" style={format!("top: {at}")}>{ number }</span>
+                <span class="matrix-tick above" style={format!("left: {offset}")}>{ number }</span>
+                <span class="matrix-tick beside" style={format!("top: {offset}")}>{ number }</span>
             </>
         }
     });
@@ -192,93 +207,95 @@ fn ticks(nodes: usize, side: f64) -> Html {
 }
 
 /// A frame around a cell of the drawing.
-fn square(class: &'static str, (row, column): Place, side: f64) -> Html {
-    let edge = side.max(MARK_PX);
-    let at = |place: usize| (place as f64 + 0.5) * side - edge / 2.0;
+fn cell_frame(class: &'static str, CellIndex { row, column }: CellIndex, cell_px: f64) -> Html {
+    let frame_px = cell_px.max(FRAME_MIN_PX);
+    let offset_of = |index: usize| (index as f64 + 0.5) * cell_px - frame_px / 2.0;
     let style = format!(
-        "left: {:.2}px; top: {:.2}px; width: {edge:.2}px; height: {edge:.2}px",
-        at(column),
-        at(row)
+        "left: {:.2}px; top: {:.2}px; width: {frame_px:.2}px; height: {frame_px:.2}px",
+        offset_of(column),
+        offset_of(row)
     );
     html! { <span class={classes!("matrix-mark", class)} {style} /> }
 }
 
-/// The cells around one, as numbers; the text beside it describes them.
-fn lens(matrix: &Matrix, (row, column): Place) -> Html {
-    let around = |at: usize, count: usize| {
-        let first = at.saturating_sub(LENS / 2).min(count.saturating_sub(LENS));
-        first..(first + LENS).min(count)
+/// The cells around the cursor, as a small table of numbers.
+fn lens(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Html {
+    let range_around = |index: usize, count: usize| {
+        let first = index
+            .saturating_sub(LENS_CELLS / 2)
+            .min(count.saturating_sub(LENS_CELLS));
+        first..(first + LENS_CELLS).min(count)
     };
-    let columns = around(column, matrix.columns.len());
-    let heads = columns.clone().map(|at| {
-        let name = &matrix.columns[at].name;
-        html! { <th class={classes!((at == column).then_some("here"))}><span>{ &**name }</span></th> }
+    let columns = range_around(column, matrix.columns.len());
+    let column_headers = columns.clone().map(|index| {
+        let name = &matrix.columns[index].name;
+        html! { <th class={classes!((index == column).then_some("here"))}><span>{ &**name }</span></th> }
     });
-    let rows = around(row, matrix.rows.len()).map(|at_row| {
-        let cells = columns.clone().map(|at| {
-            let cell = matrix.cell(at_row, at).unwrap_or(Cell::Nothing);
-            let is_here = (at_row, at) == (row, column);
-            html! { <td class={classes!(cell.name(), is_here.then_some("asked"))}>{ cell.text() }</td> }
+    let rows = range_around(row, matrix.rows.len()).map(|row_index| {
+        let cells = columns.clone().map(|index| {
+            let cell = matrix.cell(row_index, index).unwrap_or(Cell::Nothing);
+            let is_cursor = (row_index, index) == (row, column);
+            html! { <td class={classes!(cell.name(), is_cursor.then_some("asked"))}>{ cell.text() }</td> }
         });
-        let is_here = (at_row == row).then_some("here");
-        html! { <tr><th class={classes!(is_here)}>{ &*matrix.rows[at_row].name }</th>{ for cells }</tr> }
+        let cursor_class = (row_index == row).then_some("here");
+        html! { <tr><th class={classes!(cursor_class)}>{ &*matrix.rows[row_index].name }</th>{ for cells }</tr> }
     });
     html! {
         <table class="matrix dense lens" aria-hidden="true">
-            <thead><tr><td />{ for heads }</tr></thead>
+            <thead><tr><td />{ for column_headers }</tr></thead>
             <tbody>{ for rows }</tbody>
         </table>
     }
 }
 
-/// Returns the size of a square: whole pixels, unless that wastes much space.
-fn side(nodes: usize, (width, height): (f64, f64)) -> f64 {
-    let side = width.min(height) / nodes.max(1) as f64;
-    if side >= 4.0 {
-        side.floor()
+/// Returns the width of a cell in CSS pixels: a whole number, unless that wastes much space.
+fn cell_size(node_count: usize, (width, height): (f64, f64)) -> f64 {
+    let exact_px = width.min(height) / node_count.max(1) as f64;
+    if exact_px >= 4.0 {
+        exact_px.floor()
     } else {
-        side.max(0.1)
+        exact_px.max(0.1)
     }
 }
 
 /// Paints one pixel per cell; the style sheet scales them up.
-fn draw(canvas: &HtmlCanvasElement, matrix: &Matrix) -> Option<()> {
-    let nodes = u32::try_from(matrix.rows.len()).ok()?;
-    canvas.set_width(nodes);
-    canvas.set_height(nodes);
+fn paint_cells(canvas: &HtmlCanvasElement, matrix: &Matrix) -> Option<()> {
+    let node_count = u32::try_from(matrix.rows.len()).ok()?;
+    canvas.set_width(node_count);
+    canvas.set_height(node_count);
     let style = web_sys::window()?.get_computed_style(canvas).ok()??;
     let context = canvas.get_context("2d").ok()??;
     let context = context.dyn_into::<CanvasRenderingContext2d>().ok()?;
-    let colour = |token: &str| {
-        context.set_fill_style_str(&style.get_property_value(token).unwrap_or_default());
+    let read_colour = |property: &str| {
+        context.set_fill_style_str(&style.get_property_value(property).unwrap_or_default());
         // Canvases return any colour as `#rrggbb`.
-        let text = context.fill_style().as_string().unwrap_or_default();
-        let part = |at: usize| {
-            let digits = text.get(at..at + 2);
+        let hex = context.fill_style().as_string().unwrap_or_default();
+        let channel_at = |offset: usize| {
+            let digits = hex.get(offset..offset + 2);
             digits.and_then(|digits| u8::from_str_radix(digits, 16).ok())
         };
-        [part(1), part(3), part(5)].map(|part| part.unwrap_or(0))
+        [1, 3, 5].map(|offset| channel_at(offset).unwrap_or(0))
     };
     let colours = [
-        ("nothing", colour("--sunken")),
-        ("newest", colour("--up")),
-        ("own", colour("--accent")),
-        ("behind", colour("--lost")),
-        ("far-behind", colour("--dead")),
-        ("foreign", colour("--message")),
-        ("right", colour("--up")),
-        ("gone", colour("--muted")),
-        ("doubted", colour("--lost")),
-        ("mistaken", colour("--dead")),
+        ("nothing", read_colour("--sunken")),
+        ("newest", read_colour("--up")),
+        ("own", read_colour("--accent")),
+        ("behind", read_colour("--lost")),
+        ("far-behind", read_colour("--dead")),
+        ("foreign", read_colour("--message")),
+        ("right", read_colour("--up")),
+        ("gone", read_colour("--muted")),
+        ("doubted", read_colour("--lost")),
+        ("mistaken", read_colour("--dead")),
     ];
     let mut pixels = Vec::with_capacity(matrix.rows.len() * matrix.rows.len() * 4);
     for row in &matrix.rows {
-        for name in row.names() {
-            let colour = colours.iter().find(|(of, _)| *of == name);
+        for class in row.names() {
+            let colour = colours.iter().find(|(cell_class, _)| *cell_class == class);
             let [red, green, blue] = colour.map_or([0; 3], |(_, colour)| *colour);
             pixels.extend([red, green, blue, 255]);
         }
     }
-    let image = ImageData::new_with_u8_clamped_array(Clamped(&pixels), nodes).ok()?;
+    let image = ImageData::new_with_u8_clamped_array(Clamped(&pixels), node_count).ok()?;
     context.put_image_data(&image, 0.0, 0.0).ok()
 }

@@ -13,160 +13,136 @@ use crate::display::crowd::rings::{Rings, SIDE};
 use crate::display::geometry::{px, segment};
 use crate::experiments::crowd::{CrowdSpread, DEAD};
 
-/// Lines to the tellers are drawn for the rounds in which at most so many have heard.
-const LINES_MAX: u32 = 1_000;
+/// The lines from senders to recipients are drawn for the rounds in which at most this many have heard.
+const LINES_HEARD_MAX: u32 = 1_000;
+/// The smallest radius of the circle around a person on the route of the news, in pixels of the picture.
+const MARKER_RADIUS_MIN: f64 = 7.0;
 /// The most people whose names are all shown.
 const NAMED_MAX: usize = 10;
-/// The most rings that are all labelled; of more, every fifth is.
-const LABELLED_MAX: usize = 5;
+/// The most rings that have a label.
+const ROUND_LABELS_MAX: usize = 5;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PictureProps {
-    pub(super) outcome: Rc<CrowdSpread>,
-    /// The round.
-    pub(super) now: usize,
+pub(super) struct CrowdPictureProps {
+    pub(super) spread: Rc<CrowdSpread>,
+    pub(super) round: usize,
     /// The number of nodes that had heard after each round.
-    pub(super) heard: Vec<u32>,
+    pub(super) heard_by_round: Vec<u32>,
     pub(super) is_dark: bool,
-    pub(super) chosen: Option<usize>,
-    pub(super) on_choice: Callback<usize>,
+    pub(super) selected: Option<usize>,
+    pub(super) on_select: Callback<usize>,
 }
 
-/// The picture. A click or the arrow keys choose a person.
+/// The picture. A click or the arrow keys select a person.
 #[component]
-pub(super) fn Picture(props: &PictureProps) -> Html {
-    let (outcome, chosen, now, heard) = (&props.outcome, props.chosen, props.now, &props.heard);
+pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
+    let (spread, selected, current_round, heard_by_round) = (
+        &props.spread,
+        props.selected,
+        props.round,
+        &props.heard_by_round,
+    );
     let canvas = use_node_ref();
-    let pointed = use_state_eq(|| None);
-    let last = heard.len() - 1;
-    let rings = use_memo(Rc::clone(outcome), |outcome| {
-        Rings::new(&outcome.rounds, &outcome.from, last)
+    let hovered = use_state_eq(|| None);
+    let last_round = heard_by_round.len() - 1;
+    let rings = use_memo(Rc::clone(spread), |spread| {
+        Rings::new(&spread.rounds, &spread.from, last_round)
     });
     {
-        let (canvas, rings, heard) = (canvas.clone(), Rc::clone(&rings), heard.clone());
+        let (canvas, rings, heard_by_round) =
+            (canvas.clone(), Rc::clone(&rings), heard_by_round.clone());
         use_effect_with(
-            (Rc::clone(outcome), now, props.is_dark),
-            move |(outcome, now, is_dark)| {
-                let crowd = colours(outcome, *now, &heard, *is_dark);
-                let of_round: Vec<_> = (0..=u8::MAX).map(|round| crowd.colour(round)).collect();
+            (Rc::clone(spread), current_round, props.is_dark),
+            move |(spread, current_round, is_dark)| {
+                let crowd = colours(spread, *current_round, &heard_by_round, *is_dark);
+                let colour_of_round: Vec<_> =
+                    (0..=u8::MAX).map(|round| crowd.colour(round)).collect();
                 // Without a canvas, the page still has all numbers as text.
                 let _ = paint(
                     &canvas,
-                    &rings.picture(|node| of_round[usize::from(outcome.rounds[node])]),
+                    &rings.picture(|node| colour_of_round[usize::from(spread.rounds[node])]),
                 );
             },
         );
     }
-    let under = {
+    let node_at_pointer = {
         let rings = Rc::clone(&rings);
         move |event: &MouseEvent| {
             let element: web_sys::Element = event.target_dyn_into()?;
             let scale = SIDE as f64 / f64::from(element.client_width().max(1));
-            let at = |offset: i32| f64::from(offset) * scale;
+            let scaled = |offset: i32| f64::from(offset) * scale;
             rings
-                .at((at(event.offset_x()), at(event.offset_y())))
-                .filter(|_| last > 0)
+                .at((scaled(event.offset_x()), scaled(event.offset_y())))
+                .filter(|_| last_round > 0)
         }
     };
     let onpointermove = {
-        let under = under.clone();
-        store(&pointed).reform(move |event: PointerEvent| under(&event))
+        let node_at_pointer = node_at_pointer.clone();
+        store(&hovered).reform(move |event: PointerEvent| node_at_pointer(&event))
     };
-    let onpointerleave = store(&pointed).reform(|_: PointerEvent| None);
+    let onpointerleave = store(&hovered).reform(|_: PointerEvent| None);
     let onclick = {
-        let (on_choice, pointed) = (props.on_choice.clone(), *pointed);
+        let (on_select, hovered) = (props.on_select.clone(), *hovered);
         move |event: MouseEvent| {
-            // The one that is named: a click has rounded coordinates.
-            if let Some(node) = pointed.or_else(|| under(&event)) {
-                on_choice.emit(node);
+            // The person whose name is shown comes first, because a click has rounded coordinates.
+            if let Some(node) = hovered.or_else(|| node_at_pointer(&event)) {
+                on_select.emit(node);
             }
         }
     };
     let onkeydown = {
-        let (on_choice, pointed) = (props.on_choice.clone(), pointed.clone());
-        let (outcome, rings) = (Rc::clone(outcome), Rc::clone(&rings));
+        let (on_select, hovered) = (props.on_select.clone(), hovered.clone());
+        let (spread, rings) = (Rc::clone(spread), Rc::clone(&rings));
         move |event: KeyboardEvent| {
-            let at = chosen.unwrap_or_else(|| origin(&outcome));
-            let to = match &*event.key() {
-                "ArrowRight" => rings.beside(at, true),
-                "ArrowLeft" => rings.beside(at, false),
-                "ArrowDown" => outcome.told_by(at).first().copied().unwrap_or(at),
-                "ArrowUp" => outcome.from[at] as usize,
-                "Enter" | " " => at,
+            let current = selected.unwrap_or_else(|| origin(&spread));
+            let target = match &*event.key() {
+                "ArrowRight" => rings.beside(current, true),
+                "ArrowLeft" => rings.beside(current, false),
+                "ArrowDown" => spread.told_by(current).first().copied().unwrap_or(current),
+                "ArrowUp" => spread.from[current] as usize,
+                "Enter" | " " => current,
                 _ => return,
             };
             consume(&event);
-            pointed.set(None);
-            on_choice.emit(to);
+            hovered.set(None);
+            on_select.emit(target);
         }
     };
-    let place = |node: usize| (rings.dots[node].x, rings.dots[node].y);
-    let lines = use_memo((Rc::clone(outcome), now), |(outcome, now)| {
-        let rounds = heard
-            .iter()
-            .take(now + 1)
-            .take_while(|heard| **heard <= LINES_MAX)
-            .count();
-        let told = (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds);
-        let lines = told.map(|node| segment(place(outcome.from[node] as usize), place(node)));
-        AttrValue::from(lines.collect::<String>())
-    });
+    let position_of = |node: usize| (rings.dots[node].x, rings.dots[node].y);
+    let lines = use_memo(
+        (Rc::clone(spread), current_round),
+        |(spread, current_round)| {
+            let rounds = heard_by_round
+                .iter()
+                .take(current_round + 1)
+                .take_while(|count| **count <= LINES_HEARD_MAX)
+                .count();
+            let informed = (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds);
+            let lines = informed
+                .map(|node| segment(position_of(spread.from[node] as usize), position_of(node)));
+            AttrValue::from(lines.collect::<String>())
+        },
+    );
     // The pointer may still be on a node of the room that was shown before.
-    let marked = pointed.filter(|node| *node < rings.dots.len()).or(chosen);
-    let way = marked.map(|node| outcome.way(node)).unwrap_or_default();
-    let path: String = way
+    let marked = hovered.filter(|node| *node < rings.dots.len()).or(selected);
+    let route = marked.map(|node| spread.way(node)).unwrap_or_default();
+    let route_path: String = route
         .windows(2)
-        .map(|step| segment(place(step[1]), place(step[0])))
+        .map(|step| segment(position_of(step[1]), position_of(step[0])))
         .collect();
-    let stops = way.iter().map(|node| {
+    let route_markers = route.iter().map(|node| {
         let dot = rings.dots[*node];
-        html! { <circle cx={px(dot.x)} cy={px(dot.y)} r={px(dot.radius.max(7.0))} /> }
+        html! { <circle cx={px(dot.x)} cy={px(dot.y)} r={px(dot.radius.max(MARKER_RADIUS_MIN))} /> }
     });
-    let label = |class: &'static str, (x, y): (f64, f64), text: String| {
-        let part = |at: f64| at * 100.0 / SIDE as f64;
-        let (left, top) = (part(x), part(y));
-        // Near an edge, a label extends towards the middle.
-        html! { <span {class} style={format!("left: {left:.1}%; top: {top:.1}%; --aside: -{left:.0}%")}>{ text }</span> }
-    };
-    let mut named = vec![origin(outcome)];
-    if rings.dots.len() <= NAMED_MAX {
-        named = (0..rings.dots.len()).collect();
-    }
-    named.extend(marked.filter(|node| !named.contains(node)));
-    let names = named.into_iter().map(|node| {
-        // The people have no names before the first run.
-        let name = outcome
-            .person(node)
-            .split(':')
-            .next()
-            .filter(|name| !name.is_empty());
-        let dot = rings.dots[node];
-        label(
-            "crowd-name",
-            (dot.x, dot.y + dot.radius.max(7.0)),
-            name.unwrap_or("ada").to_owned(),
-        )
-    });
+
     let centre = SIDE as f64 / 2.0;
-    let step = if last <= LABELLED_MAX {
-        1
-    } else {
-        last.div_ceil(25) * 5
-    };
-    let labelled = || (step..=now.min(last)).step_by(step);
-    let rounds = labelled().map(|round| {
-        label(
-            "crowd-round",
-            (centre, centre - rings.radii[round]),
-            format!("round {round}"),
-        )
-    });
     // Few people do not make a ring by themselves.
-    let guides = (1..=now.min(last)).filter(|round| heard[*round] <= LINES_MAX);
+    let guides = (1..=current_round.min(last_round))
+        .filter(|round| heard_by_round[*round] <= LINES_HEARD_MAX);
     let guides = guides.map(
         |round| html! { <circle cx={px(centre)} cy={px(centre)} r={px(rings.radii[round])} /> },
     );
-    let (people, frame) = (
+    let (population, view_box) = (
         grouped(rings.dots.len() as u64),
         format!("0 0 {SIDE} {SIDE}"),
     );
@@ -175,11 +151,14 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             class="crowd-picture"
             tabindex="0"
             role="group"
-            aria-label={format!("{people} people as dots; Down goes to someone they told, Up to their teller, Left and \
+            aria-label={format!("{population} people as dots; Down goes to someone they told, Up to their teller, Left and \
                 Right along the round")}
             {onkeydown}
         >
-            <svg class="crowd-lines" viewBox={frame.clone()} aria-hidden="true">{ for guides }<path d={&*lines} /></svg>
+            <svg class="crowd-lines" viewBox={view_box.clone()} aria-hidden="true">
+                { for guides }
+                <path d={&*lines} />
+            </svg>
             <canvas
                 ref={canvas}
                 width={SIDE.to_string()}
@@ -190,38 +169,93 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
                 role="img"
                 aria-label="Ada is in the middle, each ring is a round, and those who never heard are at the rim"
             />
-            <svg class="crowd-way" viewBox={frame} aria-hidden="true">
-                <path class="halo" d={path.clone()} />
-                <path d={path} />
-                { for stops }
+            <svg class="crowd-way" viewBox={view_box} aria-hidden="true">
+                <path class="halo" d={route_path.clone()} />
+                <path d={route_path} />
+                { for route_markers }
             </svg>
-            <div aria-hidden="true">{ for rounds }{ for names }</div>
+            <div aria-hidden="true">
+                { round_labels(&rings, current_round, last_round) }
+                { name_labels(spread, &rings, marked) }
+            </div>
         </div>
     }
 }
 
+/// A text at a position in the picture.
+fn label_at(class: &'static str, (x, y): (f64, f64), text: String) -> Html {
+    let percent = |coordinate: f64| coordinate * 100.0 / SIDE as f64;
+    let (left, top) = (percent(x), percent(y));
+    // Near an edge, a label extends towards the middle.
+    html! { <span {class} style={format!("left: {left:.1}%; top: {top:.1}%; --aside: -{left:.0}%")}>{ text }</span> }
+}
+
+/// The names of all people in a small room; in a large one those of the origin and of the `marked` person.
+fn name_labels(spread: &CrowdSpread, rings: &Rings, marked: Option<usize>) -> Html {
+    let mut nodes = if rings.dots.len() <= NAMED_MAX {
+        (0..rings.dots.len()).collect()
+    } else {
+        vec![origin(spread)]
+    };
+    nodes.extend(marked.filter(|node| !nodes.contains(node)));
+    let labels = nodes.into_iter().map(|node| {
+        // The people have no names before the first run.
+        let name = spread
+            .person(node)
+            .split(':')
+            .next()
+            .filter(|name| !name.is_empty());
+        let dot = rings.dots[node];
+        let below_dot = (dot.x, dot.y + dot.radius.max(MARKER_RADIUS_MIN));
+        label_at("crowd-name", below_dot, name.unwrap_or("ada").to_owned())
+    });
+    labels.collect()
+}
+
+/// The numbers of the rounds so far, above their rings.
+fn round_labels(rings: &Rings, current_round: usize, last_round: usize) -> Html {
+    let centre = SIDE as f64 / 2.0;
+    // The smallest multiple of five that leaves at most five labels.
+    let step = if last_round <= ROUND_LABELS_MAX {
+        1
+    } else {
+        last_round.div_ceil(5 * ROUND_LABELS_MAX) * 5
+    };
+    let rounds = (step..=current_round.min(last_round)).step_by(step);
+    rounds
+        .map(|round| {
+            label_at(
+                "crowd-round",
+                (centre, centre - rings.radii[round]),
+                format!("round {round}"),
+            )
+        })
+        .collect()
+}
+
 /// Returns the node that had the news first.
-fn origin(outcome: &CrowdSpread) -> usize {
-    let first = outcome.rounds.iter().position(|round| *round == 0);
+fn origin(spread: &CrowdSpread) -> usize {
+    let first = spread.rounds.iter().position(|round| *round == 0);
     first.unwrap_or_default()
 }
 
 /// Returns the colours of a room in a round.
 pub(super) fn colours<'a>(
-    outcome: &'a CrowdSpread,
-    now: usize,
-    heard: &'a [u32],
+    spread: &'a CrowdSpread,
+    current_round: usize,
+    heard_by_round: &'a [u32],
     is_dark: bool,
 ) -> Crowd<'a> {
     Crowd {
-        rounds: &outcome.rounds,
+        rounds: &spread.rounds,
         dead: DEAD,
-        heard,
-        now: now as u8,
+        heard: heard_by_round,
+        now: current_round as u8,
         is_dark,
     }
 }
 
+/// Copies RGBA pixels onto the canvas.
 fn paint(canvas: &NodeRef, pixels: &[u8]) -> Option<()> {
     let context = canvas
         .cast::<HtmlCanvasElement>()?

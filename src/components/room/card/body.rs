@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::table::BooksTable;
 use super::{NodeCardProps, who};
-use crate::components::question::{RequestButton, answer};
-use crate::components::widgets::controls::press;
+use crate::components::question::{RequestButton, card_answer};
+use crate::components::widgets::controls::{press, tab_index};
 use crate::components::widgets::handlers::store_on_click;
 use crate::display::excerpt::Excerpt;
 use crate::display::highlight::Pointed;
@@ -19,25 +19,34 @@ use crate::display::snapshot::cards::{
     CardView, LogLine, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
 };
 
-/// The most peers that need no scrolling.
-const FEW_PEERS: usize = 2;
+/// The fewest lines of a table: one row, and the button that shows the others.
+const TABLE_LINES_MIN: usize = 2;
 
-/// Returns the parts of a full card. The Tab key stops at those that scroll if the card `is_active`; `state` heads the log.
-pub(super) fn body(props: &NodeCardProps, view: &CardView, state: Html, is_active: bool) -> Html {
+/// The most peers that need no scrolling.
+const UNSCROLLED_PEERS_MAX: usize = 2;
+
+/// The parts of a full card. If the card `is_active`, the Tab key stops at those that scroll. `state_line` stands above the log.
+pub(super) fn full_body(
+    props: &NodeCardProps,
+    view: &CardView,
+    state_line: Html,
+    is_active: bool,
+) -> Html {
     let (dispatch, node) = (&props.card.dispatch, &props.card.node);
-    let stop = |scrolls: bool| if is_active && scrolls { "0" } else { "-1" };
+
     let onkeydown = Callback::from(keep_scrolling_keys);
     let name = &node.name;
-    let peers = view.peers.iter().map(|group| group.people.len() + 1);
-    let has_many_peers = peers.sum::<usize>() > FEW_PEERS + 1;
+    // Each group's title takes as much space as a peer.
+    let group_sizes = view.peers.iter().map(|group| group.people.len() + 1);
+    let has_many_peers = group_sizes.sum::<usize>() > UNSCROLLED_PEERS_MAX + 1;
     let lines = view.log.iter().map(|line| {
         let key = line.number * 2 + u64::from(line.is_outgoing);
-        html! { <Line {key} {line} /> }
+        html! { <LogItem {key} {line} /> }
     });
     html! {
         <>
             if view.answer.is_some() { <RequestButton {dispatch} name={Rc::clone(name)} /> }
-            { for view.answer.iter().map(|it| answer(it, view.has_books)) }
+            { for view.answer.iter().map(|answer| card_answer(answer, view.has_books)) }
             if view.has_books {
                 <CardTable
                     {dispatch}
@@ -45,28 +54,28 @@ pub(super) fn body(props: &NodeCardProps, view: &CardView, state: Html, is_activ
                     name={Rc::clone(name)}
                     rows={&view.table}
                     unlisted={view.more_books}
-                    lines={props.table_lines}
-                    followed={props.followed}
+                    lines_max={props.table_lines}
+                    followed_origin={props.followed_origin}
                     {is_active}
-                    keeps_watch={view.keeps_watch}
+                    has_failure_detector={view.keeps_watch}
                 />
             }
             <div
                 class="peers scrolls"
                 role="group"
                 aria-label={format!("Peers of {name}")}
-                tabindex={stop(has_many_peers)}
+                tabindex={tab_index(is_active && has_many_peers)}
                 onkeydown={&onkeydown}
             >
                 { for view.peers.iter().map(|group| peer_group(group, node.knows_everybody)) }
             </div>
-            { facts(&view.facts) }
+            { facts_line(&view.facts) }
             <div class="card-events">
-                { state }
+                { state_line }
                 <ol
                     class="card-log scrolls"
                     aria-label={format!("Log of {name}, latest first")}
-                    tabindex={stop(true)}
+                    tabindex={tab_index(is_active)}
                     onclick={press(dispatch, Action::Room(RoomAction::FollowPointed))}
                     {onkeydown}
                 >
@@ -78,7 +87,7 @@ pub(super) fn body(props: &NodeCardProps, view: &CardView, state: Html, is_activ
 }
 
 /// A line with as many facts as fit whole; the style sheet hides the others.
-pub(super) fn facts(facts: &[String]) -> Html {
+pub(super) fn facts_line(facts: &[String]) -> Html {
     html! {
         if !facts.is_empty() {
             <p class="card-facts" title={facts.join(", ")}>
@@ -99,29 +108,34 @@ fn keep_scrolling_keys(event: KeyboardEvent) {
 #[derive(PartialEq, Properties)]
 struct CardTableProps {
     dispatch: Callback<Action>,
+    /// The node whose table it is.
     holder: NodeId,
     name: Rc<str>,
     rows: Rc<Vec<TableRow>>,
     /// The number of books that have no row.
     unlisted: usize,
     /// The number of lines that fit.
-    lines: usize,
+    lines_max: usize,
     /// The origin of the followed news.
-    followed: Option<NodeId>,
+    followed_origin: Option<NodeId>,
+    /// The Tab key may stop in it.
     is_active: bool,
-    keeps_watch: bool,
+    /// A failure detector runs.
+    has_failure_detector: bool,
 }
 
 /// The table of books. If it does not fit, its last line counts the other rows, and switches to the whole table, which scrolls.
 #[component]
 fn CardTable(props: &CardTableProps) -> Html {
-    let is_whole = use_state_eq(|| false);
-    let is_long = props.rows.len() > props.lines.max(2);
-    let (rows, rest) = if is_long && !*is_whole {
+    let is_expanded = use_state_eq(|| false);
+    let line_count = props.lines_max.max(TABLE_LINES_MIN);
+    let is_long = props.rows.len() > line_count;
+    let (rows, toggle_label): (Vec<TableRow>, _) = if is_long && !*is_expanded {
         let pinned: Vec<NodeId> = std::iter::once(props.holder)
-            .chain(props.followed)
+            .chain(props.followed_origin)
             .collect();
-        let excerpt = Excerpt::of(&props.rows, &pinned, props.lines.max(2) - 1);
+        // The button takes the last line.
+        let excerpt = Excerpt::of(&props.rows, &pinned, line_count - 1);
         (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
     } else {
         (
@@ -129,27 +143,20 @@ fn CardTable(props: &CardTableProps) -> Html {
             "Show only the news".to_owned(),
         )
     };
-    let rows: Vec<TableRow> = rows;
-    let unlisted = props.unlisted
-        + if *is_whole {
-            props.rows.len() - rows.len()
-        } else {
-            0
-        };
-    let stop = |is_stop: bool| {
-        if props.is_active && is_stop {
-            "0"
-        } else {
-            "-1"
-        }
+    let cut_off = if *is_expanded {
+        props.rows.len() - rows.len()
+    } else {
+        0
     };
+    let unlisted = props.unlisted + cut_off;
+    let can_scroll = is_long && *is_expanded || unlisted > 0;
     html! {
         <>
             <div
                 class={classes!("card-table", "scrolls", is_long.then_some("long"))}
                 role="group"
                 aria-label={format!("Table of {}", props.name)}
-                tabindex={stop(is_long && *is_whole || unlisted > 0)}
+                tabindex={tab_index(props.is_active && can_scroll)}
                 onkeydown={keep_scrolling_keys}
             >
                 <BooksTable
@@ -157,7 +164,7 @@ fn CardTable(props: &CardTableProps) -> Html {
                     holder={props.holder}
                     name={Rc::clone(&props.name)}
                     {rows}
-                    keeps_watch={props.keeps_watch}
+                    has_failure_detector={props.has_failure_detector}
                 />
                 if unlisted > 0 { <p class="more">{ format!("and {unlisted} more") }</p> }
             </div>
@@ -165,11 +172,11 @@ fn CardTable(props: &CardTableProps) -> Html {
                 <button
                     type="button"
                     class="other-rows inline"
-                    tabindex={stop(true)}
-                    aria-expanded={is_whole.to_string()}
-                    onclick={store_on_click(&is_whole, !*is_whole)}
+                    tabindex={tab_index(props.is_active)}
+                    aria-expanded={is_expanded.to_string()}
+                    onclick={store_on_click(&is_expanded, !*is_expanded)}
                 >
-                    { rest }
+                    { toggle_label }
                 </button>
             }
         </>
@@ -179,8 +186,9 @@ fn CardTable(props: &CardTableProps) -> Html {
 /// The number of peers that fit into one line of a card.
 const PEERS_IN_A_LINE: usize = 2;
 
+/// A line with the title of a group of peers, and their names.
 fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
-    let peer = |person: &Person| {
+    let peer_name = |person: &Person| {
         html! {
             <span class={classes!("who", person.colour.map(colour_class))}>
                 { who(&person.name, person.has_left) }
@@ -201,7 +209,7 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
             if knows_everybody && group.label == PEERS {
                 <span>{ "everyone" }</span>
             } else {
-                { for group.people.iter().map(peer) }
+                { for group.people.iter().map(peer_name) }
                 if group.more > 0 {
                     <span>{ format!("+{}", group.more) }</span>
                 } else if group.people.is_empty() {
@@ -213,15 +221,15 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct LineProps {
+struct LogItemProps {
     line: Rc<LogLine>,
 }
 
 /// A line of the log. It is a component so that only new lines are rendered.
 #[component]
-fn Line(LineProps { line }: &LineProps) -> Html {
+fn LogItem(LogItemProps { line }: &LogItemProps) -> Html {
     let tenths = line.at.as_micros() / 100_000;
-    let (arrow, way) = if line.is_outgoing {
+    let (arrow, direction) = if line.is_outgoing {
         ("→ ", "to ")
     } else {
         ("← ", "from ")
@@ -237,7 +245,7 @@ fn Line(LineProps { line }: &LineProps) -> Html {
             <span class="what">
                 if !line.partner.is_empty() {
                     <span aria-hidden="true">{ arrow }</span>
-                    <span class="unseen">{ way }</span>
+                    <span class="unseen">{ direction }</span>
                     { format!("{}{colon}", line.partner) }
                 }
                 { &line.content }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::who;
-use crate::components::question::seems;
+use crate::components::question::opinion_cell;
 use crate::components::room::node_actions::press_once;
 use crate::components::widgets::controls::{heads, press};
 use crate::display::people::colour_class;
@@ -22,10 +22,10 @@ pub(crate) struct BooksTableProps {
     pub rows: Vec<TableRow>,
     /// A failure detector runs: the rows say how each node seems, in place of the version.
     #[prop_or_default]
-    pub keeps_watch: bool,
+    pub has_failure_detector: bool,
     /// Each row has a button that asks why.
     #[prop_or_default]
-    pub has_why: bool,
+    pub has_why_buttons: bool,
 }
 
 /// The table. It is a component because it changes far less often than the log beside it.
@@ -33,34 +33,26 @@ pub(crate) struct BooksTableProps {
 /// A click on a book follows it, and one on the node's own favourite changes it. The node's menu has both for the keyboard.
 #[component]
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
-    let headings = [
-        "Node",
-        "Port",
-        if props.keeps_watch {
-            "Book"
-        } else {
-            "Favourite book"
-        },
-        if props.keeps_watch {
-            "Seems"
-        } else {
-            "Version"
-        },
-        "Why",
-    ];
+    let mut headings = if props.has_failure_detector {
+        vec!["Node", "Port", "Book", "Seems"]
+    } else {
+        vec!["Node", "Port", "Favourite book", "Version"]
+    };
+    headings.extend(props.has_why_buttons.then_some("Why"));
     html! {
         <table
-            class={classes!("books", props.has_why.then_some("node-books"), props.keeps_watch.then_some("watching"))}
+            class={classes!("books", props.has_why_buttons.then_some("node-books"), props.has_failure_detector.then_some("watching"))}
         >
             <caption class="unseen">{ format!("Books that {} knows", props.name) }</caption>
-            { heads("", &headings[..4 + usize::from(props.has_why)]) }
-            <tbody>{ for props.rows.iter().map(|row| book(props, row)) }</tbody>
+            { heads("", &headings) }
+            <tbody>{ for props.rows.iter().map(|row| table_row(props, row)) }</tbody>
         </table>
     }
 }
 
-fn book(table: &BooksTableProps, row: &TableRow) -> Html {
-    let (class, word) = match row.state {
+/// The row for one origin's book.
+fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
+    let (class, version_prefix) = match row.state {
         RowState::Missing => ("missing", ""),
         RowState::Old => ("old", "old "),
         RowState::Wrong => ("old", "false "),
@@ -68,12 +60,12 @@ fn book(table: &BooksTableProps, row: &TableRow) -> Html {
         RowState::Current => ("", ""),
     };
     let (title, version) = match &row.book {
-        Some((title, version)) => (title.to_string(), format!("{word}v{version}")),
+        Some((title, version)) => (title.to_string(), format!("{version_prefix}v{version}")),
         None => ("not heard yet".to_owned(), String::new()),
     };
-    let (person, holder) = (&row.person, table.holder);
+    let (person, holder) = (&row.person, props.holder);
     let name = who(&person.name, person.has_left);
-    let (kind, hint, action) = if person.id == holder {
+    let (click_class, hint, action) = if person.id == holder {
         (
             Some("changes"),
             ": click for a new favourite",
@@ -91,34 +83,35 @@ fn book(table: &BooksTableProps, row: &TableRow) -> Html {
     } else {
         (None, "", None)
     };
-    let onclick = action.map(|action| press_once(&table.dispatch, Action::Room(action)));
+    let onclick = action.map(|action| press_once(&props.dispatch, Action::Room(action)));
     html! {
         <tr class={classes!(class, person.colour.map(colour_class))}>
             <th scope="row" class="who" title={name.clone()}>{ name }</th>
             <td class="port">{ for person.port }</td>
-            <td class={classes!("title", kind)} title={format!("{title}{hint}")} {onclick}>{ title }</td>
-            if table.keeps_watch {
-                { seems(row.seems.as_ref()) }
+            <td class={classes!("title", click_class)} title={format!("{title}{hint}")} {onclick}>{ title }</td>
+            if props.has_failure_detector {
+                { opinion_cell(row.seems.as_ref()) }
             } else {
                 <td class="version" title={version.clone()}>{ version }</td>
             }
-            if table.has_why {
-                <td>{ why(table, row) }</td>
+            if props.has_why_buttons {
+                <td>{ why_button(props, row) }</td>
             }
         </tr>
     }
 }
 
+/// The button that asks why the node knows a row's book, or why it does not.
 #[inline(never)]
-fn why(table: &BooksTableProps, row: &TableRow) -> Html {
+fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
     let is_right = matches!(row.state, RowState::JustLearnt | RowState::Current);
     let question = if is_right { "Why?" } else { "Why not?" };
     html! {
         <button
             type="button"
             class="inline"
-            aria-label={format!("{question} {} about {}", table.name, row.person.name)}
-            onclick={press(&table.dispatch, Action::Ask(table.holder, row.person.id))}
+            aria-label={format!("{question} {} about {}", props.name, row.person.name)}
+            onclick={press(&props.dispatch, Action::Ask(props.holder, row.person.id))}
         >
             { question }
         </button>

@@ -6,15 +6,16 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Timeout;
-use web_sys::{HtmlCanvasElement, WheelEvent};
+use web_sys::WheelEvent;
 use yew::prelude::*;
 
-use super::layers::Layers;
-use super::legend::{MessagesSeen, legend};
-use super::room::Room;
-use super::scene::{ELEMENTS_MAX, Hit, Naming, PictureScene, Places, name_first_nodes, names};
-use super::titles::have_room;
-use super::tools::{ToolCallbacks, tools};
+use super::layers::{Canvases, Layers};
+use super::legend::{Legend, RecentMessages};
+use super::names::{NamePlacement, force_preferred_names, place_names};
+use super::scene::{ELEMENTS_MAX, Hit, NodePositions, PictureScene};
+use super::svg_room::SvgRoom;
+use super::titles::titles_fit;
+use super::tools::{ToolCallbacks, Zoom, tools_menu};
 use super::{PictureProps, following};
 use crate::components::room::context::RoomContext;
 use crate::display::animation::Subscription;
@@ -30,6 +31,10 @@ mod overlay;
 
 /// The time that nodes take to move apart or together, in milliseconds.
 const GLIDE_MS: f64 = 450.0;
+/// The smallest radius of the area that takes clicks for a node, in CSS pixels.
+const NODE_TARGET_MIN_PX: f64 = 12.0;
+/// The zoom factor of a button or a key.
+const ZOOM_STEP: f64 = 1.5;
 /// The most nodes that glide; more change their seats at once.
 const GLIDING_MAX: usize = 300;
 
@@ -39,28 +44,30 @@ pub(super) struct BoardProps {
     pub picture: PictureProps,
     pub size: Size,
     pub has_tools: bool,
-    pub focus: RoomContext,
+    /// What the playground draws attention to.
+    pub room: RoomContext,
 }
 
 /// Events of the picture.
 pub(super) enum BoardMsg {
-    /// A pointer was pressed, moved, released or cancelled.
-    Down(PointerEvent),
-    Move(PointerEvent),
-    Up(PointerEvent),
-    Leave(PointerEvent),
+    PointerDown(PointerEvent),
+    PointerMove(PointerEvent),
+    PointerUp(PointerEvent),
+    /// The pointer has left the picture, or the browser has cancelled it.
+    PointerLeave(PointerEvent),
     Click(MouseEvent),
-    Menu(MouseEvent),
-    Key(KeyboardEvent),
+    ContextMenu(MouseEvent),
+    KeyDown(KeyboardEvent),
     Wheel(WheelEvent),
-    Tool(Tool),
-    Zoom(f64),
+    SelectTool(Tool),
+    Zoom(Zoom),
     /// The force layout has another step to do.
     Settle,
-    /// An animation frame for moving nodes, with its time in milliseconds.
+    /// An animation frame for gliding nodes, with its time in milliseconds.
     Glide(f64),
+    /// Splits the room into the painted nodes and the others.
     Split,
-    Clear,
+    ClearPaint,
     /// Cancels drawing, and closes the actions of a node.
     Cancel,
 }
@@ -69,56 +76,81 @@ pub(super) enum BoardMsg {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Gesture {
     #[default]
-    Nothing,
-    /// Pressed, not yet clear for what.
+    Idle,
+    /// Pressed at this position; it may become a click or a drag.
     Pressing(Spot),
-    /// Moving the picture.
-    Moving(Spot),
+    /// Dragging the picture, with the pointer's last position.
+    Panning(Spot),
     /// Drawing a cut.
     Cutting(Stroke),
-    /// Drawing a link from a node; the flag tells whether the pointer is still down.
-    Linking(usize, Spot, bool),
-    /// Painting nodes, or removing the paint.
-    Painting(bool),
+    /// Drawing a link from the node at an index to the pointer: by a drag, or between two clicks.
+    Linking {
+        from: usize,
+        pointer: Spot,
+        is_pressed: bool,
+    },
+    /// Choosing the nodes of one side of a partition.
+    Painting(PaintMode),
 }
 
-/// The movement of the nodes when a wall comes or goes, or other news is followed.
+/// What the tool Sides does to the nodes that the pointer touches.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum PaintMode {
+    Add,
+    Remove,
+}
+
+/// A pointer that is down.
+#[derive(Clone, Copy)]
+struct Pointer {
+    id: i32,
+    position: Spot,
+}
+
+/// The movement of the nodes to new positions, when a wall comes or goes, or other news is followed.
 struct Glide {
     from: Rc<Seating>,
+    /// The time of its first animation frame.
     began_ms: Option<f64>,
     /// The fraction of the way that they have come.
-    share: f64,
-    _next: AnimationFrame,
+    progress: f64,
+    _next_frame: AnimationFrame,
 }
 
-/// The component.
+/// The picture with its tools and its legend.
 #[derive(Default)]
 pub(super) struct Board {
-    picture: NodeRef,
-    links: NodeRef,
-    nodes: NodeRef,
-    messages: NodeRef,
-    places: Places,
-    seen: Rc<Seating>,
-    named: Rc<Vec<Naming>>,
-    lens: Viewport,
+    container: NodeRef,
+    links_canvas: NodeRef,
+    nodes_canvas: NodeRef,
+    messages_canvas: NodeRef,
+    positions: NodePositions,
+    /// The positions on the screen: with the zoom and the glide applied.
+    seating: Rc<Seating>,
+    /// The position of each node's name.
+    name_placements: Rc<Vec<NamePlacement>>,
+    viewport: Viewport,
     tool: Tool,
     gesture: Gesture,
-    /// The pointers that are down, with their positions; two of them pinch.
-    pointers: Vec<(i32, Spot)>,
-    /// Ignores the next click: it ended another gesture.
-    is_click_over: bool,
+    /// The pointers that are down; two of them pinch.
+    pointers: Vec<Pointer>,
+    /// The next click is only the end of another gesture.
+    ignores_next_click: bool,
+    /// The nodes that the tool Sides has painted.
     painted: BTreeSet<NodeId>,
+    /// What the pointer is on, and where it came onto that.
     hover: Option<(Hit, Spot)>,
     /// The node that was clicked. Its frequent actions are offered beside it while it is selected.
     clicked: Option<NodeId>,
     layers: Layers,
-    _watching: Option<Subscription>,
-    wheel: Option<EventListener>,
-    escape: Option<EventListener>,
-    settling: Option<Timeout>,
+    _frame_subscription: Option<Subscription>,
+    wheel_listener: Option<EventListener>,
+    /// It exists while there is something to cancel.
+    escape_listener: Option<EventListener>,
+    /// The timer for the next step of the force layout.
+    settle_timer: Option<Timeout>,
     glide: Option<Glide>,
-    messages_seen: MessagesSeen,
+    recent_messages: RecentMessages,
 }
 
 impl Component for Board {
@@ -127,308 +159,346 @@ impl Component for Board {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut board = Self::default();
-        board._watching = Some(board.layers.watch(&ctx.props().picture.moving));
-        board.place(ctx, true);
+        board._frame_subscription = Some(board.layers.subscribe(&ctx.props().picture.moving));
+        board.update_positions(ctx);
         board
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Self::Properties) -> bool {
         let props = ctx.props();
         if props.picture.moving != old.picture.moving {
-            self._watching = Some(self.layers.watch(&props.picture.moving));
+            self._frame_subscription = Some(self.layers.subscribe(&props.picture.moving));
         }
         // The lens holds positions, which change with the picture's size.
         if props.size != old.size || props.picture.layout != old.picture.layout {
-            self.lens = Viewport::default();
+            self.viewport = Viewport::default();
         }
-        self.place(ctx, false);
+        self.update_positions(ctx);
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: BoardMsg) -> bool {
-        let lens = self.lens;
-        let is_new = match msg {
-            BoardMsg::Down(event) => self.pointer_down(ctx, &event),
-            BoardMsg::Move(event) => self.pointer_moved(ctx, &event),
-            BoardMsg::Up(event) => self.pointer_up(ctx, &event),
-            BoardMsg::Leave(event) => self.pointer_left(ctx, &event),
-            BoardMsg::Click(event) => self.click(ctx, &event),
-            BoardMsg::Menu(event) => self.menu(ctx, &event),
-            BoardMsg::Key(event) => self.key(ctx, &event),
-            BoardMsg::Wheel(event) => self.wheel(ctx, &event),
-            BoardMsg::Tool(tool) => {
+        let previous_viewport = self.viewport;
+        let should_render = match msg {
+            BoardMsg::PointerDown(event) => self.on_pointer_down(ctx, &event),
+            BoardMsg::PointerMove(event) => self.on_pointer_move(ctx, &event),
+            BoardMsg::PointerUp(event) => self.on_pointer_up(ctx, &event),
+            BoardMsg::PointerLeave(event) => self.on_pointer_leave(ctx, &event),
+            BoardMsg::Click(event) => self.on_click(ctx, &event),
+            BoardMsg::ContextMenu(event) => self.on_context_menu(ctx, &event),
+            BoardMsg::KeyDown(event) => self.on_key_down(ctx, &event),
+            BoardMsg::Wheel(event) => self.on_wheel(ctx, &event),
+            BoardMsg::SelectTool(tool) => {
                 self.tool = tool;
-                self.gesture = Gesture::Nothing;
+                self.gesture = Gesture::Idle;
                 self.painted.clear();
                 true
             }
-            BoardMsg::Zoom(by) => {
-                self.zoom(ctx, by);
+            BoardMsg::Zoom(zoom) => {
+                self.zoom(ctx, zoom);
                 true
             }
             BoardMsg::Settle => {
-                self.settling = None;
-                self.places.settle();
-                self.apply_zoom(ctx, true);
-                self.advance_layout(ctx);
+                self.settle_timer = None;
+                self.positions.settle();
+                self.update_screen_positions(ctx);
+                self.schedule_settling(ctx);
                 true
             }
             BoardMsg::Glide(now_ms) => {
-                self.glide(ctx, now_ms);
+                self.advance_glide(ctx, now_ms);
                 true
             }
             BoardMsg::Split => self.split(ctx),
-            BoardMsg::Clear => {
+            BoardMsg::ClearPaint => {
                 self.painted.clear();
                 true
             }
             BoardMsg::Cancel => {
                 self.clicked = None;
-                self.gesture = Gesture::Nothing;
+                self.gesture = Gesture::Idle;
                 self.pointers.clear();
-                self.is_click_over = true;
+                self.ignores_next_click = true;
                 true
             }
         };
-        if self.lens != lens {
-            self.apply_zoom(ctx, true);
+        if self.viewport != previous_viewport {
+            self.update_screen_positions(ctx);
         }
-        is_new
+        should_render
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (props, size) = (&ctx.props().picture, &ctx.props().size);
+        let (props, size) = (&ctx.props().picture, ctx.props().size);
+        let (width, height) = size;
         let link = ctx.link();
         let is_large = self.is_large(ctx);
-        let followed = ctx.props().focus.followed.as_ref();
-        let has_rings = !self.places.radii.is_empty();
-        let is_at_rest = self.lens == Viewport::default() && self.glide.is_none();
+        let followed = ctx.props().room.followed.as_ref();
+        let has_rings = !self.positions.ring_radii.is_empty();
+        let is_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
             is_large.then_some("large"),
             followed.map(|_| "followed"),
-            (self.lens != Viewport::default()).then_some("enlarged"),
-            (self.places.is_settling() || self.glide.is_some()).then_some("settling"),
+            (self.viewport != Viewport::default()).then_some("enlarged"),
+            (self.positions.is_settling() || self.glide.is_some()).then_some("settling"),
             format!("tool-{}", self.tool.slug()),
         );
         let callbacks = ToolCallbacks {
-            on_tool: link.callback(BoardMsg::Tool),
+            on_tool: link.callback(BoardMsg::SelectTool),
             on_zoom: link.callback(BoardMsg::Zoom),
         };
-        let shown = self.places.layout();
-        let zoom = format!("{}", (self.lens.zoom * 100.0).round());
+
+        let legend = Legend {
+            snapshot: &props.snapshot,
+            room: &ctx.props().room,
+            recent_messages: &self.recent_messages,
+            is_large,
+            has_walls: self.seating.has_walls(),
+            is_still: props.is_still,
+        };
+        let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
         html! {
             <>
                 if ctx.props().has_tools {
-                    { tools(&props.dispatch, &callbacks, (props.layout, shown), self.tool, self.lens) }
+                    { tools_menu(&props.dispatch, &callbacks, props.layout, self.positions.layout(), self.tool, self.viewport) }
                 }
                 <div
                     {class}
-                    ref={self.picture.clone()}
+                    ref={self.container.clone()}
                     data-point="own"
-                    data-zoom={zoom}
-                    style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(size.0), px(size.1))}
-                    onpointerdown={link.callback(BoardMsg::Down)}
-                    onpointermove={link.callback(BoardMsg::Move)}
-                    onpointerup={link.callback(BoardMsg::Up)}
-                    onpointercancel={link.callback(BoardMsg::Leave)}
-                    onpointerleave={link.callback(BoardMsg::Leave)}
+                    data-zoom={zoom_percent}
+                    style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(width), px(height))}
+                    onpointerdown={link.callback(BoardMsg::PointerDown)}
+                    onpointermove={link.callback(BoardMsg::PointerMove)}
+                    onpointerup={link.callback(BoardMsg::PointerUp)}
+                    onpointercancel={link.callback(BoardMsg::PointerLeave)}
+                    onpointerleave={link.callback(BoardMsg::PointerLeave)}
                     onclick={link.callback(BoardMsg::Click)}
-                    oncontextmenu={link.callback(BoardMsg::Menu)}
-                    onkeydown={link.callback(BoardMsg::Key)}
+                    oncontextmenu={link.callback(BoardMsg::ContextMenu)}
+                    onkeydown={link.callback(BoardMsg::KeyDown)}
                 >
-                    if has_rings && is_at_rest { { following::rings(&self.places.radii, *size) } }
+                    if has_rings && is_at_rest { { following::ring_guides(&self.positions.ring_radii, size) } }
                     if is_large {
-                        <canvas class="layer links-layer" ref={self.links.clone()} aria-hidden="true" />
-                        <canvas class="layer nodes-layer" ref={self.nodes.clone()} aria-hidden="true" />
-                        { self.stand_in(props, *size) }
+                        <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
+                        <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />
+                        { self.focus_proxy(props, size) }
                     } else {
-                        <Room
+                        <SvgRoom
                             dispatch={&props.dispatch}
                             nodes={props.snapshot.nodes.clone()}
                             links={Rc::clone(&props.snapshot.links)}
                             marks={Rc::clone(&props.snapshot.marks)}
                             doubts={Rc::clone(&props.snapshot.doubts)}
                             sides={Rc::clone(&props.snapshot.sides)}
-                            colours={Rc::clone(&self.places.colours)}
-                            seating={Rc::clone(&self.seen)}
-                            named={if has_rings { Rc::default() } else { Rc::clone(&self.named) }}
-                            focus={ctx.props().focus.clone()}
+                            colours={Rc::clone(&self.positions.colours)}
+                            seating={Rc::clone(&self.seating)}
+                            name_placements={if has_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
+                            room={ctx.props().room.clone()}
                             selected={props.selected}
-                            lit={Rc::clone(&props.lit)}
-                            size={*size}
+                            highlights={Rc::clone(&props.lit)}
+                            {size}
                             is_passive={props.side == Some(Side::Other)}
                         />
                     }
-                    { self.stroke_in_progress(props, *size) }
-                    <canvas class="messages layer" ref={self.messages.clone()} aria-hidden="true" />
-                    if is_large || has_rings { { self.names(props, *size) } }
-                    { self.node_actions(props, *size).unwrap_or_else(|| self.tip(props, *size)) }
+                    { self.stroke_in_progress(props, size) }
+                    <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
+                    if is_large || has_rings { { self.name_layer(props, size) } }
+                    { self.action_buttons(props, size).unwrap_or_else(|| self.tooltip(props, size)) }
                 </div>
-                { self.notes(ctx) }
-                { legend(&props.snapshot, &ctx.props().focus, &self.messages_seen, is_large, self.seen.has_walls(), props.is_still) }
+                { self.sides_controls(ctx) }
+                { legend.view() }
             </>
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, _is_first_render: bool) {
         let BoardProps { picture, size, .. } = ctx.props();
-        if self.wheel.is_none() {
-            self.wheel = self.listen_for_wheel(ctx);
+        if self.wheel_listener.is_none() {
+            self.wheel_listener = self.listen_for_wheel(ctx);
         }
-        let can_cancel = self.gesture != Gesture::Nothing || self.clicked.is_some();
-        if can_cancel != self.escape.is_some() {
-            self.escape = can_cancel.then(|| listen_for_escape(ctx));
+        let can_cancel = self.gesture != Gesture::Idle || self.clicked.is_some();
+        if can_cancel != self.escape_listener.is_some() {
+            self.escape_listener = can_cancel.then(|| listen_for_escape(ctx));
         }
         let scene = PictureScene {
             snapshot: Rc::clone(&picture.snapshot),
-            seating: Rc::clone(&self.seen),
+            seating: Rc::clone(&self.seating),
             selected: picture.selected,
-            lit: Rc::clone(&picture.lit),
+            highlights: Rc::clone(&picture.lit),
             size: *size,
-            colours: Rc::clone(&self.places.colours),
-            text: picture.text,
+            colours: Rc::clone(&self.positions.colours),
+            text_scale: picture.text,
             has_titles: wants_titles(picture),
             is_still: picture.is_still,
             is_dark: picture.is_dark,
             is_large: self.is_large(ctx),
-            followed: ctx.props().focus.followed.clone(),
-            verdicts: Rc::clone(&ctx.props().focus.verdicts),
-            has_rings: !self.places.radii.is_empty(),
+            followed: ctx.props().room.followed.clone(),
+            verdicts: Rc::clone(&ctx.props().room.verdicts),
+            has_rings: !self.positions.ring_radii.is_empty(),
         };
-        let canvases = [&self.links, &self.nodes, &self.messages];
-        let canvases = canvases.map(NodeRef::cast::<HtmlCanvasElement>);
-        self.layers.show(scene, &picture.moving.frame(), canvases);
+        let canvases = Canvases {
+            links: self.links_canvas.cast(),
+            nodes: self.nodes_canvas.cast(),
+            messages: self.messages_canvas.cast(),
+        };
+        self.layers
+            .set_scene(scene, &picture.moving.frame(), canvases);
     }
 }
 
 impl Board {
+    /// Returns whether nodes and links are drawn on canvases instead of being elements.
     fn is_large(&self, ctx: &Context<Self>) -> bool {
         ctx.props().picture.snapshot.nodes.len() > ELEMENTS_MAX
     }
 
-    // -- positions --
-
-    /// Updates the nodes' positions.
-    fn place(&mut self, ctx: &Context<Self>, is_first: bool) {
-        let BoardProps { picture, size, .. } = ctx.props();
-        let whole = Rc::clone(&self.places.whole);
-        let rings = ctx
-            .props()
-            .focus
+    /// Brings the positions of the nodes and their names up to date with the properties, and the legend with the messages.
+    fn update_positions(&mut self, ctx: &Context<Self>) {
+        let BoardProps {
+            picture,
+            size,
+            room,
+            ..
+        } = ctx.props();
+        let previous = Rc::clone(&self.positions.unzoomed);
+        let rings = room
             .followed
             .as_ref()
-            .and_then(|it| it.rings.clone());
-        let has_other_rings = self.places.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        self.places.refresh(picture, rings, *size);
-        let has_changed = is_first || !Rc::ptr_eq(&whole, &self.places.whole);
-        if has_changed {
-            let now = &self.places.whole;
-            let glides = !picture.is_still
-                && (whole.has_walls() != now.has_walls() || has_other_rings)
-                && now.seats.len() <= GLIDING_MAX
-                && whole.seats.len() == now.seats.len();
-            // The size may change in the same moment, when a notice appears.
-            let is_gliding = self.glide.is_some() && whole.seats.len() == now.seats.len();
-            if glides || !is_gliding {
-                self.glide = glides.then(|| Glide {
-                    from: whole,
+            .and_then(|followed| followed.rings.clone());
+        let has_other_rings =
+            self.positions.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
+        self.positions.refresh(picture, rings, *size);
+        let current = &self.positions.unzoomed;
+        if !Rc::ptr_eq(&previous, current) {
+            let has_same_node_count = previous.seats.len() == current.seats.len();
+            let starts_glide = !picture.is_still
+                && (previous.has_walls() != current.has_walls() || has_other_rings)
+                && current.seats.len() <= GLIDING_MAX
+                && has_same_node_count;
+            // A glide outlasts other changes: the size may change in the same moment, when a notice appears.
+            if starts_glide {
+                self.glide = Some(Glide {
+                    from: previous,
                     began_ms: None,
-                    share: 0.0,
-                    _next: next_glide(ctx),
+                    progress: 0.0,
+                    _next_frame: request_glide_frame(ctx),
                 });
+            } else if !has_same_node_count {
+                self.glide = None;
             }
+            self.update_seating();
         }
-        self.apply_zoom(ctx, has_changed);
-        self.advance_layout(ctx);
+        self.update_names(ctx);
+        self.schedule_settling(ctx);
         let has_titles =
-            wants_titles(picture) && have_room(&picture.moving.titles(), *size, picture.text);
-        self.messages_seen.note(&picture.moving.frame(), has_titles);
+            wants_titles(picture) && titles_fit(&picture.moving.titles(), *size, picture.text);
+        self.recent_messages
+            .record(&picture.moving.frame(), has_titles);
     }
 
-    /// Moves the nodes on, fast at first and then slower.
-    fn glide(&mut self, ctx: &Context<Self>, now_ms: f64) {
+    /// Moves the gliding nodes on, fast at first and then slower.
+    fn advance_glide(&mut self, ctx: &Context<Self>, now_ms: f64) {
         self.glide = self.glide.take().and_then(|glide| {
             let began_ms = glide.began_ms.unwrap_or(now_ms);
-            let left = 1.0 - (now_ms - began_ms) / GLIDE_MS;
-            (left > 0.0).then(|| Glide {
+            let remaining = 1.0 - (now_ms - began_ms) / GLIDE_MS;
+            (remaining > 0.0).then(|| Glide {
                 from: glide.from,
                 began_ms: Some(began_ms),
-                share: 1.0 - left * left * left,
-                _next: next_glide(ctx),
+                progress: 1.0 - remaining * remaining * remaining,
+                _next_frame: request_glide_frame(ctx),
             })
         });
-        self.apply_zoom(ctx, true);
+        self.update_screen_positions(ctx);
     }
 
-    fn advance_layout(&mut self, ctx: &Context<Self>) {
-        if self.places.is_settling() && self.settling.is_none() {
+    /// Schedules the next step of the force layout, if it is still running.
+    fn schedule_settling(&mut self, ctx: &Context<Self>) {
+        if self.positions.is_settling() && self.settle_timer.is_none() {
             let link = ctx.link().clone();
-            self.settling = Some(Timeout::new(0, move || link.send_message(BoardMsg::Settle)));
+            self.settle_timer = Some(Timeout::new(0, move || link.send_message(BoardMsg::Settle)));
         }
     }
 
-    /// Applies the zoom to the positions.
-    fn apply_zoom(&mut self, ctx: &Context<Self>, has_changed: bool) {
-        let BoardProps { picture, size, .. } = ctx.props();
-        if has_changed {
-            let whole = &self.places.whole;
-            self.seen = Rc::new(match &self.glide {
-                Some(glide) => whole
-                    .arriving(&glide.from, glide.share)
-                    .seen_through(self.lens),
-                None => whole.seen_through(self.lens),
-            });
-        }
-        let nodes = &picture.snapshot.nodes;
-        let named = picture
-            .lit
-            .named
-            .iter()
-            .chain(ctx.props().focus.named.iter());
-        let others = named.filter(|id| Some(**id) != picture.selected);
-        let first = picture.selected.iter().chain(others);
-        let first = first.filter_map(|id| nodes.iter().position(|node| node.id == *id));
-        let first = first.fold(Vec::new(), |mut first, at| {
-            first.extend((!first.contains(&at)).then_some(at));
-            first
+    /// Moves the nodes and their names on the screen, after the layout, the glide or the viewport has changed.
+    fn update_screen_positions(&mut self, ctx: &Context<Self>) {
+        self.update_seating();
+        self.update_names(ctx);
+    }
+
+    /// Applies the glide and the zoom to the positions.
+    fn update_seating(&mut self) {
+        let unzoomed = &self.positions.unzoomed;
+        self.seating = Rc::new(match &self.glide {
+            Some(glide) => unzoomed
+                .arriving(&glide.from, glide.progress)
+                .seen_through(self.viewport),
+            None => unzoomed.seen_through(self.viewport),
         });
-        let mut named = names(picture, &self.seen, self.lens, *size, &first);
-        if !self.places.radii.is_empty() {
-            name_first_nodes(&mut named, picture, &self.seen, self.lens, &first);
+    }
+
+    /// Places the names, first those of the selected node and of the nodes that the page draws attention to.
+    fn update_names(&mut self, ctx: &Context<Self>) {
+        let BoardProps {
+            picture,
+            size,
+            room,
+            ..
+        } = ctx.props();
+        let nodes = &picture.snapshot.nodes;
+        let ids = picture
+            .selected
+            .iter()
+            .chain(&picture.lit.named)
+            .chain(room.named.iter());
+        let mut preferred = Vec::new();
+        for index in ids.filter_map(|id| nodes.iter().position(|node| node.id == *id)) {
+            if !preferred.contains(&index) {
+                preferred.push(index);
+            }
         }
-        if *self.named != named {
-            self.named = Rc::new(named);
+        let mut placements = place_names(picture, &self.seating, self.viewport, *size, &preferred);
+        if !self.positions.ring_radii.is_empty() {
+            force_preferred_names(
+                &mut placements,
+                picture,
+                &self.seating,
+                self.viewport,
+                &preferred,
+            );
+        }
+        if *self.name_placements != placements {
+            self.name_placements = Rc::new(placements);
         }
     }
 
-    fn selected_at(&self, picture: &PictureProps) -> Option<usize> {
+    fn selected_index(picture: &PictureProps) -> Option<usize> {
         let id = picture.selected?;
         picture.snapshot.nodes.iter().position(|node| node.id == id)
     }
 
     /// Returns the position of an event in the picture.
-    fn at(&self, event: &MouseEvent) -> Spot {
-        let place = Spot::at(event.client_x().into(), event.client_y().into());
-        let Some(element) = self.picture.cast::<web_sys::Element>() else {
-            return place;
+    fn position_of(&self, event: &MouseEvent) -> Spot {
+        let client = Spot::at(event.client_x().into(), event.client_y().into());
+        let Some(element) = self.container.cast::<web_sys::Element>() else {
+            return client;
         };
-        let corner = element.get_bounding_client_rect();
-        Spot::at(place.x - corner.left(), place.y - corner.top())
+        let bounds = element.get_bounding_client_rect();
+        Spot::at(client.x - bounds.left(), client.y - bounds.top())
     }
 
-    fn zoom(&mut self, ctx: &Context<Self>, by: f64) {
-        let size = ctx.props().size;
-        let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
-        self.lens = if by == 0.0 {
-            Viewport::default()
-        } else {
-            self.lens.zoomed(by, middle, size)
+    fn zoom(&mut self, ctx: &Context<Self>, zoom: Zoom) {
+        let size @ (width, height) = ctx.props().size;
+        let centre = Spot::at(width / 2.0, height / 2.0);
+        self.viewport = match zoom {
+            Zoom::In => self.viewport.zoomed(ZOOM_STEP, centre, size),
+            Zoom::Out => self.viewport.zoomed(1.0 / ZOOM_STEP, centre, size),
+            Zoom::Fit => Viewport::default(),
         };
     }
 }
 
-fn next_glide(ctx: &Context<Board>) -> AnimationFrame {
+fn request_glide_frame(ctx: &Context<Board>) -> AnimationFrame {
     let link = ctx.link().clone();
     request_animation_frame(move |now_ms| link.send_message(BoardMsg::Glide(now_ms)))
 }

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::brush::{Colours, Stamps, circle, context_of, cross, ring};
-use super::path::begin_line;
+use super::canvas::{
+    Palette, SpriteSheet, add_circle, begin_line, draw_cross, draw_ring, scaled_context,
+};
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
 use crate::display::people::COLOURS;
@@ -15,26 +16,26 @@ use crate::display::snapshot::{LinkMark, NodeView, Status};
 /// The most links that are drawn; if there are more, only every n-th is.
 pub(super) const LINKS_MAX: usize = 6_000;
 /// The number of steps in which a disc fills as its node learns more.
-const LEVELS: usize = 16;
+const FILL_LEVELS: usize = 16;
 /// The size of the ring around a disc, relative to the disc.
-const AROUND: f64 = 1.25;
-/// The smallest radius of a warning sign, in CSS pixels, and the largest.
-const SIGN_LEAST: f64 = 5.0;
-const SIGN_MOST: f64 = 9.0;
+const RING_SCALE: f64 = 1.25;
+/// The smallest and the largest radius of a warning sign, in CSS pixels.
+const SIGN_RADIUS_MIN_PX: f64 = 5.0;
+const SIGN_RADIUS_MAX_PX: f64 = 9.0;
 /// The smallest warning sign with an exclamation mark: its radius in CSS pixels.
-const MARK_FROM: f64 = 5.5;
+const EXCLAMATION_RADIUS_MIN_PX: f64 = 5.5;
 
-/// Returns n if every n-th link is drawn.
-pub(super) fn links_every(links: usize) -> usize {
-    links / LINKS_MAX + 1
+/// Returns n, where every n-th link is drawn.
+pub(super) fn link_stride(link_count: usize) -> usize {
+    link_count / LINKS_MAX + 1
 }
 
 /// The canvas of the links.
 pub(super) struct LinkLayer {
     context: CanvasRenderingContext2d,
-    colours: Colours,
+    palette: Palette,
     size: Size,
-    /// The scene that is drawn; while its links are unchanged, nothing is redrawn.
+    /// The scene on the canvas; while its links are unchanged, nothing is redrawn.
     drawn: Option<PictureScene>,
 }
 
@@ -49,8 +50,8 @@ struct LinkStyle<'a> {
 impl LinkLayer {
     pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
         Some(Self {
-            context: context_of(canvas, size)?,
-            colours: Colours::of(canvas)?,
+            context: scaled_context(canvas, size)?,
+            palette: Palette::of(canvas)?,
             size,
             drawn: None,
         })
@@ -58,76 +59,78 @@ impl LinkLayer {
 
     /// Redraws the links if anything about them has changed.
     pub(super) fn draw(&mut self, scene: &PictureScene) {
-        let (snapshot, seating, lit) = (&scene.snapshot, &scene.seating, &scene.lit);
+        let (snapshot, seating, highlights) = (&scene.snapshot, &scene.seating, &scene.highlights);
         let selected = scene.selected;
         // Replaced in any case, so that no old snapshot is kept.
-        let is_drawn = self.drawn.replace(scene.clone()).is_some_and(|drawn| {
+        let is_up_to_date = self.drawn.replace(scene.clone()).is_some_and(|drawn| {
             Rc::ptr_eq(&drawn.snapshot.links, &snapshot.links)
                 && Rc::ptr_eq(&drawn.snapshot.marks, &snapshot.marks)
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
-                && drawn.lit.links == lit.links
+                && drawn.highlights.links == highlights.links
                 && drawn.followed == scene.followed
         });
-        if is_drawn {
+        if is_up_to_date {
             return;
         }
-        self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
-        let every = links_every(snapshot.links.len());
-        let id = |at: usize| snapshot.nodes.get(at).map(|node| node.id);
-        let is_plain =
-            |at: &usize| at.is_multiple_of(every) && mark_of(&snapshot.marks, *at).is_none();
-        let all = 0..snapshot.links.len();
+        let (width, height) = self.size;
+        self.context.clear_rect(0.0, 0.0, width, height);
+        let stride = link_stride(snapshot.links.len());
+        let id_at = |index: usize| snapshot.nodes.get(index).map(|node| node.id);
+        let is_plain = |index: &usize| {
+            index.is_multiple_of(stride) && mark_of(&snapshot.marks, *index).is_none()
+        };
+        let indexes = 0..snapshot.links.len();
         // The more links there are, the fainter each is, so that their density shows.
-        let faint = (900.0 / snapshot.links.len().max(1) as f64).clamp(0.16, 0.6);
-        self.context.set_global_alpha(faint);
+        let opacity = (900.0 / snapshot.links.len().max(1) as f64).clamp(0.16, 0.6);
+        self.context.set_global_alpha(opacity);
         // Between rings they would hide the ways of the news.
-        let plain = all.clone().filter(|at| !scene.has_rings && is_plain(at));
-        self.lines(scene, plain, &self.colours.border, 1.0);
-        self.ways(scene);
+        let plain = indexes
+            .clone()
+            .filter(|index| !scene.has_rings && is_plain(index));
+        self.draw_links(scene, plain, &self.palette.border, 1.0);
+        self.draw_routes(scene);
         self.context.set_global_alpha(1.0);
-        for style in self
-            .link_styles()
-            .into_iter()
-            .skip(usize::from(scene.has_rings))
-        {
+        // Rings leave out the links with a role too.
+        let role_style = (!scene.has_rings).then(|| self.role_style());
+        for style in role_style.into_iter().chain(self.fault_styles()) {
             let marked = snapshot
                 .marks
                 .iter()
                 .filter(|mark| (style.applies_to)(mark));
-            self.dash(style.dash);
-            self.lines(
+            self.set_dash(style.dash);
+            self.draw_links(
                 scene,
                 marked.map(|mark| mark.link),
                 style.colour,
                 style.width,
             );
         }
-        self.dash(&[]);
+        self.set_dash(&[]);
         if let Some(selected) = selected {
-            let of_selected = all.clone().filter(|at| {
-                let (a, b, _) = snapshot.links[*at];
-                id(a) == Some(selected) || id(b) == Some(selected)
+            let links_of_selected = indexes.clone().filter(|index| {
+                let (a, b, _) = snapshot.links[*index];
+                id_at(a) == Some(selected) || id_at(b) == Some(selected)
             });
-            self.lines(scene, of_selected, &self.colours.accent, 1.8);
+            self.draw_links(scene, links_of_selected, &self.palette.accent, 1.8);
         }
-        if !lit.links.is_empty() {
-            let pointed = all.filter(|at| {
-                let (a, b, _) = snapshot.links[*at];
-                matches!((id(a), id(b)), (Some(a), Some(b)) if lit.has_link(a, b))
+        if !highlights.links.is_empty() {
+            let highlighted = indexes.filter(|index| {
+                let (a, b, _) = snapshot.links[*index];
+                matches!((id_at(a), id_at(b)), (Some(a), Some(b)) if highlights.has_link(a, b))
             });
-            self.lines(scene, pointed, &self.colours.text, 3.0);
+            self.draw_links(scene, highlighted, &self.palette.text, 3.0);
         }
     }
 
-    /// Draws the ways that the followed news took.
-    fn ways(&self, scene: &PictureScene) {
+    /// Draws the routes that the followed news took.
+    fn draw_routes(&self, scene: &PictureScene) {
         let Some(followed) = &scene.followed else {
             return;
         };
         let (context, seats) = (&self.context, &scene.seating.seats);
         context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
-        begin_line(context, &self.colours.people[followed.colour], 1.2);
+        begin_line(context, &self.palette.people[followed.colour], 1.2);
         for (from, to) in followed
             .audience
             .ways()
@@ -139,29 +142,33 @@ impl LinkLayer {
         context.stroke();
     }
 
-    /// Returns the styles for marked links: first for those with a role, which rings leave out, then for faults.
-    fn link_styles(&self) -> [LinkStyle<'_>; 4] {
+    /// Returns the style of the links that the protocol uses, such as those of a mesh.
+    fn role_style(&self) -> LinkStyle<'_> {
+        LinkStyle {
+            colour: &self.palette.up,
+            dash: &[],
+            width: 1.8,
+            applies_to: LinkMark::is_of_use,
+        }
+    }
+
+    /// Returns the styles of slow, held and cut links.
+    fn fault_styles(&self) -> [LinkStyle<'_>; 3] {
         [
             LinkStyle {
-                colour: &self.colours.up,
-                dash: &[],
-                width: 1.8,
-                applies_to: LinkMark::is_of_use,
-            },
-            LinkStyle {
-                colour: &self.colours.frozen,
+                colour: &self.palette.frozen,
                 dash: &[8.0, 3.0],
                 width: 1.6,
                 applies_to: |mark| mark.is_slow() && !mark.is_cut() && !mark.is_held(),
             },
             LinkStyle {
-                colour: &self.colours.frozen,
+                colour: &self.palette.frozen,
                 dash: &[3.0, 3.0],
                 width: 2.0,
                 applies_to: |mark| mark.is_held() && !mark.is_cut(),
             },
             LinkStyle {
-                colour: &self.colours.dead,
+                colour: &self.palette.dead,
                 dash: &[2.0, 6.0],
                 width: 1.6,
                 applies_to: LinkMark::is_cut,
@@ -169,7 +176,8 @@ impl LinkLayer {
         ]
     }
 
-    fn dash(&self, dash: &[f64]) {
+    /// Sets the dash pattern of the next lines.
+    fn set_dash(&self, dash: &[f64]) {
         let dash: js_sys::Array = dash
             .iter()
             .map(|length| wasm_bindgen::JsValue::from_f64(*length))
@@ -178,21 +186,22 @@ impl LinkLayer {
         let _ = self.context.set_line_dash(&dash);
     }
 
-    fn lines(
+    /// Draws the links with these indexes.
+    fn draw_links(
         &self,
         scene: &PictureScene,
-        which: impl Iterator<Item = usize>,
+        link_indexes: impl Iterator<Item = usize>,
         colour: &str,
-        wide: f64,
+        line_width: f64,
     ) {
         let (context, seats) = (&self.context, &scene.seating.seats);
-        begin_line(context, colour, wide);
-        for at in which {
-            let (a, b, _) = scene.snapshot.links[at];
+        begin_line(context, colour, line_width);
+        for index in link_indexes {
+            let (a, b, _) = scene.snapshot.links[index];
             let (Some(from), Some(to)) = (seats.get(a), seats.get(b)) else {
                 continue;
             };
-            if is_seen(from.place, to.place, self.size) {
+            if may_be_visible(from.place, to.place, self.size) {
                 context.move_to(from.place.x, from.place.y);
                 context.line_to(to.place.x, to.place.y);
             }
@@ -202,30 +211,30 @@ impl LinkLayer {
 }
 
 /// Returns whether part of a line may be inside the picture.
-fn is_seen(a: Spot, b: Spot, (width, height): Size) -> bool {
+fn may_be_visible(a: Spot, b: Spot, (width, height): Size) -> bool {
     a.x.max(b.x) >= 0.0 && a.x.min(b.x) <= width && a.y.max(b.y) >= 0.0 && a.y.min(b.y) <= height
 }
 
 /// The canvas of the nodes.
 pub(super) struct NodeLayer {
     context: CanvasRenderingContext2d,
-    colours: Colours,
+    palette: Palette,
     size: Size,
-    stamps: Option<NodeStamps>,
-    /// The scene that is drawn, and the appearance of each node; its other changes do not show here.
+    sprites: Option<NodeSprites>,
+    /// The scene on the canvas, and the appearance of each node in it.
     drawn: Option<(PictureScene, Vec<NodeLook>)>,
 }
 
-/// The stamps for one size of disc.
-struct NodeStamps {
+/// The sprites for one size and colour of disc.
+struct NodeSprites {
     radius: f64,
     fill: Fill,
-    discs: Stamps,
+    discs: SpriteSheet,
     /// The warning sign for a node with faults.
-    sign: Stamps,
+    warning_sign: SpriteSheet,
 }
 
-/// The colour with which the discs fill.
+/// What the filled part of a disc stands for.
 #[derive(Clone, Copy, PartialEq)]
 enum Fill {
     Knowledge,
@@ -244,18 +253,18 @@ impl Fill {
     }
 
     /// Returns the colour of the rim of a disc that is not full.
-    fn rim(self, colours: &Colours) -> &str {
+    fn rim_colour(self, palette: &Palette) -> &str {
         match self {
-            Self::Knowledge | Self::Rumor(_) => &colours.border,
-            Self::RightAnswer => &colours.lost,
+            Self::Knowledge | Self::Rumor(_) => &palette.border,
+            Self::RightAnswer => &palette.lost,
         }
     }
 
-    fn colour(self, colours: &Colours) -> &str {
+    fn colour(self, palette: &Palette) -> &str {
         match self {
-            Self::Knowledge => &colours.accent,
-            Self::Rumor(colour) => &colours.people[colour],
-            Self::RightAnswer => &colours.up,
+            Self::Knowledge => &palette.accent,
+            Self::Rumor(colour) => &palette.people[colour],
+            Self::RightAnswer => &palette.up,
         }
     }
 }
@@ -263,195 +272,229 @@ impl Fill {
 /// A node's appearance.
 #[derive(Clone, Copy, PartialEq)]
 struct NodeLook {
-    stamp: usize,
+    sprite: usize,
     /// Its side of the partition.
     side: Option<u32>,
     /// It has a fault.
     has_fault: bool,
 }
 
-/// Returns the index of a node's stamp: a filling disc if it is up, a square if it is frozen, a cross if it is dead.
-fn stamp(node: &NodeView, shade: Shade) -> usize {
+/// Returns the index of a node's sprite. First come the discs of nodes that are up, one for each level; then the squares of frozen nodes;
+/// last the cross of dead ones.
+fn sprite_index(node: &NodeView, shade: Shade) -> usize {
     // Rounded down, so that a disc is full only if the node knows everything.
-    let share = node.knows as usize * LEVELS / node.of.max(1) as usize;
+    let share = node.knows as usize * FILL_LEVELS / node.of.max(1) as usize;
     let level = shade.is_filled().map_or(
-        share.clamp(usize::from(node.knows > 0), LEVELS),
-        |is_filled| usize::from(is_filled) * LEVELS,
+        share.clamp(usize::from(node.knows > 0), FILL_LEVELS),
+        |is_filled| usize::from(is_filled) * FILL_LEVELS,
     );
     match node.status {
         Status::Up => level,
-        Status::Frozen => LEVELS + 1 + level,
-        Status::Dead => 2 * (LEVELS + 1),
+        Status::Frozen => FILL_LEVELS + 1 + level,
+        Status::Dead => 2 * (FILL_LEVELS + 1),
     }
 }
 
 impl NodeLayer {
     pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
         Some(Self {
-            context: context_of(canvas, size)?,
-            colours: Colours::of(canvas)?,
+            context: scaled_context(canvas, size)?,
+            palette: Palette::of(canvas)?,
             size,
-            stamps: None,
+            sprites: None,
             drawn: None,
         })
     }
 
     /// Redraws the nodes if their appearance has changed.
     pub(super) fn draw(&mut self, scene: &PictureScene) {
-        let (snapshot, seating, lit) = (&scene.snapshot, &scene.seating, &scene.lit);
+        let (snapshot, seating, highlights) = (&scene.snapshot, &scene.seating, &scene.highlights);
         let selected = scene.selected;
         let nodes = &snapshot.nodes;
-        let look = |(at, node): (usize, &Rc<NodeView>)| NodeLook {
-            stamp: stamp(
+        let look = |(index, node): (usize, &Rc<NodeView>)| NodeLook {
+            sprite: sprite_index(
                 node,
-                Shade::of(scene.followed.as_deref(), &scene.verdicts, at),
+                Shade::of(scene.followed.as_deref(), &scene.verdicts, index),
             ),
-            side: snapshot.sides.get(at).copied(),
+            side: snapshot.sides.get(index).copied(),
             has_fault: !node.health.signs.is_empty(),
         };
         let looks: Vec<NodeLook> = nodes.iter().enumerate().map(look).collect();
-        let before = self.drawn.replace((scene.clone(), looks.clone()));
-        let is_drawn = before.is_some_and(|(drawn, looked)| {
-            looked == looks
+        let previous = self.drawn.replace((scene.clone(), looks.clone()));
+        let is_up_to_date = previous.is_some_and(|(drawn, previous_looks)| {
+            previous_looks == looks
                 && Fill::of(&drawn) == Fill::of(scene)
                 && Rc::ptr_eq(&drawn.seating, seating)
                 && drawn.selected == selected
-                && drawn.lit.nodes == lit.nodes
+                && drawn.highlights.nodes == highlights.nodes
         });
-        if is_drawn {
+        if is_up_to_date {
             return;
         }
         let radius = seating.disc();
-        self.make_stamps(radius, Fill::of(scene));
-        self.context.clear_rect(0.0, 0.0, self.size.0, self.size.1);
-        if let Some(NodeStamps { discs, sign, .. }) = &self.stamps {
-            let seen = || looks.iter().zip(&seating.seats);
-            for (look, Seat { place, .. }) in seen() {
-                discs.print(&self.context, look.stamp, place.x, place.y, 1.0);
+        self.update_sprites(radius, Fill::of(scene));
+        let (width, height) = self.size;
+        self.context.clear_rect(0.0, 0.0, width, height);
+        if let Some(NodeSprites {
+            discs,
+            warning_sign,
+            ..
+        }) = &self.sprites
+        {
+            let placed_looks = || looks.iter().zip(&seating.seats);
+            for (look, Seat { place, .. }) in placed_looks() {
+                discs.draw(&self.context, look.sprite, place.x, place.y, 1.0);
             }
             // After all discs, so that none covers a sign.
-            for (_, Seat { place, .. }) in seen().filter(|(look, _)| look.has_fault) {
-                let beside = radius * 0.95;
-                sign.print(&self.context, 0, place.x - beside, place.y - beside, 1.0);
+            for (_, Seat { place, .. }) in placed_looks().filter(|(look, _)| look.has_fault) {
+                let offset = radius * 0.95;
+                warning_sign.draw(&self.context, 0, place.x - offset, place.y - offset, 1.0);
             }
         }
         for (look, seat) in looks.iter().zip(&seating.seats) {
             if let Some(side) = look.side {
-                let colour = &self.colours.people[side as usize % COLOURS];
-                self.ring(seat.place, radius * AROUND + 1.0, colour, 2.0);
+                let colour = &self.palette.people[side as usize % COLOURS];
+                self.draw_ring(seat.place, radius * RING_SCALE + 1.0, colour, 2.0);
             }
         }
         for (node, seat) in nodes.iter().zip(&seating.seats) {
-            if lit.has_node(node.id) {
-                self.ring(seat.place, radius * AROUND + 4.0, &self.colours.text, 1.6);
+            if highlights.has_node(node.id) {
+                self.draw_ring(
+                    seat.place,
+                    radius * RING_SCALE + 4.0,
+                    &self.palette.text,
+                    1.6,
+                );
             }
             if selected == Some(node.id) {
-                self.ring(seat.place, radius * AROUND + 1.5, &self.colours.accent, 3.0);
+                self.draw_ring(
+                    seat.place,
+                    radius * RING_SCALE + 1.5,
+                    &self.palette.accent,
+                    3.0,
+                );
             }
         }
     }
 
-    fn ring(&self, at: Spot, radius: f64, colour: &str, wide: f64) {
-        ring(&self.context, (at.x, at.y), radius, colour, wide);
+    fn draw_ring(&self, centre: Spot, radius: f64, colour: &str, line_width: f64) {
+        draw_ring(
+            &self.context,
+            (centre.x, centre.y),
+            radius,
+            colour,
+            line_width,
+        );
     }
 
-    fn make_stamps(&mut self, radius: f64, fill: Fill) {
+    /// Draws the sprites, unless they already have this radius and fill.
+    fn update_sprites(&mut self, radius: f64, fill: Fill) {
         if self
-            .stamps
+            .sprites
             .as_ref()
-            .is_some_and(|it| (it.radius, it.fill) == (radius, fill))
+            .is_some_and(|sprites| (sprites.radius, sprites.fill) == (radius, fill))
         {
             return;
         }
-        let colours = &self.colours;
-        let (count, reach) = (2 * (LEVELS + 1) + 1, radius * AROUND + 1.0);
-        let wide = (radius * 0.5).clamp(1.4, 4.0);
-        let discs = Stamps::new(count, reach, |context, at| {
-            let level = at % (LEVELS + 1);
-            match at / (LEVELS + 1) {
-                0 => filling(context, colours, fill, radius, level),
-                1 => square(context, colours, radius, level),
-                _ => cross(context, (0.0, 0.0), radius * 0.85, &colours.dead, wide),
+        let palette = &self.palette;
+        let (count, sprite_radius) = (2 * (FILL_LEVELS + 1) + 1, radius * RING_SCALE + 1.0);
+        let line_width = (radius * 0.5).clamp(1.4, 4.0);
+        let discs = SpriteSheet::new(count, sprite_radius, |context, index| {
+            let level = index % (FILL_LEVELS + 1);
+            match index / (FILL_LEVELS + 1) {
+                0 => draw_disc(context, palette, fill, radius, level),
+                1 => draw_square(context, palette, radius, level),
+                _ => draw_cross(
+                    context,
+                    (0.0, 0.0),
+                    radius * 0.85,
+                    &palette.dead,
+                    line_width,
+                ),
             }
         });
-        let half = (radius * 0.55).clamp(SIGN_LEAST, SIGN_MOST);
-        let sign = Stamps::new(1, half + 2.0, |context, _| warning(context, colours, half));
-        self.stamps = discs.zip(sign).map(|(discs, sign)| NodeStamps {
-            radius,
-            fill,
-            discs,
-            sign,
+        let sign_radius = (radius * 0.55).clamp(SIGN_RADIUS_MIN_PX, SIGN_RADIUS_MAX_PX);
+        let warning_sign = SpriteSheet::new(1, sign_radius + 2.0, |context, _| {
+            draw_warning_sign(context, palette, sign_radius)
         });
+        self.sprites = discs
+            .zip(warning_sign)
+            .map(|(discs, warning_sign)| NodeSprites {
+                radius,
+                fill,
+                discs,
+                warning_sign,
+            });
     }
 }
 
 /// Draws a disc that is partly filled, clockwise from the top.
-fn filling(
+fn draw_disc(
     context: &CanvasRenderingContext2d,
-    colours: &Colours,
+    palette: &Palette,
     fill: Fill,
     radius: f64,
     level: usize,
 ) {
-    context.set_fill_style_str(&colours.bg);
+    context.set_fill_style_str(&palette.background);
     context.begin_path();
-    circle(context, 0.0, 0.0, radius);
+    add_circle(context, 0.0, 0.0, radius);
     context.fill();
     if level > 0 {
         let top = -std::f64::consts::FRAC_PI_2;
-        let turn = std::f64::consts::TAU * level as f64 / LEVELS as f64;
-        context.set_fill_style_str(fill.colour(colours));
+        let angle = std::f64::consts::TAU * level as f64 / FILL_LEVELS as f64;
+        context.set_fill_style_str(fill.colour(palette));
         context.begin_path();
         context.move_to(0.0, 0.0);
         // This fails only for a negative radius.
-        let _ = context.arc(0.0, 0.0, radius, top, top + turn);
+        let _ = context.arc(0.0, 0.0, radius, top, top + angle);
         context.close_path();
         context.fill();
     }
-    let wide = (radius * 0.18).clamp(0.8, 1.6);
-    ring(
-        context,
-        (0.0, 0.0),
-        radius,
-        if level == LEVELS {
-            fill.colour(colours)
-        } else {
-            fill.rim(colours)
-        },
-        wide,
-    );
+    let line_width = (radius * 0.18).clamp(0.8, 1.6);
+    let rim_colour = if level == FILL_LEVELS {
+        fill.colour(palette)
+    } else {
+        fill.rim_colour(palette)
+    };
+    draw_ring(context, (0.0, 0.0), radius, rim_colour, line_width);
 }
 
 /// Draws a square that is filled from below.
-fn square(context: &CanvasRenderingContext2d, colours: &Colours, radius: f64, level: usize) {
-    let half = radius * 0.95;
-    let high = 2.0 * half * level as f64 / LEVELS as f64;
-    context.set_fill_style_str(&colours.bg);
-    context.fill_rect(-half, -half, 2.0 * half, 2.0 * half);
-    context.set_fill_style_str(&colours.frozen);
-    context.fill_rect(-half, half - high, 2.0 * half, high);
-    context.set_stroke_style_str(&colours.frozen);
+fn draw_square(context: &CanvasRenderingContext2d, palette: &Palette, radius: f64, level: usize) {
+    let half_side = radius * 0.95;
+    let filled_height = 2.0 * half_side * level as f64 / FILL_LEVELS as f64;
+    context.set_fill_style_str(&palette.background);
+    context.fill_rect(-half_side, -half_side, 2.0 * half_side, 2.0 * half_side);
+    context.set_fill_style_str(&palette.frozen);
+    context.fill_rect(
+        -half_side,
+        half_side - filled_height,
+        2.0 * half_side,
+        filled_height,
+    );
+    context.set_stroke_style_str(&palette.frozen);
     context.set_line_width((radius * 0.25).clamp(1.0, 2.0));
-    context.stroke_rect(-half, -half, 2.0 * half, 2.0 * half);
+    context.stroke_rect(-half_side, -half_side, 2.0 * half_side, 2.0 * half_side);
 }
 
 /// Draws a warning triangle, with an exclamation mark if it is large enough.
-fn warning(context: &CanvasRenderingContext2d, colours: &Colours, half: f64) {
+fn draw_warning_sign(context: &CanvasRenderingContext2d, palette: &Palette, radius: f64) {
     context.begin_path();
-    context.move_to(0.0, -half);
-    context.line_to(half, half * 0.8);
-    context.line_to(-half, half * 0.8);
+    context.move_to(0.0, -radius);
+    context.line_to(radius, radius * 0.8);
+    context.line_to(-radius, radius * 0.8);
     context.close_path();
     // A rim sets it off from the disc below.
-    context.set_stroke_style_str(&colours.bg);
+    context.set_stroke_style_str(&palette.background);
     context.set_line_width(2.0);
     context.stroke();
-    context.set_fill_style_str(&colours.lost);
+    context.set_fill_style_str(&palette.lost);
     context.fill();
-    if half >= MARK_FROM {
-        let wide = half * 0.24;
-        context.set_fill_style_str(&colours.bg);
-        context.fill_rect(-wide / 2.0, -half * 0.4, wide, half * 0.65);
-        context.fill_rect(-wide / 2.0, half * 0.42, wide, wide);
+    if radius >= EXCLAMATION_RADIUS_MIN_PX {
+        let mark_width = radius * 0.24;
+        context.set_fill_style_str(&palette.background);
+        context.fill_rect(-mark_width / 2.0, -radius * 0.4, mark_width, radius * 0.65);
+        context.fill_rect(-mark_width / 2.0, radius * 0.42, mark_width, mark_width);
     }
 }

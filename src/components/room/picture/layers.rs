@@ -6,80 +6,82 @@ use std::rc::Rc;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use web_sys::HtmlCanvasElement;
 
-use super::brush::Brush;
 use super::large::{LinkLayer, NodeLayer};
+use super::message_layer::MessageLayer;
 use super::scene::PictureScene;
 use crate::display::animation::{Animation, Subscription};
 use crate::display::geometry::Size;
 use crate::display::snapshot::Frame;
 
-/// The canvases. Clones share their state.
+/// The layers of a picture. Clones share their state.
 #[derive(Clone, Default)]
 pub(super) struct Layers(Rc<RefCell<LayerState>>);
 
 #[derive(Default)]
 struct LayerState {
-    brush: Option<Brush>,
+    messages: Option<MessageLayer>,
     links: Option<LinkLayer>,
     nodes: Option<NodeLayer>,
-    /// The canvases and sizes that the layers belong to.
-    made_for: Option<Canvases>,
+    /// The inputs for which the layers were made.
+    config: Option<LayerConfig>,
     /// The current scene; kept because messages move between two renderings.
     scene: Option<PictureScene>,
     /// The source of the frames, which has their titles.
-    moving: Animation,
+    animation: Animation,
     /// The frame whose messages are on the canvas.
-    drawn: Option<Rc<Frame>>,
+    drawn_frame: Option<Rc<Frame>>,
     /// The scheduled redraw of nodes and links.
-    next: Option<AnimationFrame>,
+    scheduled_redraw: Option<AnimationFrame>,
 }
 
-/// The inputs that require new layers.
+/// The canvas elements of a picture; a small room has only that of the messages.
+pub(super) struct Canvases {
+    pub links: Option<HtmlCanvasElement>,
+    pub nodes: Option<HtmlCanvasElement>,
+    pub messages: Option<HtmlCanvasElement>,
+}
+
+/// The inputs whose change requires new layers.
 #[derive(Clone, Copy, PartialEq)]
-struct Canvases {
+struct LayerConfig {
     size: Size,
     is_dark: bool,
     is_large: bool,
-    /// Other messages have a paler colour then.
+    /// News is followed; other messages then have a paler colour.
     is_following: bool,
 }
 
 impl Layers {
     /// Draws the messages of every frame until the returned value is dropped.
     #[must_use]
-    pub(super) fn watch(&self, moving: &Animation) -> Subscription {
-        self.0.borrow_mut().moving = moving.clone();
+    pub(super) fn subscribe(&self, animation: &Animation) -> Subscription {
+        self.0.borrow_mut().animation = animation.clone();
         let layers = self.clone();
-        moving.watch(move |frame| layers.0.borrow_mut().draw_messages(frame))
+        animation.watch(move |frame| layers.0.borrow_mut().draw_messages(frame))
     }
 
     /// Switches to another scene: its canvases, links, nodes and messages.
-    pub(super) fn show(
-        &self,
-        scene: PictureScene,
-        frame: &Rc<Frame>,
-        canvases: [Option<HtmlCanvasElement>; 3],
-    ) {
-        let mut inner = self.0.borrow_mut();
-        let is_new = inner.renew_layers(&scene, canvases);
-        let old = inner.scene.replace(scene);
-        let scene = inner.scene.as_ref();
-        let moved = !matches!((&old, scene), (Some(old), Some(new)) if Rc::ptr_eq(&old.seating, &new.seating));
-        let looks_same =
-            matches!((&old, scene), (Some(old), Some(new)) if new.has_messages_of(old));
-        if is_new || !looks_same {
-            inner.drawn = None;
+    pub(super) fn set_scene(&self, scene: PictureScene, frame: &Rc<Frame>, canvases: Canvases) {
+        let mut state = self.0.borrow_mut();
+        let has_new_layers = state.renew_layers(&scene, canvases);
+        let old = state.scene.replace(scene);
+        let scene = state.scene.as_ref();
+        let have_nodes_moved = !matches!((&old, scene), (Some(old), Some(new)) if Rc::ptr_eq(&old.seating, &new.seating));
+        let messages_look_same =
+            matches!((&old, scene), (Some(old), Some(new)) if new.draws_messages_like(old));
+        if has_new_layers || !messages_look_same {
+            state.drawn_frame = None;
         }
-        inner.draw_messages(frame);
-        if is_new || moved {
-            inner.draw_room();
-        } else if inner.next.is_none() {
+        state.draw_messages(frame);
+        if has_new_layers || have_nodes_moved {
+            state.draw_room();
+        } else if state.scheduled_redraw.is_none() {
             // Updating the nodes took enough time in this frame; they are drawn in the next.
             let layers = self.clone();
-            inner.next = Some(request_animation_frame(move |_| {
-                let mut inner = layers.0.borrow_mut();
-                inner.next = None;
-                inner.draw_room();
+            state.scheduled_redraw = Some(request_animation_frame(move |_| {
+                let mut state = layers.0.borrow_mut();
+                state.scheduled_redraw = None;
+                state.draw_room();
             }));
         }
     }
@@ -90,20 +92,24 @@ impl LayerState {
     fn renew_layers(
         &mut self,
         scene: &PictureScene,
-        [links, nodes, messages]: [Option<HtmlCanvasElement>; 3],
+        Canvases {
+            links,
+            nodes,
+            messages,
+        }: Canvases,
     ) -> bool {
         let size = scene.size;
-        let made_for = Canvases {
+        let config = LayerConfig {
             size,
             is_dark: scene.is_dark,
             is_large: scene.is_large,
             is_following: scene.followed.is_some(),
         };
-        if self.made_for == Some(made_for) {
+        if self.config == Some(config) {
             return false;
         }
-        self.made_for = Some(made_for);
-        self.brush = messages.and_then(|canvas| Brush::new(&canvas, size));
+        self.config = Some(config);
+        self.messages = messages.and_then(|canvas| MessageLayer::new(&canvas, size));
         self.links = links.and_then(|canvas| LinkLayer::new(&canvas, size));
         self.nodes = nodes.and_then(|canvas| NodeLayer::new(&canvas, size));
         true
@@ -112,12 +118,12 @@ impl LayerState {
     /// Draws the messages, unless this frame's are already drawn.
     fn draw_messages(&mut self, frame: &Rc<Frame>) {
         let is_drawn = |drawn: &Rc<Frame>| Rc::ptr_eq(drawn, frame);
-        if self.drawn.as_ref().is_some_and(is_drawn) {
+        if self.drawn_frame.as_ref().is_some_and(is_drawn) {
             return;
         }
-        if let (Some(brush), Some(scene)) = (&mut self.brush, &self.scene) {
-            brush.draw(&frame.dots, &self.moving.titles(), scene);
-            self.drawn = Some(Rc::clone(frame));
+        if let (Some(layer), Some(scene)) = (&mut self.messages, &self.scene) {
+            layer.draw(&frame.dots, &self.animation.titles(), scene);
+            self.drawn_frame = Some(Rc::clone(frame));
         }
     }
 

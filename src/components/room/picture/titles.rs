@@ -2,74 +2,76 @@
 
 use web_sys::CanvasRenderingContext2d as Context;
 
-use super::path::begin_line;
+use super::canvas::begin_line;
 use crate::display::geometry::{Size, Spot, away_from_line, px};
 use crate::display::snapshot::titles::Titles;
 
 /// The height of a label and the size of its letters, in CSS pixels at the default text size.
-const HEIGHT: f64 = 20.0;
-const LETTERS: f64 = 11.5;
+const LABEL_HEIGHT_PX: f64 = 20.0;
+const FONT_SIZE_PX: f64 = 11.5;
 /// The area of the picture that each label needs, in square CSS pixels at the default text size.
-const AREA: f64 = 7_000.0;
+const AREA_PER_LABEL: f64 = 7_000.0;
 
 /// Returns whether a picture has room for these titles.
-pub(super) fn have_room(titles: &Titles, (width, height): Size, text: f64) -> bool {
-    !titles.is_empty() && titles.len() as f64 * AREA * text * text <= width * height
+pub(super) fn titles_fit(titles: &Titles, (width, height): Size, text_scale: f64) -> bool {
+    !titles.is_empty()
+        && titles.len() as f64 * AREA_PER_LABEL * text_scale * text_scale <= width * height
 }
 
 /// The label of a message.
 pub(super) struct Label<'a> {
     title: &'a str,
-    centre: (f64, f64),
+    centre: Spot,
     /// Its size relative to the default.
     scale: f64,
     width: f64,
 }
 
 impl<'a> Label<'a> {
-    pub(super) fn new(title: &'a str, centre: (f64, f64), scale: f64) -> Self {
+    pub(super) fn new(title: &'a str, centre: Spot, scale: f64) -> Self {
         // An estimate is enough, because wider letters are squeezed.
-        let wide = |letter: char| match letter {
+        let letter_width = |letter: char| match letter {
             'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' => 0.36,
             'm' | 'w' | 'M' | 'W' | '\u{2000}'.. => 0.95,
             _ => 0.64,
         };
-        let letters: f64 = title.chars().map(wide).sum();
+        let text_width: f64 = title.chars().map(letter_width).sum();
         Self {
             title,
             centre,
             scale,
-            width: (letters * LETTERS + HEIGHT * 0.7).max(HEIGHT) * scale,
+            width: (text_width * FONT_SIZE_PX + LABEL_HEIGHT_PX * 0.7).max(LABEL_HEIGHT_PX) * scale,
         }
     }
 
     pub(super) fn overlaps(&self, other: &Self) -> bool {
-        (self.centre.0 - other.centre.0).abs() * 2.0 < self.width + other.width
-            && (self.centre.1 - other.centre.1).abs() * 2.0 < HEIGHT * (self.scale + other.scale)
+        (self.centre.x - other.centre.x).abs() * 2.0 < self.width + other.width
+            && (self.centre.y - other.centre.y).abs() * 2.0
+                < LABEL_HEIGHT_PX * (self.scale + other.scale)
     }
 
     /// Returns whether it covers a part of a disc.
     pub(super) fn covers(&self, disc: Spot, radius: f64) -> bool {
-        let ((x, y), half) = (self.centre, HEIGHT * self.scale / 2.0);
-        let reach = self.width / 2.0 - half;
-        let middle = (Spot::at(x - reach, y), Spot::at(x + reach, y));
-        away_from_line(disc, middle) < radius + half
+        let (Spot { x, y }, half_height) = (self.centre, LABEL_HEIGHT_PX * self.scale / 2.0);
+        let half_length = self.width / 2.0 - half_height;
+        let axis = (Spot::at(x - half_length, y), Spot::at(x + half_length, y));
+        away_from_line(disc, axis) < radius + half_height
     }
 
-    /// Draws it in a colour, with letters in the colour of the ground.
-    pub(super) fn draw(&self, context: &Context, colour: &str, ground: &str, font: &str) {
-        let ((x, y), height) = (self.centre, HEIGHT * self.scale);
-        let half = (self.width - height) / 2.0;
+    /// Draws it in a colour, with letters in the colour of the background.
+    pub(super) fn draw(&self, context: &Context, colour: &str, background: &str, font: &str) {
+        let (Spot { x, y }, height) = (self.centre, LABEL_HEIGHT_PX * self.scale);
+        let half_length = (self.width - height) / 2.0;
         context.save();
         context.set_line_cap("round");
         begin_line(context, colour, height);
-        context.move_to(x - half, y);
-        context.line_to(x + half, y);
+        context.move_to(x - half_length, y);
+        context.line_to(x + half_length, y);
         context.stroke();
-        context.set_font(&format!("600 {}px {font}", px(LETTERS * self.scale)));
+        context.set_font(&format!("600 {}px {font}", px(FONT_SIZE_PX * self.scale)));
         context.set_text_align("center");
         context.set_text_baseline("middle");
-        context.set_fill_style_str(ground);
+        context.set_fill_style_str(background);
         // This fails only for a width that is not a number.
         let _ = context.fill_text_with_max_width(self.title, x, y + 0.5, self.width - height * 0.5);
         context.restore();

@@ -11,7 +11,7 @@ use crate::page::action::Action;
 use crate::page::drawing::Tool;
 
 /// Returns the icon of a tool.
-fn sign(tool: Tool) -> &'static str {
+fn tool_icon(tool: Tool) -> &'static str {
     match tool {
         Tool::Select => lucide::MOUSE_POINTER,
         Tool::Cut => lucide::SCISSORS,
@@ -24,64 +24,81 @@ fn sign(tool: Tool) -> &'static str {
 pub(super) struct ToolCallbacks {
     /// Chooses a tool.
     pub on_tool: Callback<Tool>,
-    /// Zooms by this factor around the centre; 0 shows the whole picture.
-    pub on_zoom: Callback<f64>,
+    /// Zooms around the centre.
+    pub on_zoom: Callback<Zoom>,
 }
 
-/// The zoom factor of a button or a key.
-pub(super) const ZOOM_STEP: f64 = 1.5;
+/// What a zoom button or key does.
+#[derive(Clone, Copy)]
+pub(super) enum Zoom {
+    In,
+    Out,
+    /// Shows the whole picture.
+    Fit,
+}
 
-/// The tools above the picture.
-pub(super) fn tools(
+/// The menu above the picture. Without a `chosen_layout` the picture picks the `current_layout` itself; that is `None` while the nodes
+/// sit in rings.
+pub(super) fn tools_menu(
     dispatch: &Callback<Action>,
     callbacks: &ToolCallbacks,
-    (layout, shown): (Option<Layout>, Option<Layout>),
+    chosen_layout: Option<Layout>,
+    current_layout: Option<Layout>,
     tool: Tool,
-    lens: Viewport,
+    viewport: Viewport,
 ) -> Html {
-    let automatic = shown.map_or("Auto", Layout::label);
-    let automatic = match layout {
-        None => format!("Auto: {}", automatic.to_lowercase()).into(),
+    let current_label = current_layout.map_or("Auto", Layout::label);
+    let automatic = match chosen_layout {
+        None => format!("Auto: {}", current_label.to_lowercase()).into(),
         Some(_) => "Auto".into(),
     };
     let labels = Layout::ALL.map(|layout| layout.label().into());
     let options = std::iter::once(automatic).chain(labels).collect();
-    let chosen = layout.map_or(0, |layout| index_of(Layout::ALL, layout) + 1);
-    let on_choice =
-        dispatch.reform(|at: usize| Action::Layout(at.checked_sub(1).map(|at| Layout::ALL[at])));
-    let buttons = Tool::ALL.map(|other| {
-        let onclick = callbacks.on_tool.reform(move |_: MouseEvent| other);
+    let selected_index = chosen_layout.map_or(0, |layout| index_of(Layout::ALL, layout) + 1);
+    let on_choice = dispatch.reform(|index: usize| {
+        Action::Layout(index.checked_sub(1).map(|index| Layout::ALL[index]))
+    });
+    let buttons = Tool::ALL.map(|option| {
+        let onclick = callbacks.on_tool.reform(move |_: MouseEvent| option);
         html! {
             <button
-                key={other.label()}
+                key={option.label()}
                 type="button"
                 class="tool"
-                title={other.help()}
-                aria-pressed={(other == tool).to_string()}
+                title={option.help()}
+                aria-pressed={(option == tool).to_string()}
                 {onclick}
             >
-                { icon(sign(other)) }
-                { other.label() }
+                { icon(tool_icon(option)) }
+                { option.label() }
             </button>
         }
     });
-    let zoom = |label: &'static str,
-                title: &'static str,
-                path: &'static str,
-                by: f64,
-                can: bool| {
-        let onclick = callbacks.on_zoom.reform(move |_: MouseEvent| by);
+    let zoom_button = |label: &'static str,
+                       title: &'static str,
+                       icon_path: &'static str,
+                       zoom: Zoom,
+                       is_enabled: bool| {
+        let onclick = callbacks.on_zoom.reform(move |_: MouseEvent| zoom);
         html! {
-            <button type="button" class="sign" data-stays="" {title} aria-label={label} disabled={!can} {onclick}>
-                { icon(path) }
+            <button
+                type="button"
+                class="sign"
+                data-stays=""
+                {title}
+                aria-label={label}
+                disabled={!is_enabled}
+                {onclick}
+            >
+                { icon(icon_path) }
             </button>
         }
     };
-    let is_whole = lens == Viewport::default();
+    let is_unzoomed = viewport == Viewport::default();
     // The button shows that a drawing tool is on: clicks on nodes then have another effect.
     let is_drawing = tool != Tool::Select;
     let face = if is_drawing {
-        html! { <>{ icon(sign(tool)) }{ tool.label() }</> }
+        html! { <>{ icon(tool_icon(tool)) }{ tool.label() }</> }
     } else {
         html! { { "Picture" } }
     };
@@ -92,12 +109,12 @@ pub(super) fn tools(
             {face}
         >
             <div class="tool-list" role="group" aria-label="Tool">{ for buttons }</div>
-            { choice("layout", "field layout-choice", "Layout", options, chosen, on_choice) }
+            { choice("layout", "field layout-choice", "Layout", options, selected_index, on_choice) }
             <div class="tool-row" role="group" aria-label="Zoom">
-                { zoom("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, 1.0 / ZOOM_STEP, !is_whole) }
-                { zoom("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, 0.0, !is_whole) }
-                { zoom("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow \
-                    keys", lucide::PLUS, ZOOM_STEP, lens.zoom < ZOOM_MAX) }
+                { zoom_button("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, Zoom::Out, !is_unzoomed) }
+                { zoom_button("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, Zoom::Fit, !is_unzoomed) }
+                { zoom_button("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow \
+                    keys", lucide::PLUS, Zoom::In, viewport.zoom < ZOOM_MAX) }
             </div>
         </Popover>
     }

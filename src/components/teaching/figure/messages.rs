@@ -4,166 +4,265 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{book_below, tag, tag_size};
+use super::{book_offset, tag, tag_size};
 use crate::display::animation::Animation;
 use crate::display::geometry::{Size, Spot, distance, put_place, px, segment};
 use crate::display::layout::figure::{Placing, Way};
 use crate::display::snapshot::Dot;
+use crate::display::snapshot::titles::Titles;
 use crate::page::lesson::figure::{Figure, MESSAGES, message_class};
 use crate::protocol::PacketMark;
 
-/// The way of each line by its ends, in order.
+/// The curve of each link, with the indexes of its two people; sorted by those.
 pub(super) type Ways = Vec<((usize, usize), Way)>;
 
 /// The most messages that have tails and titles.
-const FEW: usize = 60;
+const DETAILED_MAX: usize = 60;
+/// The length of a message's tail, relative to the font size.
+const TAIL_LENGTH_EM: f64 = 2.2;
 /// The most messages with the same title: the others are plain marks.
-const SAME_MAX: usize = 4;
+const SAME_TITLE_MAX: usize = 4;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct MessagesProps {
     pub figure: Rc<Figure>,
     pub placing: Rc<Placing>,
     pub ways: Rc<Ways>,
-    pub moving: Option<Animation>,
+    pub animation: Option<Animation>,
     pub is_still: bool,
 }
 
+/// The messages: a shape for each, and tails and titles while they are few.
 #[component]
 pub(super) fn Messages(props: &MessagesProps) -> Html {
     let redraw = use_force_update();
-    use_effect_with(props.moving.clone(), move |moving| {
-        let moving = moving.as_ref();
-        let subscription = moving.map(|moving| moving.watch(move |_| redraw.force_update()));
+    use_effect_with(props.animation.clone(), move |animation| {
+        let animation = animation.as_ref();
+        let subscription =
+            animation.map(|animation| animation.watch(move |_| redraw.force_update()));
         move || drop(subscription)
     });
-    let (figure, placing, font) = (&props.figure, &props.placing, props.placing.font);
-    let moving = props.moving.clone().unwrap_or_default();
-    let (frame, titles) = (moving.frame(), moving.titles());
-    let is_traced = |dot: &Dot| figure.traces.iter().any(|it| it.0.number == dot.number);
-    let live = frame.dots.iter();
-    let live = live.filter(|dot| figure.shows(dot) && !is_traced(dot));
-    let title = |dot: &Dot| titles.iter().find(|it| it.0 == dot.number);
-    let live = live.map(|dot| (dot, title(dot).map(|it| &*it.1)));
-    let traces = figure.traces.iter().map(|it| (&it.0, Some(&*it.1)));
-    let all: Vec<(&Dot, Option<&str>)> = traces.chain(live).collect();
-    let are_few = all.len() <= FEW;
-    let radius = font * if are_few { 0.36 } else { 0.22 };
-    let (mut marks, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
-    let (mut tags, mut taken) = (Vec::new(), books(figure, placing));
-    let mut written: Vec<&str> = Vec::new();
-    for (dot, title) in all {
-        let (spot, behind) = position(props, dot);
+    let (figure, placing, font_size) = (&props.figure, &props.placing, props.placing.font);
+    let animation = props.animation.clone().unwrap_or_default();
+    let (frame, titles) = (animation.frame(), animation.titles());
+    let messages = titled_messages(figure, &frame.dots, &titles);
+    let is_detailed = messages.len() <= DETAILED_MAX;
+    let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
+    let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
+    let mut title_tags = TitleTags::new(figure, placing);
+    for (dot, title) in messages {
+        let track = Track::of(props, dot);
+        let position = track.position();
+        if is_detailed {
+            let tail_end = track.behind(TAIL_LENGTH_EM * font_size);
+            tails += &segment((tail_end.x, tail_end.y), (position.x, position.y));
+            if let Some(title) = title {
+                title_tags.add_if_room(title, dot, &track, radius);
+            }
+        }
         let class = message_class(dot);
-        if are_few {
-            tails += &segment(
-                (behind(2.2 * font).x, behind(2.2 * font).y),
-                (spot.x, spot.y),
-            );
-        }
-        // The title of a lost message stands before its cross.
-        let is_rare = |title: &&str| written.iter().filter(|it| *it == title).count() < SAME_MAX;
-        let titled = title.filter(|_| are_few).filter(is_rare).map(|title| {
-            let size = tag_size(title, font);
-            let level = (behind(font).x - spot.x).abs() / font;
-            let back = (size.1 + (size.0 - size.1) * level) / 2.0 + radius * 1.5;
-            (title, if dot.is_lost { behind(back) } else { spot }, size)
-        });
-        let titled = titled.filter(|&(_, centre, size)| {
-            let overlaps = |(other, its): &(Spot, Size)| {
-                (other.x - centre.x).abs() * 2.0 < its.0 + size.0
-                    && (other.y - centre.y).abs() * 2.0 < its.1 + size.1
-            };
-            let covers = |at| placing.touches(at, centre, size);
-            !taken.iter().any(overlaps) && !(0..placing.sizes.len()).any(covers)
-        });
-        if let Some((title, centre, size)) = titled {
-            let is_news = dot.mark == PacketMark::News;
-            let class = if is_news {
-                "figure-news"
-            } else {
-                "figure-note"
-            };
-            tags.push(tag(class, title, centre, font));
-            taken.push((centre, size));
-            written.push(title);
-        }
-        if let Some(kind) = MESSAGES.iter().position(|kind| kind.0 == class) {
-            append_mark(&mut marks[kind], dot, spot, radius);
+        if let Some(kind) = MESSAGES
+            .iter()
+            .position(|(kind_class, _)| *kind_class == class)
+        {
+            append_mark(&mut paths_by_kind[kind], dot, position, radius);
         }
     }
-    let marks = MESSAGES.iter().zip(marks);
+    let paths = MESSAGES.iter().zip(paths_by_kind);
     html! {
         <g class="figure-messages">
             <path class="figure-tails" d={tails} />
-            { for marks.map(|((class, _), d)| html! { <path class={*class} {d} /> }) }
-            { for tags }
+            { for paths.map(|((class, _), path)| html! { <path class={*class} d={path} /> }) }
+            { for title_tags.tags }
         </g>
     }
 }
 
-/// Returns the centres and sizes of the notes below people.
-fn books(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
+/// Returns the messages to draw, each with its title if it has one: first those that the figure keeps, then those in flight.
+fn titled_messages<'a>(
+    figure: &'a Figure,
+    dots: &'a [Dot],
+    titles: &'a Titles,
+) -> Vec<(&'a Dot, Option<&'a str>)> {
+    let is_kept = |dot: &Dot| {
+        figure
+            .traces
+            .iter()
+            .any(|(kept, _)| kept.number == dot.number)
+    };
+    let title_of = |dot: &Dot| {
+        titles
+            .iter()
+            .find(|(number, _)| *number == dot.number)
+            .map(|(_, title)| &**title)
+    };
+    let kept = figure
+        .traces
+        .iter()
+        .map(|(dot, title)| (dot, Some(&**title)));
+    let in_flight = dots.iter().filter(|dot| figure.shows(dot) && !is_kept(dot));
+    kept.chain(in_flight.map(|dot| (dot, title_of(dot))))
+        .collect()
+}
+
+/// The titles of messages that have found room in the picture.
+struct TitleTags<'a> {
+    placing: &'a Placing,
+    tags: Vec<Html>,
+    titles: Vec<&'a str>,
+    /// The centres and sizes of these tags, and of those below people.
+    occupied: Vec<(Spot, Size)>,
+}
+
+impl<'a> TitleTags<'a> {
+    fn new(figure: &Figure, placing: &'a Placing) -> Self {
+        Self {
+            placing,
+            tags: Vec::new(),
+            titles: Vec::new(),
+            occupied: book_tags(figure, placing),
+        }
+    }
+
+    /// Adds the title of a message with this radius, unless it is there often enough, or would cover a person or another tag.
+    fn add_if_room(&mut self, title: &'a str, dot: &Dot, track: &Track, radius: f64) {
+        if self
+            .titles
+            .iter()
+            .filter(|earlier| **earlier == title)
+            .count()
+            >= SAME_TITLE_MAX
+        {
+            return;
+        }
+        let font_size = self.placing.font;
+        let size @ (width, height) = tag_size(title, font_size);
+        // The title of a lost message stands before its cross.
+        let centre = if dot.is_lost {
+            let horizontal_share =
+                (track.behind(font_size).x - track.position().x).abs() / font_size;
+            track.behind((height + (width - height) * horizontal_share) / 2.0 + radius * 1.5)
+        } else {
+            track.position()
+        };
+        let overlaps = |&(other_centre, (other_width, other_height)): &(Spot, Size)| {
+            (other_centre.x - centre.x).abs() * 2.0 < other_width + width
+                && (other_centre.y - centre.y).abs() * 2.0 < other_height + height
+        };
+        let covers_person = |index| self.placing.touches(index, centre, size);
+        if self.occupied.iter().any(overlaps) || (0..self.placing.sizes.len()).any(covers_person) {
+            return;
+        }
+        let class = if dot.mark == PacketMark::News {
+            "figure-news"
+        } else {
+            "figure-note"
+        };
+        self.tags.push(tag(class, title, centre, font_size));
+        self.occupied.push((centre, size));
+        self.titles.push(title);
+    }
+}
+
+/// Returns the centres and sizes of the book tags below people.
+fn book_tags(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
     let people = figure.people.iter().enumerate();
-    let notes = people.filter_map(|(at, person)| {
+    let tags = people.filter_map(|(index, person)| {
         let book = person.book.as_ref().filter(|_| placing.has_notes)?;
-        let (spot, below) = (placing.spot(at), book_below(placing, at));
+        let (spot, offset) = (placing.spot(index), book_offset(placing, index));
         Some((
-            Spot::at(spot.x, spot.y + below),
+            Spot::at(spot.x, spot.y + offset),
             tag_size(book, placing.font),
         ))
     });
-    notes.collect()
+    tags.collect()
 }
 
-/// Returns the position of a message, which a wall stops, and a function for the positions so many pixels behind it.
-fn position(props: &MessagesProps, dot: &Dot) -> (Spot, impl Fn(f64) -> Spot + use<>) {
-    let (placing, ends) = (&props.placing, (dot.from.min(dot.to), dot.from.max(dot.to)));
-    let mut way = placing.straight(dot.from, dot.to);
-    if let Ok(line) = props.ways.binary_search_by_key(&ends, |it| it.0) {
-        way.via = props.ways[line].1.via;
+/// The curve that a message follows, and how far it has come.
+struct Track {
+    way: Way,
+    /// The distance between the curve's ends, in CSS pixels.
+    length: f64,
+    /// The fraction of the curve at which it leaves its sender.
+    start: f64,
+    /// The fraction of the curve at which the message is.
+    progress: f64,
+}
+
+impl Track {
+    /// Returns the track of a message. A wall stops it.
+    fn of(props: &MessagesProps, dot: &Dot) -> Self {
+        /// The progress at which messages that do not move are drawn.
+        const STILL_PROGRESS: f64 = 0.4;
+        /// The distance from a wall at which a message stops, relative to the font size.
+        const WALL_GAP_EM: f64 = 1.3;
+        let (placing, ends) = (&props.placing, (dot.from.min(dot.to), dot.from.max(dot.to)));
+        let mut way = placing.straight(dot.from, dot.to);
+        if let Ok(index) = props
+            .ways
+            .binary_search_by_key(&ends, |(link_ends, _)| *link_ends)
+        {
+            let (_, link_way) = props.ways[index];
+            way.via = link_way.via;
+        }
+        let length = distance(way.from, way.to).max(1.0);
+        let (start, end) = placing.open_part(way, (dot.from, dot.to));
+        let flight_progress = if props.is_still && !dot.is_lost {
+            STILL_PROGRESS
+        } else {
+            dot.progress
+        };
+        let unhindered = start + (end - start) * flight_progress;
+        let wall = placing
+            .seating
+            .wall_between(way.from, way.to)
+            .filter(|_| props.figure.has_walls);
+        let progress = match wall.map(|wall| wall - WALL_GAP_EM * placing.font / length) {
+            Some(stop) if dot.is_lost => stop,
+            Some(stop) => stop.min(unhindered),
+            None => unhindered,
+        };
+        Self {
+            way,
+            length,
+            start,
+            progress,
+        }
     }
-    let length = distance(way.from, way.to).max(1.0);
-    let (start, end) = placing.open_part(way, (dot.from, dot.to));
-    let progress = if props.is_still && !dot.is_lost {
-        0.4
-    } else {
-        dot.progress
-    };
-    let share = start + (end - start) * progress;
-    let wall = placing.seating.wall_between(way.from, way.to);
-    let wall = wall.filter(|_| props.figure.has_walls);
-    let share = match wall.map(|wall| wall - 1.3 * placing.font / length) {
-        Some(wall) if dot.is_lost => wall,
-        Some(wall) => wall.min(share),
-        None => share,
-    };
-    let behind = move |pixels: f64| way.at((share - pixels / length).max(start.min(share)));
-    (way.at(share), behind)
+
+    fn position(&self) -> Spot {
+        self.way.at(self.progress)
+    }
+
+    /// Returns the point this far behind the message, but not behind its sender's edge.
+    fn behind(&self, distance_px: f64) -> Spot {
+        self.way
+            .at((self.progress - distance_px / self.length).max(self.start.min(self.progress)))
+    }
 }
 
 /// Appends the shape of a message to a path.
 fn append_mark(path: &mut String, dot: &Dot, Spot { x, y }: Spot, radius: f64) {
-    let mut corners = |corners: [(f64, f64); 4], letters: &str| {
-        for ((dx, dy), letter) in corners.into_iter().zip(letters.chars()) {
-            put_place(path, letter, (x + dx * radius, y + dy * radius));
+    let mut append_points = |points: [(f64, f64); 4], commands: &str| {
+        for ((dx, dy), command) in points.into_iter().zip(commands.chars()) {
+            put_place(path, command, (x + dx * radius, y + dy * radius));
         }
     };
     match dot.mark {
         _ if dot.is_lost => {
-            return corners([(-1.0, -1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0)], "MLML");
+            return append_points([(-1.0, -1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0)], "MLML");
         }
         PacketMark::Question => {
-            corners([(-0.9, -0.9), (0.9, -0.9), (0.9, 0.9), (-0.9, 0.9)], "MLLL");
+            append_points([(-0.9, -0.9), (0.9, -0.9), (0.9, 0.9), (-0.9, 0.9)], "MLLL");
         }
-        PacketMark::Answer => corners(
+        PacketMark::Answer => append_points(
             [(0.0, -1.25), (1.25, 0.0), (0.0, 1.25), (-1.25, 0.0)],
             "MLLL",
         ),
         PacketMark::News => {
             put_place(path, 'M', (x - radius, y));
-            let (r, across) = (px(radius), px(2.0 * radius));
-            *path += &format!("a{r} {r} 0 1 0 {across} 0a{r} {r} 0 1 0 -{across} 0");
+            let (r, diameter) = (px(radius), px(2.0 * radius));
+            *path += &format!("a{r} {r} 0 1 0 {diameter} 0a{r} {r} 0 1 0 -{diameter} 0");
         }
     }
     path.push('z');

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::case::CaseDiagram;
-use super::task::{task_text, with_code};
+use super::task::{task_text, with_code_spans};
 use crate::base::english::{capital, counted};
 use crate::components::widgets::controls::{button, choice, press, small};
 use crate::components::widgets::toolbar::Toolbar;
@@ -11,15 +11,17 @@ use crate::experiments::bugs::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::bug_hunt::{Answer, Case, Ending, HuntView, Progress};
 
-const ABOUT: &str = "Tries the protocol in many small rooms with faults. A run that fails is made as small as possible, and explained.";
+const DESCRIPTION: &str = "Tries the protocol in many small rooms with faults. A run that fails is made as small as \
+    possible, and explained.";
 const PUZZLE_DONE: &str = "The search finds no bug now. You have finished the last step.";
 
-fn act(action: BugAction) -> Action {
+fn bug_action(action: BugAction) -> Action {
     Action::Write(WriteAction::Bugs(action))
 }
 
 /// What the search is for.
-pub(super) enum Heading<'a> {
+pub(super) enum SearchPurpose<'a> {
+    /// The user has asked for it.
     Plain,
     /// The optional step of the built-in exercise.
     Puzzle,
@@ -27,24 +29,29 @@ pub(super) enum Heading<'a> {
     LastStep(&'a str),
 }
 
-/// The search for a bug in the editor's code, in the place of the task. The diagram is on the stage.
+/// The search for a bug in the editor's code, in place of the task. The diagram is on the stage.
 pub(super) fn script_hunt(
     dispatch: &Callback<Action>,
     view: &HuntView,
-    heading: &Heading<'_>,
+    purpose: &SearchPurpose<'_>,
 ) -> Html {
-    let task = |task| if view.has_passed() { PUZZLE_DONE } else { task };
-    let (step, title, text, back) = match *heading {
-        Heading::Plain => ("", "Find a bug", ABOUT, act(BugAction::Close)),
-        Heading::Puzzle => (
+    let task_or_done = |task| if view.has_passed() { PUZZLE_DONE } else { task };
+    let (step, title, text, back_action) = match *purpose {
+        SearchPurpose::Plain => ("", "Find a bug", DESCRIPTION, bug_action(BugAction::Close)),
+        SearchPurpose::Puzzle => (
             "Step 6, optional",
             PUZZLE_TITLE,
-            task(PUZZLE_TASK),
+            task_or_done(PUZZLE_TASK),
             Action::Write(WriteAction::Drafts(DraftsAction::Puzzle(false))),
         ),
-        Heading::LastStep(text) => ("Last step", "Find a bug", task(text), act(BugAction::Close)),
+        SearchPurpose::LastStep(text) => (
+            "Last step",
+            "Find a bug",
+            task_or_done(text),
+            bug_action(BugAction::Close),
+        ),
     };
-    let is_failing = view.case.as_ref().is_some_and(|it| it.mended.is_none());
+    let is_failing = view.case.as_ref().is_some_and(|case| case.mended.is_none());
     // The task names the button above the editor.
     let is_primary = !view.is_untried();
     let can_replay = view.case.is_some() && (is_failing || view.is_stale);
@@ -53,11 +60,11 @@ pub(super) fn script_hunt(
             <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
                 // The result needs the space.
                 { task_text(step, title, if view.case.is_some() { "" } else { text }) }
-                { result(dispatch, view) }
-                { faults(dispatch, view) }
+                { search_result(dispatch, view) }
+                { fault_checkboxes(dispatch, view) }
             </div>
             <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
-                { button(dispatch, "quiet", "Back", back) }
+                { button(dispatch, "quiet", "Back", back_action) }
                 <span />
                 { search_button(dispatch, view, "Search", is_primary && !can_replay) }
                 if can_replay && view.progress.is_none() {
@@ -66,7 +73,7 @@ pub(super) fn script_hunt(
                         class="primary"
                         data-place="search"
                         title="The same case, with the code that is now in the editor"
-                        onclick={press(dispatch, act(BugAction::Again))}
+                        onclick={press(dispatch, bug_action(BugAction::Again))}
                     >
                         { "Run the case again" }
                     </button>
@@ -81,21 +88,23 @@ pub(crate) fn built_in_hunt(
     dispatch: &Callback<Action>,
     view: &HuntView,
     protocols: Vec<AttrValue>,
-    chosen: usize,
+    selected_index: usize,
 ) -> Html {
-    let on_choice = dispatch.reform(|at| act(BugAction::Protocol(at)));
+    let on_choice = dispatch.reform(|index| bug_action(BugAction::Protocol(index)));
     html! {
         <div class="built-in-hunt">
-            { small("about", ABOUT) }
+            { small("about", DESCRIPTION) }
             <div class="hunt-form">
-                { choice("hunted", "field", "Protocol", protocols, chosen, on_choice) }
-                { faults(dispatch, view) }
+                { choice("hunted", "field", "Protocol", protocols, selected_index, on_choice) }
+                { fault_checkboxes(dispatch, view) }
                 { search_button(dispatch, view, "Find a bug", true) }
             </div>
             <div class="hunt-result">
                 <div>
-                    { result(dispatch, view) }
-                    if view.case.is_some() { { button(dispatch, "", "Open in the playground", act(BugAction::Open)) } }
+                    { search_result(dispatch, view) }
+                    if view.case.is_some() {
+                        { button(dispatch, "", "Open in the playground", bug_action(BugAction::Open)) }
+                    }
                 </div>
                 if let Some(case) = &view.case {
                     <CaseDiagram
@@ -112,6 +121,7 @@ pub(crate) fn built_in_hunt(
     }
 }
 
+/// The button that starts the search, or stops it while it runs.
 fn search_button(
     dispatch: &Callback<Action>,
     view: &HuntView,
@@ -124,28 +134,34 @@ fn search_button(
         None => (label, BugAction::Search),
     };
     let class = (is_primary && view.progress.is_none()).then_some("primary");
-    html! { <button type="button" {class} data-place="search" onclick={press(dispatch, act(action))}>{ label }</button> }
+    html! {
+        <button type="button" {class} data-place="search" onclick={press(dispatch, bug_action(action))}>
+            { label }
+        </button>
+    }
 }
 
-fn faults(dispatch: &Callback<Action>, view: &HuntView) -> Html {
-    let kinds = Faults::NAMES.map(|name| {
-        let onchange = dispatch.reform(move |_| act(BugAction::Fault(name)));
+/// A checkbox for each kind of fault that the search may use.
+fn fault_checkboxes(dispatch: &Callback<Action>, view: &HuntView) -> Html {
+    let checkboxes = Faults::NAMES.map(|name| {
+        let onchange = dispatch.reform(move |_| bug_action(BugAction::Fault(name)));
         html! { <label><input type="checkbox" checked={view.faults.has(name)} {onchange} />{ capital(name) }</label> }
     });
-    html! { <fieldset class="fault-kinds"><legend>{ "Faults to survive" }</legend>{ for kinds }</fieldset> }
+    html! { <fieldset class="fault-kinds"><legend>{ "Faults to survive" }</legend>{ for checkboxes }</fieldset> }
 }
 
-fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
+/// The progress of the search, and its answer or the case that it has found.
+fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
     html! {
         <>
-            if let Some(Progress { doing, runs }) = &view.progress {
+            if let Some(Progress { doing: activity, runs }) = &view.progress {
                 <div class="hunt-progress">
                     <progress
                         aria-label="Search"
-                        value={runs.map(|it| it.done.to_string())}
-                        max={runs.map(|it| it.planned.to_string())}
+                        value={runs.map(|runs| runs.done.to_string())}
+                        max={runs.map(|runs| runs.planned.to_string())}
                     />
-                    <p>{ doing }</p>
+                    <p>{ activity }</p>
                 </div>
             }
             <div
@@ -161,27 +177,28 @@ fn result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
                     </div>
                 }
                 if let (Some(case), None) = (&view.case, &view.progress) {
-                    { found(dispatch, view, case) }
+                    { case_report(dispatch, view, case) }
                 }
             </div>
         </>
     }
 }
 
-fn found(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
-    let sentences = case.sentences().enumerate().map(|(at, (sentence, _))| {
-        let current = (Some(at) == view.current).then_some("step");
+/// A failing case as numbered sentences, or the news that it works now.
+fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Html {
+    let sentences = case.sentences().enumerate().map(|(index, (sentence, _))| {
+        let aria_current = (Some(index) == view.current).then_some("step");
         html! {
             <li>
                 <button
                     type="button"
                     class="quiet"
-                    aria-current={current}
-                    onclick={press(dispatch, act(BugAction::Sentence(at)))}
+                    aria-current={aria_current}
+                    onclick={press(dispatch, bug_action(BugAction::Sentence(index)))}
                 >
-                    <span class="order">{ at + 1 }</span>
+                    <span class="order">{ index + 1 }</span>
                     { " " }
-                    <span>{ with_code(sentence) }</span>
+                    <span>{ with_code_spans(sentence) }</span>
                 </button>
             </li>
         }

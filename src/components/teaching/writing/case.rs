@@ -17,11 +17,14 @@ use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, WriteAction};
 use crate::page::writing::bug_hunt::Case;
 
-/// The height of the row of numbers and of the time axis, in CSS pixels.
-const NUMBERS_PX: f64 = 34.0;
-const TIMES_PX: f64 = 22.0;
-/// The least and the greatest height of a lane, in CSS pixels.
-const LANE_PX: (f64, f64) = (24.0, 140.0);
+/// The height of the row of numbers, in CSS pixels.
+const NUMBERS_HEIGHT_PX: f64 = 34.0;
+/// The height of the time axis, and the baseline of its labels from its top.
+const AXIS_HEIGHT_PX: f64 = 22.0;
+const AXIS_BASELINE_PX: f64 = 15.0;
+/// The smallest and the largest height of a lane, in CSS pixels.
+const LANE_MIN_PX: f64 = 24.0;
+const LANE_MAX_PX: f64 = 140.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CaseDiagramProps {
@@ -32,66 +35,23 @@ pub(crate) struct CaseDiagramProps {
     /// The index of the sentence that the cursor has reached.
     pub(crate) current: Option<usize>,
     pub(crate) selected: Option<NodeId>,
-    /// Whether its nodes are those of the room.
+    /// Its nodes are those of the room, so a click on a name selects one.
     pub(crate) can_select: bool,
 }
 
-#[component]
-pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
-    let (dispatch, case, lanes) = (&props.dispatch, &props.case, &props.case.lanes);
-    let (room, scroll) = (use_node_ref(), use_node_ref());
-    let ((width, _), (_, height)) = (use_size(&room), use_size(&scroll));
-    let lane = (height - NUMBERS_PX - TIMES_PX) / lanes.lanes.len().max(1) as f64;
-    let plan = Plan {
-        width: (width - APART_PX).max(1.0),
-        lane: lane.floor().clamp(LANE_PX.0, LANE_PX.1),
-    };
-    let bottom = plan.height(lanes);
-    let x = |at| (lanes.x(at) * plan.across()).clamp(0.0, plan.width);
-    let mut drawn = plan.shapes(lanes, None);
-    drawn.extend(plan.times(lanes, bottom + 15.0));
-    let now = x(props.now);
-    drawn.push(Shape::line("lane-now", (now, -6.0), (now, bottom)));
-    let mut ports = lanes
-        .lanes
-        .iter()
-        .map(|lane| lane.id.and_then(NodeId::port));
-    if let Some(lane) = ports.position(|port| port == Some(case.bug.port))
-        && case.mended.is_none()
-    {
-        let middle = (x(case.bug.at), (lane as f64 + 0.5) * plan.lane);
-        drawn.push(Shape::circle("lane-event", middle, 7.0));
-    }
-    let times: Vec<SimTime> = case.sentences().map(|(_, time)| time).collect();
-    let places = spread(times.iter().map(|time| x(*time)).collect(), plan.width);
-    let numbers = times
-        .iter()
-        .zip(places)
-        .enumerate()
-        .map(|(at, (time, place))| {
-            let onclick = press(
-                dispatch,
-                Action::Write(WriteAction::Bugs(BugAction::Sentence(at))),
-            );
-            html! {
-                <g class={classes!("order", (Some(at) == props.current).then_some("current"))} {onclick}>
-                    <path d={format!("M{} -14L{} -4V{}", px(place), px(x(*time)), px(bottom))} />
-                    <circle cx={px(place)} cy="-22" r="9.5" />
-                    <text x={px(place)} y="-18">{ at + 1 }</text>
-                </g>
-            }
-        });
-    let names = lanes.lanes.iter().map(|lane| {
+/// The names beside the lanes, as buttons if their nodes can be selected.
+fn lane_names(props: &CaseDiagramProps, lane_height: f64) -> Html {
+    let names = props.case.lanes.lanes.iter().map(|lane| {
         let colour = lane.id.and_then(NodeId::port).map(own_colour);
         let name = html! { <span class={classes!("who", colour.map(colour_class))}>{ &*lane.name }</span> };
         html! {
-            <li style={format!("height: {}px", px(plan.lane))}>
+            <li style={format!("height: {}px", px(lane_height))}>
                 if props.can_select {
                     <button
                         type="button"
                         class="quiet small"
                         aria-pressed={(lane.id == props.selected).to_string()}
-                        onclick={press(dispatch, Action::Select(lane.id))}
+                        onclick={press(&props.dispatch, Action::Select(lane.id))}
                     >
                         { name }
                     </button>
@@ -101,38 +61,88 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
             </li>
         }
     });
-    let key = [
+    html! { <ol style={format!("padding-top: {}px", px(NUMBERS_HEIGHT_PX))}>{ for names }</ol> }
+}
+
+/// The diagram. A click on a number goes to its sentence.
+#[component]
+pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
+    let (dispatch, case, lanes) = (&props.dispatch, &props.case, &props.case.lanes);
+    let (container, scroll_area) = (use_node_ref(), use_node_ref());
+    let ((width, _), (_, height)) = (use_size(&container), use_size(&scroll_area));
+    let lane_height =
+        (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
+    let plan = Plan {
+        width: (width - APART_PX).max(1.0),
+        lane: lane_height.floor().clamp(LANE_MIN_PX, LANE_MAX_PX),
+    };
+    let bottom = plan.height(lanes);
+    let x_of = |time| (lanes.x(time) * plan.across()).clamp(0.0, plan.width);
+    let mut diagram_shapes = plan.shapes(lanes, None);
+    diagram_shapes.extend(plan.times(lanes, bottom + AXIS_BASELINE_PX));
+    let now_x = x_of(props.now);
+    diagram_shapes.push(Shape::line("lane-now", (now_x, -6.0), (now_x, bottom)));
+    let mut ports = lanes
+        .lanes
+        .iter()
+        .map(|lane| lane.id.and_then(NodeId::port));
+    if let Some(lane_index) = ports.position(|port| port == Some(case.bug.port))
+        && case.mended.is_none()
+    {
+        let bug_position = (x_of(case.bug.at), (lane_index as f64 + 0.5) * plan.lane);
+        diagram_shapes.push(Shape::circle("lane-event", bug_position, 7.0));
+    }
+    let times: Vec<SimTime> = case.sentences().map(|(_, time)| time).collect();
+    let number_xs = spread(times.iter().map(|time| x_of(*time)).collect(), plan.width);
+    let numbers = times
+        .iter()
+        .zip(number_xs)
+        .enumerate()
+        .map(|(index, (time, number_x))| {
+            let onclick = press(
+                dispatch,
+                Action::Write(WriteAction::Bugs(BugAction::Sentence(index))),
+            );
+            html! {
+                <g class={classes!("order", (Some(index) == props.current).then_some("current"))} {onclick}>
+                    <path d={format!("M{} -14L{} -4V{}", px(number_x), px(x_of(*time)), px(bottom))} />
+                    <circle cx={px(number_x)} cy="-22" r="9.5" />
+                    <text x={px(number_x)} y="-18">{ index + 1 }</text>
+                </g>
+            }
+        });
+    let legend = [
         (MessageOutcome::News, "news"),
         (MessageOutcome::Repeat, "repeat"),
         (MessageOutcome::Other, "other message"),
         (MessageOutcome::Lost, "lost"),
         (MessageOutcome::InFlight, "in flight"),
     ];
-    let key = key
+    let legend = legend
         .into_iter()
-        .filter(|(fate, _)| lanes.lines.iter().any(|line| line.fate == *fate))
-        .map(|(fate, meaning)| html! { <span class={classes!("lane-key", fate.name())}>{ meaning }</span> });
+        .filter(|(outcome, _)| lanes.lines.iter().any(|line| line.fate == *outcome))
+        .map(|(outcome, meaning)| html! { <span class={classes!("lane-key", outcome.name())}>{ meaning }</span> });
     html! {
         <div class="case-diagram">
-            <div class="case-scroll" ref={scroll}>
-                <ol style={format!("padding-top: {}px", px(NUMBERS_PX))}>{ for names }</ol>
-                <div ref={room}>
+            <div class="case-scroll" ref={scroll_area}>
+                { lane_names(props, plan.lane) }
+                <div ref={container}>
                     if width > 0.0 {
                         <svg
                             width={px(width)}
-                            height={px(bottom + NUMBERS_PX + TIMES_PX)}
+                            height={px(bottom + NUMBERS_HEIGHT_PX + AXIS_HEIGHT_PX)}
                             role="img"
                             aria-label="Space-time diagram of the case. The numbered sentences say the same in words."
                         >
-                            <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_PX))}>
+                            <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
                                 <g>{ for numbers }</g>
-                                { shapes(&drawn) }
+                                { shapes(&diagram_shapes) }
                             </g>
                         </svg>
                     }
                 </div>
             </div>
-            <p class="case-key" aria-hidden="true">{ for key }</p>
+            <p class="case-key" aria-hidden="true">{ for legend }</p>
         </div>
     }
 }

@@ -13,56 +13,66 @@ const RIGHT: f64 = 248.0;
 const TOP: f64 = 22.0;
 const BOTTOM: f64 = 102.0;
 
+/// The chart: the goal is a rectangle at the origin, and the solution is a dot.
 pub(super) fn cost_chart(chart: &CostChart) -> Html {
-    let (messages, seconds) = (chart.messages as f64, chart.deadline.as_secs_f64());
-    let [across, up] = chart.reach().map(|goals| goals as f64);
-    let x = |count: f64| LEFT + (RIGHT - LEFT) * count / (across * messages);
-    let y = |time: f64| BOTTOM - (BOTTOM - TOP) * time / (up * seconds);
+    let (goal_messages, goal_seconds) = (chart.messages as f64, chart.deadline.as_secs_f64());
+    let [messages_factor, time_factor] = chart.reach().map(|multiple| multiple as f64);
+    let (messages_max, seconds_max) = (messages_factor * goal_messages, time_factor * goal_seconds);
+    let x_of = |messages: f64| LEFT + (RIGHT - LEFT) * messages / messages_max;
+    let y_of = |seconds: f64| BOTTOM - (BOTTOM - TOP) * seconds / seconds_max;
     let point = chart
         .cost
         .map(|cost| (cost.messages as f64, cost.slowest.as_secs_f64()));
-    let yours = point.map_or(String::new(), |(count, time)| {
-        format!("yours: {count}, {time:.1} s")
+    let dot_label = point.map_or(String::new(), |(messages, seconds)| {
+        format!("yours: {messages}, {seconds:.1} s")
     });
-    let dot = point.map(|(count, time)| {
+    let dot = point.map(|(messages, seconds)| {
         // The label stays inside the plot.
-        let (anchor, gap) = if count > across * messages / 2.0 {
+        let (anchor, gap) = if messages > messages_max / 2.0 {
             ("end", -8.0)
         } else {
             ("start", 8.0)
         };
         html! {
             <g class={classes!("yours", chart.is_met().then_some("met"))}>
-                <circle cx={px(x(count))} cy={px(y(time))} r="5" />
+                <circle cx={px(x_of(messages))} cy={px(y_of(seconds))} r="5" />
                 <text
-                    x={px(x(count) + gap)}
-                    y={px((y(time) - 3.0).clamp(TOP + 6.0, BOTTOM - 16.0))}
+                    x={px(x_of(messages) + gap)}
+                    y={px((y_of(seconds) - 3.0).clamp(TOP + 6.0, BOTTOM - 16.0))}
                     text-anchor={anchor}
                 >
-                    { &yours }
+                    { &dot_label }
                 </text>
             </g>
         }
     });
-    let count_tick = |count: f64| {
-        html! { <text x={px(x(count))} y={px(BOTTOM + 13.0)} text-anchor="middle">{ count }</text> }
+    let messages_tick = |messages: f64| {
+        html! { <text x={px(x_of(messages))} y={px(BOTTOM + 13.0)} text-anchor="middle">{ messages }</text> }
     };
-    let time_tick = |time: f64| {
-        html! { <text x={px(LEFT - 4.0)} y={px(y(time) + 4.0)} text-anchor="end">{ format!("{time} s") }</text> }
+    let time_tick = |seconds: f64| {
+        html! {
+            <text x={px(LEFT - 4.0)} y={px(y_of(seconds) + 4.0)} text-anchor="end">{ format!("{seconds} s") }</text>
+        }
     };
     html! {
         <svg
             class="cost-chart"
             viewBox={format!("0 0 {WIDTH} {HEIGHT}")}
             role="img"
-            aria-label={format!("The goal: fewer than {messages} messages for each request, and at most {seconds} s. {yours}")}
+            aria-label={format!("The goal: fewer than {goal_messages} messages for each request, and at most \
+                {goal_seconds} s. {dot_label}")}
         >
             <text y="11">{ "time until all know" }</text>
-            <rect x={px(LEFT)} y={px(y(seconds))} width={px(x(messages) - LEFT)} height={px(BOTTOM - y(seconds))} />
+            <rect
+                x={px(LEFT)}
+                y={px(y_of(goal_seconds))}
+                width={px(x_of(goal_messages) - LEFT)}
+                height={px(BOTTOM - y_of(goal_seconds))}
+            />
             <text class="goal" x={px(LEFT + 4.0)} y={px(BOTTOM - 3.0)}>{ "goal" }</text>
             <path d={format!("M{LEFT} {TOP}V{BOTTOM}H{RIGHT}")} />
-            { for [messages, across * messages].map(count_tick) }
-            { for [seconds, up * seconds].map(time_tick) }
+            { for [goal_messages, messages_max].map(messages_tick) }
+            { for [goal_seconds, seconds_max].map(time_tick) }
             <text x={px(WIDTH)} y={px(HEIGHT - 3.0)} text-anchor="end">{ "messages for each request" }</text>
             { for dot }
         </svg>

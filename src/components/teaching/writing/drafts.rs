@@ -1,4 +1,4 @@
-//! The menu of exercises, the list of drafts with its menu, and what is wrong with saving them.
+//! The menu of exercises, the list of drafts with its menu, and warnings about saving them.
 
 use yew::prelude::*;
 
@@ -10,37 +10,42 @@ use crate::page::writing::assignment::Assignment;
 use crate::page::writing::drafts::DraftsView;
 use crate::protocol::script::EXAMPLES;
 
-fn act(action: DraftsAction) -> Action {
+fn drafts_action(action: DraftsAction) -> Action {
     Action::Write(WriteAction::Drafts(action))
 }
 
 /// The choice between the exercise, the challenges and free writing. A teacher's exercise is in it while it is open.
-pub(super) fn assignment_menu(dispatch: &Callback<Action>, open: &Assignment) -> Html {
+pub(super) fn assignment_menu(dispatch: &Callback<Action>, current: &Assignment) -> Html {
     let menu = Assignment::menu();
-    let chosen = menu.iter().position(|entry| entry == open);
+    let selected_index = menu.iter().position(|entry| entry == current);
     let labels = menu
         .iter()
-        .chain(chosen.is_none().then_some(open))
+        .chain(selected_index.is_none().then_some(current))
         .map(|entry| entry.label().into())
         .collect();
-    let on_choice = dispatch.reform(|at| act(DraftsAction::Assignment(at)));
+    let on_choice = dispatch.reform(|index| drafts_action(DraftsAction::Assignment(index)));
     choice(
         "assignment",
         "field assignments",
         "What to write",
         labels,
-        chosen.unwrap_or(menu.len()),
+        selected_index.unwrap_or(menu.len()),
         on_choice,
     )
 }
 
 /// The list of drafts, and the menu of files and examples.
 pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
-    let ask = |request| press(dispatch, act(request));
-    let on_choice = dispatch.reform(|at| act(DraftsAction::Choose(at)));
+    let on_click = |action| press(dispatch, drafts_action(action));
+    let on_choice = dispatch.reform(|index| drafts_action(DraftsAction::Choose(index)));
     let names = view.names.iter().cloned().map(AttrValue::from).collect();
-    let examples = EXAMPLES.iter().enumerate().map(|(at, (name, _))| {
-        button(dispatch, "", *name, Action::Write(WriteAction::Example(at)))
+    let examples = EXAMPLES.iter().enumerate().map(|(index, (name, _))| {
+        button(
+            dispatch,
+            "",
+            *name,
+            Action::Write(WriteAction::Example(index)),
+        )
     });
     html! {
         <>
@@ -51,7 +56,11 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                 title="Files and examples"
                 face={icon(lucide::ELLIPSIS)}
             >
-                <button type="button" title="Save this draft as a .rhai file" onclick={ask(DraftsAction::Download)}>
+                <button
+                    type="button"
+                    title="Save this draft as a .rhai file"
+                    onclick={on_click(DraftsAction::Download)}
+                >
                     { "Download" }
                 </button>
                 { button(dispatch, "", "Open…", Action::AskForFile) }
@@ -59,7 +68,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     <button
                         type="button"
                         title="Copy a link to this exercise, without your code"
-                        onclick={ask(DraftsAction::CopyLink)}
+                        onclick={on_click(DraftsAction::CopyLink)}
                     >
                         { "Copy link" }
                     </button>
@@ -69,7 +78,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     class="danger"
                     title="Delete this draft"
                     disabled={!view.is_written}
-                    onclick={ask(DraftsAction::Delete)}
+                    onclick={on_click(DraftsAction::Delete)}
                 >
                     { "Delete" }
                 </button>
@@ -89,14 +98,14 @@ fn deletes_unused_storage() -> bool {
         .is_some_and(|vendor| vendor.starts_with("Apple"))
 }
 
-/// What has just happened to the drafts, and how they could be lost.
+/// The notices on what has just happened to the drafts, and how they could be lost.
 pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
-    let download = || {
+    let download_button = || {
         button(
             dispatch,
             "inline",
             "Download this one",
-            act(DraftsAction::Download),
+            drafts_action(DraftsAction::Download),
         )
     };
     html! {
@@ -104,13 +113,15 @@ pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> 
             if let Some(warning) = &view.warning {
                 <p class="unsaved">{ warning }</p>
             } else if view.is_written && deletes_unused_storage() {
-                <p>{ "This browser deletes drafts after seven days without a visit. " }{ download() }</p>
+                <p>{ "This browser deletes drafts after seven days without a visit. " }{ download_button() }</p>
             }
             if let Some(notice) = &view.notice {
                 <p>
                     { notice }
                     { " " }
-                    if view.can_undelete { { button(dispatch, "inline", "Bring it back", act(DraftsAction::Undelete)) } }
+                    if view.can_undelete {
+                        { button(dispatch, "inline", "Bring it back", drafts_action(DraftsAction::Undelete)) }
+                    }
                 </p>
             }
         </div>

@@ -13,13 +13,15 @@ use crate::page::writing::report::ScrollRequest;
 pub(super) struct EditorProps {
     pub(super) dispatch: Callback<Action>,
     pub(super) element: NodeRef,
-    /// The code that was last put into the editor, and how often that has happened. What is typed there is only reported.
-    pub(super) loaded: String,
-    pub(super) loads: u32,
+    /// The code that the app last put into the editor. The editor only reports what is typed after that.
+    pub(super) loaded_code: String,
+    /// The number of times that the app has put code into the editor.
+    pub(super) load_count: u32,
     /// The code, with what was typed.
     pub(super) code: String,
+    /// The marks on the code's lines, in the format of the element's attribute `marks`.
     pub(super) marks: String,
-    pub(super) scroll: ScrollRequest,
+    pub(super) scroll_request: ScrollRequest,
 }
 
 /// Sets an attribute of the editor, which acts on it even if the value is the same.
@@ -30,8 +32,8 @@ fn set_attribute(editor: &NodeRef, name: &str, value: &str) {
     }
 }
 
-/// Scrolls the editor to some lines.
-pub(super) fn reveal(editor: &NodeRef, first: usize, last: usize) {
+/// Scrolls the editor until the lines from `first` to `last` are visible.
+pub(super) fn scroll_to_lines(editor: &NodeRef, first: usize, last: usize) {
     set_attribute(editor, "show", &format!("{first} {last}"));
 }
 
@@ -40,17 +42,17 @@ pub(super) fn reveal(editor: &NodeRef, first: usize, last: usize) {
 pub(super) fn Editor(props: &EditorProps) -> Html {
     let element = &props.element;
     let (editor, code) = (element.clone(), props.code.clone());
-    use_effect_with((props.loaded.clone(), props.loads), move |_| {
+    use_effect_with((props.loaded_code.clone(), props.load_count), move |_| {
         set_attribute(&editor, "text", &code);
     });
     let editor = element.clone();
-    use_effect_with(props.scroll, move |request| {
+    use_effect_with(props.scroll_request, move |request| {
         if request.number > 0 {
-            reveal(&editor, request.first, request.last);
+            scroll_to_lines(&editor, request.first, request.last);
         }
     });
-    let edit = |text| Action::Write(WriteAction::Edit(text));
-    let (editor, on_edit) = (element.clone(), props.dispatch.reform(edit));
+    let edit_action = |text| Action::Write(WriteAction::Edit(text));
+    let (editor, on_edit) = (element.clone(), props.dispatch.reform(edit_action));
     use_effect_with((), move |()| {
         let listener = editor.cast::<Element>().map(|editor| {
             EventListener::new(&editor, "edit", move |event| {
@@ -62,7 +64,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
         });
         move || drop(listener)
     });
-    let oninput = (props.dispatch).reform(move |event: InputEvent| edit(typed(&event)));
+    let oninput = (props.dispatch).reform(move |event: InputEvent| edit_action(typed(&event)));
     html! {
         <code-editor ref={element} marks={props.marks.clone()} label="Your protocol">
             <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.code.clone()} {oninput} />

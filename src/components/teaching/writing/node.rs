@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
 use crate::components::inspector::why::answer;
-use crate::components::question::{RequestButton, answer as answer_to_question};
+use crate::components::question::{RequestButton, card_answer};
 use crate::components::room::card::menu_below;
 use crate::components::room::card::table::BooksTable;
 use crate::components::widgets::controls::{row, small};
@@ -28,46 +28,54 @@ pub(crate) struct NodePanelProps {
     pub(crate) node: Rc<NodeView>,
     /// Its card, which also has the nodes that it has not heard of.
     pub(crate) card: Option<Rc<CardView>>,
+    /// The answer to why the node knows something, or does not, if that was asked.
     pub(crate) answer: Option<Rc<Answer>>,
 }
 
+/// The two contents of the panel.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    Memory,
+    Log,
+}
+
+/// The panel.
 #[component]
 pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let (dispatch, node) = (&props.dispatch, &props.node);
-    let has_log = use_state_eq(|| false);
+    let current_tab = use_state_eq(|| Tab::Memory);
+    let shows_log = *current_tab == Tab::Log;
     let is_unfolded = use_state_eq(|| false);
-    let scroll = use_node_ref();
-    let question = props.answer.as_ref().map(|it| (it.node, it.origin));
-    let (area, show_log) = (scroll.clone(), has_log.setter());
+    let scroll_area = use_node_ref();
+    let question = props
+        .answer
+        .as_ref()
+        .map(|answer| (answer.node, answer.origin));
+    let (scroll_ref, tab_setter) = (scroll_area.clone(), current_tab.setter());
     // The answer is above the table, which may be long.
     use_effect_with(question, move |question| {
-        if let Some(area) = area.cast::<Element>().filter(|_| question.is_some()) {
-            show_log.set(false);
+        if let Some(area) = scroll_ref.cast::<Element>().filter(|_| question.is_some()) {
+            tab_setter.set(Tab::Memory);
             area.set_scroll_top(0);
         }
     });
-    let plain = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
-    let (id, card) = (node.id, props.card.clone().unwrap_or_else(plain));
-    let its_row = card.table.iter().find(|row| row.person.id == id);
-    let colour = its_row.and_then(|row| row.person.colour).map(colour_class);
+    let fallback_card = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
+    let (id, card) = (node.id, props.card.clone().unwrap_or_else(fallback_card));
+    let favourite_row = card.table.iter().find(|row| row.person.id == id);
+    let colour = favourite_row
+        .and_then(|row| row.person.colour)
+        .map(colour_class);
     let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
     let unlisted = card.more_books + card.table.len() - rows.len();
-    // The heading has the port.
-    let variables = node.variables.iter();
-    let variables = variables.filter(|(name, _)| {
-        name != "port" && (card.has_books || name != "books" && name != "seen")
-    });
-    let variables = variables.map(|(name, value)| {
-        row(
-            "",
-            format!("this.{name}"),
-            [("value", value.clone().into())],
-        )
-    });
-    let part = |label: &'static str, is_log: bool| {
-        let is_on = (*has_log == is_log).to_string();
+    let tab_button = |label: &'static str, tab: Tab| {
+        let is_selected = (*current_tab == tab).to_string();
         html! {
-            <button type="button" class="segment" aria-pressed={is_on} onclick={store_on_click(&has_log, is_log)}>
+            <button
+                type="button"
+                class="segment"
+                aria-pressed={is_selected}
+                onclick={store_on_click(&current_tab, tab)}
+            >
                 { label }
             </button>
         }
@@ -81,7 +89,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     <span class="port">{ format!(":{}", node.port) }</span>
                     if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
                 </h2>
-                <div class="views">{ part("Memory", false) }{ part("Log", true) }</div>
+                <div class="views">{ tab_button("Memory", Tab::Memory) }{ tab_button("Log", Tab::Log) }</div>
                 <button
                     type="button"
                     class="quiet wordless"
@@ -92,45 +100,33 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     { icon(lucide::ELLIPSIS) }
                 </button>
             </Toolbar>
-            if let Some(given) = &card.answer {
+            if let Some(node_answer) = &card.answer {
                 <RequestButton {dispatch} name={Rc::clone(&node.name)} />
-                { answer_to_question(given, false) }
+                { card_answer(node_answer, false) }
             }
             <div
                 class="node-scroll"
-                ref={scroll}
+                ref={scroll_area}
                 tabindex="0"
                 role="group"
-                aria-label={if *has_log { "Log, latest first" } else { "Memory" }}
+                aria-label={if shows_log { "Log, latest first" } else { "Memory" }}
             >
-                if *has_log {
+                if shows_log {
                     <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
                     if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
                 } else {
-                    if !node.variables.is_empty() {
-                        <div class="node-variables">
-                            <table class="variables" aria-label={format!("What {} remembers", node.name)}>
-                                <tbody>{ for variables }</tbody>
-                            </table>
-                            <button
-                                type="button"
-                                class="quiet wordless"
-                                title="Long values"
-                                aria-label="Long values"
-                                aria-expanded={is_unfolded.to_string()}
-                                onclick={store_on_click(&is_unfolded, !*is_unfolded)}
-                            >
-                                { icon(lucide::CHEVRON_RIGHT) }
-                            </button>
-                        </div>
-                    }
-                    if let Some(asked) = &props.answer {
-                        { answer(dispatch, asked) }
-                    }
+                    if !node.variables.is_empty() { { variables_table(node, card.has_books, &is_unfolded) } }
+                    if let Some(why_answer) = &props.answer { { answer(dispatch, why_answer) } }
                     if card.has_books {
                         <div class="node-table">
                             <div>
-                                <BooksTable {dispatch} holder={id} name={Rc::clone(&node.name)} {rows} has_why=true />
+                                <BooksTable
+                                    {dispatch}
+                                    holder={id}
+                                    name={Rc::clone(&node.name)}
+                                    {rows}
+                                    has_why_buttons=true
+                                />
                                 if unlisted > 0 { { small("note", format!("and {unlisted} more")) } }
                             </div>
                         </div>
@@ -138,6 +134,39 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                 }
             </div>
         </section>
+    }
+}
+
+/// The variables of a node's script, with a button that unfolds long values. Those for books are left out unless it `has_books`.
+fn variables_table(node: &NodeView, has_books: bool, is_unfolded: &UseStateHandle<bool>) -> Html {
+    // The heading has the port.
+    let variables = node
+        .variables
+        .iter()
+        .filter(|(name, _)| name != "port" && (has_books || name != "books" && name != "seen"));
+    let rows = variables.map(|(name, value)| {
+        row(
+            "",
+            format!("this.{name}"),
+            [("value", value.clone().into())],
+        )
+    });
+    html! {
+        <div class="node-variables">
+            <table class="variables" aria-label={format!("What {} remembers", node.name)}>
+                <tbody>{ for rows }</tbody>
+            </table>
+            <button
+                type="button"
+                class="quiet wordless"
+                title="Long values"
+                aria-label="Long values"
+                aria-expanded={is_unfolded.to_string()}
+                onclick={store_on_click(is_unfolded, !**is_unfolded)}
+            >
+                { icon(lucide::CHEVRON_RIGHT) }
+            </button>
+        </div>
     }
 }
 

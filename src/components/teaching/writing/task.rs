@@ -11,15 +11,18 @@ use crate::page::writing::WritingView;
 use crate::page::writing::assignment::FREE_TITLE;
 use crate::page::writing::report::{Report, Row};
 
-/// Writes the words between backquotes as code, if these come in pairs.
-pub(super) fn with_code(text: &str) -> Html {
+/// The text with the words between backquotes as code, if the backquotes come in pairs.
+pub(super) fn with_code_spans(text: &str) -> Html {
     if text.matches('`').count() % 2 == 1 {
         return html! { { text } };
     }
-    let parts = text.split('`').enumerate().map(|(at, part)| match at % 2 {
-        0 => html! { { part } },
-        _ => html! { <code>{ part }</code> },
-    });
+    let parts = text
+        .split('`')
+        .enumerate()
+        .map(|(index, part)| match index % 2 {
+            0 => html! { { part } },
+            _ => html! { <code>{ part }</code> },
+        });
     html! { <>{ for parts }</> }
 }
 
@@ -31,12 +34,12 @@ pub(super) fn task_text(step: &str, title: &str, text: &str) -> Html {
                 if !step.is_empty() { <small>{ step }</small> }
                 { title }
             </h2>
-            <p class="task-text">{ with_code(text) }</p>
+            <p class="task-text">{ with_code_spans(text) }</p>
         </>
     }
 }
 
-/// What stands in the place of a step if there is no exercise.
+/// The text in place of a step if there is no exercise, and the first mistake in the code.
 pub(super) fn free_writing(dispatch: &Callback<Action>, report: &Report) -> Html {
     const TEXT: &str = "No checks run here. Write any protocol, and press Run it here or Find a bug. The room judges it by `this.books`, \
         unless it names another question, like `const QUESTION = \"set\";`. The Reference has all four.";
@@ -46,27 +49,29 @@ pub(super) fn free_writing(dispatch: &Callback<Action>, report: &Report) -> Html
                 { task_text("", FREE_TITLE, TEXT) }
             </div>
             if let Some(mistake) = report.rows.first() {
-                <div class="results"><ul class="checks">{ row(dispatch, mistake, true) }</ul></div>
+                <div class="results"><ul class="checks">{ result_item(dispatch, mistake, true) }</ul></div>
             }
         </>
     }
 }
 
-/// The step. The built-in exercise `has_puzzle`: an optional step after the last.
-pub(super) fn task(
+/// A step with its results and buttons. If the exercise `has_puzzle`, an optional step follows its last.
+pub(super) fn exercise_step(
     dispatch: &Callback<Action>,
     view: &WritingView,
     report: &Report,
     has_puzzle: bool,
 ) -> Html {
-    let act = |action| press(dispatch, Action::Write(action));
-    let (at, all) = view.at;
+    let on_click = |action| press(dispatch, Action::Write(action));
+    // Steps are numbered from 1, and `WriteAction::Step` takes an index.
+    let (step_number, step_count) = view.at;
+    let (title, text) = &view.task;
     let first_hint = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();
-    let rows = rows.map(|(index, result)| row(dispatch, result, Some(index) == first_hint));
-    let next = match (at < all, view.is_done) {
-        (true, true) => Some(("Next step", WriteAction::Step(at))),
-        (true, false) => Some(("Skip this step", WriteAction::Step(at))),
+    let rows = rows.map(|(index, result)| result_item(dispatch, result, Some(index) == first_hint));
+    let next = match (step_number < step_count, view.is_done) {
+        (true, true) => Some(("Next step", WriteAction::Step(step_number))),
+        (true, false) => Some(("Skip this step", WriteAction::Step(step_number))),
         (false, _) if has_puzzle => Some((
             "Optional step",
             WriteAction::Drafts(DraftsAction::Puzzle(true)),
@@ -76,11 +81,11 @@ pub(super) fn task(
         }
         (false, _) => None,
     };
-    let is_finished = view.is_done && at == all;
+    let is_finished = view.is_done && step_number == step_count;
     html! {
         <>
-            <div key={at} class="task-scroll" tabindex="0" role="group" aria-label="Task">
-                { task_text(&format!("Step {at} of {all}"), &view.task.0, &view.task.1) }
+            <div key={step_number} class="task-scroll" tabindex="0" role="group" aria-label="Task">
+                { task_text(&format!("Step {step_number} of {step_count}"), title, text) }
             </div>
             <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
                 <ul class="checks">{ for rows }</ul>
@@ -98,14 +103,16 @@ pub(super) fn task(
                 if !view.printed.is_empty() { <pre class="printed">{ view.printed.join("\n") }</pre> }
             </div>
             <Toolbar key="buttons" class="writing-buttons" label="What to do next">
-                if at > 1 { { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(at - 2))) } }
-                <span />
+                if step_number > 1 {
+                    { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(step_number - 2))) }
+                }
+                <span/>
                 if report.rooms > 0 && !view.is_done {
                     <button
                         type="button"
                         class={view.can_try.then_some("primary")}
                         data-place="next"
-                        onclick={act(WriteAction::Try)}
+                        onclick={on_click(WriteAction::Try)}
                     >
                         if view.is_trying { { "Trying…" } } else { { format!("Try {}", counted(report.rooms, "room")) } }
                     </button>
@@ -115,7 +122,7 @@ pub(super) fn task(
                         type="button"
                         class={if view.is_done { "primary" } else { "quiet" }}
                         data-place="next"
-                        onclick={act(action)}
+                        onclick={on_click(action)}
                     >
                         { label }
                     </button>
@@ -125,21 +132,21 @@ pub(super) fn task(
     }
 }
 
-/// A check or a room. Of the checks only the first has its hint open, so that there is one thing to think about.
-fn row(dispatch: &Callback<Action>, row: &Row, is_first: bool) -> Html {
-    let (class, word) = match row.passes {
+/// The result of a check or a room. Of the checks only the first has its hint open, so that there is one thing to think about.
+fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Html {
+    let (class, spoken_result) = match row.passes {
         Some(true) => ("passes", "works: "),
         Some(false) => ("fails", "not yet: "),
         None => ("to-come", ""),
     };
     let title = html! {
         <>
-            <span class="unseen">{ word }</span>
+            <span class="unseen">{ spoken_result }</span>
             { &row.title }
             if let Some(progress) = &row.progress { { " " }<small>{ progress }</small> }
         </>
     };
-    let show = row.room.map(|room| {
+    let show_button = row.room.map(|room| {
         let onclick = press(dispatch, Action::Write(WriteAction::Show(room)));
         html! {
             <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>
@@ -150,23 +157,23 @@ fn row(dispatch: &Callback<Action>, row: &Row, is_first: bool) -> Html {
     html! {
         <li {class}>
             if let Some(hint) = &row.hint {
-                if is_first || show.is_some() {
+                if is_hint_open || show_button.is_some() {
                     <strong>{ title }</strong>
-                    <p>{ hint }{ " " }{ for show }</p>
+                    <p>{ hint }{ " " }{ for show_button }</p>
                 } else {
                     <details><summary>{ title }</summary><p>{ hint }</p></details>
                 }
             } else {
                 { title }
                 { " " }
-                { for show }
+                { for show_button }
             }
         </li>
     }
 }
 
 /// Returns as much of a report as a view has, for a panel without a [`PanelContext`](super::PanelContext).
-pub(super) fn plain_report(view: &WritingView) -> Report {
+pub(super) fn report_from_view(view: &WritingView) -> Report {
     let checks = view.checks.iter().map(|(title, passes)| Row {
         title: title.clone(),
         passes: *passes,
@@ -174,11 +181,11 @@ pub(super) fn plain_report(view: &WritingView) -> Report {
         ..Row::default()
     });
     let rooms = view.rooms.iter().enumerate();
-    let rooms = rooms.map(|(room, (title, tried))| Row {
+    let rooms = rooms.map(|(room_index, (title, trial))| Row {
         title: title.clone(),
-        passes: (tried.rooms > 0 && !view.is_trying).then_some(tried.failed.is_none()),
-        hint: tried.failed.clone().map(|(_, why)| why),
-        room: tried.failed.as_ref().map(|_| room),
+        passes: (trial.rooms > 0 && !view.is_trying).then_some(trial.failed.is_none()),
+        hint: trial.failed.clone().map(|(_, reason)| reason),
+        room: trial.failed.as_ref().map(|_| room_index),
         progress: None,
     });
     Report {

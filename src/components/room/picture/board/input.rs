@@ -1,13 +1,13 @@
-//! Input on the picture: pointer, keys, wheel, and the drawing tools.
+//! Input on the picture: pointer, keys, wheel, and the drawing tools. The handlers return whether the picture must be rendered again.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 
-use super::{Board, BoardMsg, Gesture};
-use crate::components::room::picture::scene::{Hit, hit, nearest_dot};
-use crate::components::room::picture::tools::ZOOM_STEP;
+use super::{Board, BoardMsg, Gesture, NODE_TARGET_MIN_PX, PaintMode, Pointer};
+use crate::components::room::picture::scene::{Hit, hit_test, nearest_dot};
+use crate::components::room::picture::tools::Zoom;
 use crate::components::widgets::handlers::{has_modifier, menu_at_pointer};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
 use crate::display::snapshot::Snapshot;
@@ -16,41 +16,67 @@ use crate::page::action::Action;
 use crate::page::drawing::{DrawingArea, Stroke, Tool};
 
 /// The distance that turns a click into a drag, in CSS pixels.
-const DRAG_FROM: f64 = 4.0;
+const DRAG_THRESHOLD_PX: f64 = 4.0;
 /// The distance that a key moves the picture, in CSS pixels.
-const KEY_MOVES: f64 = 60.0;
+const KEY_PAN_PX: f64 = 60.0;
 
 impl Board {
     /// Returns the index of the node at a position, with some tolerance.
-    pub(super) fn node_at(&self, place: Spot) -> Option<usize> {
-        self.seen
-            .nearest(place, (self.seen.disc() * HALO).max(12.0))
+    pub(super) fn node_index_at(&self, position: Spot) -> Option<usize> {
+        self.seating.nearest(
+            position,
+            (self.seating.disc() * HALO).max(NODE_TARGET_MIN_PX),
+        )
     }
 
-    pub(super) fn pointer_down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
-        let place = self.at(event);
-        self.is_click_over = false;
-        self.pointers.retain(|(id, _)| *id != event.pointer_id());
-        self.pointers.push((event.pointer_id(), place));
+    pub(super) fn on_pointer_down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let position = self.position_of(event);
+        self.ignores_next_click = false;
+        self.pointers
+            .retain(|pointer| pointer.id != event.pointer_id());
+        self.pointers.push(Pointer {
+            id: event.pointer_id(),
+            position,
+        });
         if event.button() != 0 || self.pointers.len() > 1 {
-            self.gesture = Gesture::Nothing;
+            self.gesture = Gesture::Idle;
             return true;
         }
-        let node = self.node_at(place);
+        let node = self.node_index_at(position);
         self.gesture = match (self.tool, self.gesture) {
-            (Tool::Select, _) => Gesture::Pressing(place),
-            (Tool::Cut, _) => Gesture::Cutting((place, place)),
+            (Tool::Select, _) => Gesture::Pressing(position),
+            (Tool::Cut, _) => Gesture::Cutting((position, position)),
             // The second of two clicked nodes.
-            (Tool::Link, Gesture::Linking(from, _, false)) => Gesture::Linking(from, place, true),
+            (
+                Tool::Link,
+                Gesture::Linking {
+                    from,
+                    is_pressed: false,
+                    ..
+                },
+            ) => Gesture::Linking {
+                from,
+                pointer: position,
+                is_pressed: true,
+            },
             (Tool::Link, _) => match node {
-                Some(from) => Gesture::Linking(from, place, true),
-                None => Gesture::Nothing,
+                Some(from) => Gesture::Linking {
+                    from,
+                    pointer: position,
+                    is_pressed: true,
+                },
+                None => Gesture::Idle,
             },
             (Tool::Sides, _) => {
-                let id = id_at(ctx, node);
-                let paints = id.is_none_or(|id| !self.painted.contains(&id));
-                self.paint(ctx, node, paints);
-                Gesture::Painting(paints)
+                let id = node_id_at(ctx, node);
+                let is_painted = id.is_some_and(|id| self.painted.contains(&id));
+                let mode = if is_painted {
+                    PaintMode::Remove
+                } else {
+                    PaintMode::Add
+                };
+                self.paint(ctx, node, mode);
+                Gesture::Painting(mode)
             }
         };
         if self.tool != Tool::Select {
@@ -61,102 +87,130 @@ impl Board {
 
     /// Captures a pointer, so that its events keep coming outside the picture.
     fn capture_pointer(&self, event: &PointerEvent) {
-        if let Some(element) = self.picture.cast::<web_sys::Element>() {
+        if let Some(element) = self.container.cast::<web_sys::Element>() {
             // This fails only if the pointer was released meanwhile.
             let _ = element.set_pointer_capture(event.pointer_id());
         }
     }
 
-    pub(super) fn pointer_moved(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
-        let place = self.at(event);
+    pub(super) fn on_pointer_move(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let position = self.position_of(event);
         if self.pointers.len() == 2 {
-            return self.pinch(ctx, event.pointer_id(), place);
+            return self.pinch(ctx, event.pointer_id(), position);
         }
-        self.track(event.pointer_id(), place);
+        self.track_pointer(event.pointer_id(), position);
         match self.gesture {
-            Gesture::Nothing => self.point(ctx, place),
+            Gesture::Idle => self.update_hover(ctx, position),
             Gesture::Pressing(from) => {
-                if distance(from, place) < DRAG_FROM || self.lens == Viewport::default() {
+                if distance(from, position) < DRAG_THRESHOLD_PX
+                    || self.viewport == Viewport::default()
+                {
                     return false;
                 }
                 self.capture_pointer(event);
-                self.drag(ctx, from, place)
+                self.pan(ctx, from, position)
             }
-            Gesture::Moving(from) => self.drag(ctx, from, place),
+            Gesture::Panning(from) => self.pan(ctx, from, position),
             Gesture::Cutting((from, _)) => {
-                self.gesture = Gesture::Cutting((from, place));
+                self.gesture = Gesture::Cutting((from, position));
                 true
             }
-            Gesture::Linking(from, _, is_down) => {
-                self.gesture = Gesture::Linking(from, place, is_down);
+            Gesture::Linking {
+                from, is_pressed, ..
+            } => {
+                self.gesture = Gesture::Linking {
+                    from,
+                    pointer: position,
+                    is_pressed,
+                };
                 true
             }
-            Gesture::Painting(paints) => {
-                let node = self.node_at(place);
-                self.paint(ctx, node, paints)
+            Gesture::Painting(mode) => {
+                let node = self.node_index_at(position);
+                self.paint(ctx, node, mode)
             }
         }
     }
 
     /// Moves the picture with the pointer.
-    fn drag(&mut self, ctx: &Context<Self>, from: Spot, to: Spot) -> bool {
+    fn pan(&mut self, ctx: &Context<Self>, from: Spot, to: Spot) -> bool {
         let size = ctx.props().size;
-        self.gesture = Gesture::Moving(to);
-        self.lens = self.lens.moved(to.x - from.x, to.y - from.y, size);
+        self.gesture = Gesture::Panning(to);
+        self.viewport = self.viewport.moved(to.x - from.x, to.y - from.y, size);
         true
     }
 
     /// Updates the position of a pressed pointer.
-    fn track(&mut self, id: i32, place: Spot) {
-        for (other, at) in &mut self.pointers {
-            if *other == id {
-                *at = place;
+    fn track_pointer(&mut self, id: i32, position: Spot) {
+        for pointer in &mut self.pointers {
+            if pointer.id == id {
+                pointer.position = position;
             }
         }
     }
 
     /// Zooms and moves with two fingers; the point between them stays where it is.
-    fn pinch(&mut self, ctx: &Context<Self>, id: i32, place: Spot) -> bool {
+    fn pinch(&mut self, ctx: &Context<Self>, id: i32, position: Spot) -> bool {
         let size = ctx.props().size;
-        let middle = |a: Spot, b: Spot| a.towards(b, 0.5);
-        let [(_, a), (_, b)] = [self.pointers[0], self.pointers[1]];
-        let (was, apart) = (middle(a, b), distance(a, b));
-        self.track(id, place);
-        let [(_, a), (_, b)] = [self.pointers[0], self.pointers[1]];
-        let (is, now) = (middle(a, b), distance(a, b));
+        let centre_and_gap = |pointers: &[Pointer]| {
+            let (first, second) = (pointers[0].position, pointers[1].position);
+            (first.towards(second, 0.5), distance(first, second))
+        };
+        let (old_centre, old_gap) = centre_and_gap(&self.pointers);
+        self.track_pointer(id, position);
+        let (new_centre, new_gap) = centre_and_gap(&self.pointers);
         // In this order: the whole picture cannot be moved before it is enlarged.
-        let zoomed = self.lens.zoomed(now / apart.max(1.0), was, size);
-        self.lens = zoomed.moved(is.x - was.x, is.y - was.y, size);
-        self.is_click_over = true;
+        let zoomed = self
+            .viewport
+            .zoomed(new_gap / old_gap.max(1.0), old_centre, size);
+        self.viewport = zoomed.moved(
+            new_centre.x - old_centre.x,
+            new_centre.y - old_centre.y,
+            size,
+        );
+        self.ignores_next_click = true;
         true
     }
 
-    pub(super) fn pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
-        self.pointers.retain(|(id, _)| *id != event.pointer_id());
-        let place = self.at(event);
-        let gesture = std::mem::replace(&mut self.gesture, Gesture::Nothing);
-        self.is_click_over |= !matches!(gesture, Gesture::Nothing | Gesture::Pressing(_));
+    pub(super) fn on_pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        self.pointers
+            .retain(|pointer| pointer.id != event.pointer_id());
+        let position = self.position_of(event);
+        let gesture = std::mem::replace(&mut self.gesture, Gesture::Idle);
+        self.ignores_next_click |= !matches!(gesture, Gesture::Idle | Gesture::Pressing(_));
         match gesture {
-            Gesture::Cutting((from, _)) => self.cut(ctx, (from, place)),
-            Gesture::Linking(from, _, true) => match self.node_at(place) {
+            Gesture::Cutting((from, _)) => self.cut(ctx, (from, position)),
+            Gesture::Linking {
+                from,
+                is_pressed: true,
+                ..
+            } => match self.node_index_at(position) {
                 // A click, not a drag: the next click is the other end.
-                Some(to) if to == from => self.gesture = Gesture::Linking(from, place, false),
+                Some(to) if to == from => {
+                    self.gesture = Gesture::Linking {
+                        from,
+                        pointer: position,
+                        is_pressed: false,
+                    }
+                }
                 Some(to) => self.link(ctx, from, to),
                 None => {}
             },
-            Gesture::Linking(_, _, false)
-            | Gesture::Nothing
+            Gesture::Linking {
+                is_pressed: false, ..
+            }
+            | Gesture::Idle
             | Gesture::Pressing(_)
-            | Gesture::Moving(_)
+            | Gesture::Panning(_)
             | Gesture::Painting(_) => {}
         }
         true
     }
 
-    pub(super) fn pointer_left(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn on_pointer_leave(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         if event.type_() == "pointercancel" {
             self.pointers.clear();
-            self.gesture = Gesture::Nothing;
+            self.gesture = Gesture::Idle;
         }
         if self.hover.take().is_some() {
             ctx.props().picture.dispatch.emit(Action::Point(None));
@@ -165,48 +219,48 @@ impl Board {
     }
 
     /// Stores what the pointer is on; returns whether that has changed.
-    fn point(&mut self, ctx: &Context<Self>, place: Spot) -> bool {
+    fn update_hover(&mut self, ctx: &Context<Self>, position: Spot) -> bool {
         let picture = &ctx.props().picture;
         let frame = picture.moving.frame();
-        let hit = hit(&picture.snapshot, &frame.dots, &self.seen, place);
-        let is_same = match (self.hover.map(|(was, _)| was), hit) {
-            (Some(Hit::Message(was)), Some(Hit::Message(is))) => was.number == is.number,
-            (was, is) => was == is,
+        let hit = hit_test(&picture.snapshot, &frame.dots, &self.seating, position);
+        let is_same = match (self.hover.map(|(old, _)| old), hit) {
+            (Some(Hit::Message(old)), Some(Hit::Message(new))) => old.number == new.number,
+            (old, new) => old == new,
         };
         if is_same {
             return false;
         }
-        self.hover = hit.map(|hit| (hit, place));
-        let pointed = hit.and_then(|hit| hit.pointed(&picture.snapshot));
+        self.hover = hit.map(|hit| (hit, position));
+        let pointed = hit.and_then(|hit| hit.to_pointed(&picture.snapshot));
         picture.dispatch.emit(Action::Point(pointed));
         true
     }
 
-    pub(super) fn click(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
-        if std::mem::take(&mut self.is_click_over) || self.tool != Tool::Select {
+    pub(super) fn on_click(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
+        if std::mem::take(&mut self.ignores_next_click) || self.tool != Tool::Select {
             return false;
         }
         let picture = &ctx.props().picture;
-        let (place, node) = (self.at(event), disc_of(event));
+        let (position, node) = (self.position_of(event), target_node(event));
         // Messages start and end within the ring around a disc; there they take precedence.
-        let is_rim = around(event, ".halo, .ring-part, .track, .arc").is_some();
+        let is_on_rim = closest(event, ".halo, .ring-part, .track, .arc").is_some();
         let frame = picture.moving.frame();
         let action = if self.is_large(ctx) {
-            match hit(&picture.snapshot, &frame.dots, &self.seen, place) {
-                Some(Hit::Node(at)) => Some(Action::Select(id_at(ctx, Some(at)))),
+            match hit_test(&picture.snapshot, &frame.dots, &self.seating, position) {
+                Some(Hit::Node(index)) => Some(Action::Select(node_id_at(ctx, Some(index)))),
                 Some(Hit::Message(dot)) => Some(Action::Catch(Some(dot.number))),
                 Some(Hit::Link(_)) | None => None,
             }
         } else {
-            let dot = nearest_dot(&frame.dots, &self.seen, place);
-            match (dot.filter(|_| node.is_none() || is_rim), node) {
+            let dot = nearest_dot(&frame.dots, &self.seating, position);
+            match (dot.filter(|_| node.is_none() || is_on_rim), node) {
                 (Some(dot), _) => Some(Action::Catch(Some(dot.number))),
                 (None, Some(id)) => Some(Action::Select(Some(id))),
                 (None, None) => None,
             }
         };
         self.clicked = match action {
-            Some(Action::Select(node)) if ctx.props().focus.is_interactive => {
+            Some(Action::Select(node)) if ctx.props().room.is_interactive => {
                 node.filter(|id| self.clicked != Some(*id))
             }
             _ => None,
@@ -217,37 +271,35 @@ impl Board {
         true
     }
 
-    pub(super) fn menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
-        let near = || id_at(ctx, self.node_at(self.at(event)));
-        if let Some(node) = disc_of(event).or_else(near) {
+    pub(super) fn on_context_menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
+        let nearest_node = || node_id_at(ctx, self.node_index_at(self.position_of(event)));
+        if let Some(node) = target_node(event).or_else(nearest_node) {
             let action = menu_at_pointer(event, node);
             ctx.props().picture.dispatch.emit(action);
         }
         false
     }
 
-    // -- keys and the wheel --
-
-    pub(super) fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
+    pub(super) fn on_key_down(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         if has_modifier(event) {
             return false;
         }
         let key = event.key();
         let size = ctx.props().size;
         match (Direction::of_key(&key), key.as_str()) {
-            (Some(way), _) if event.shift_key() => {
-                let (x, y) = match way {
-                    Direction::Left => (KEY_MOVES, 0.0),
-                    Direction::Right => (-KEY_MOVES, 0.0),
-                    Direction::Up => (0.0, KEY_MOVES),
-                    Direction::Down => (0.0, -KEY_MOVES),
+            (Some(direction), _) if event.shift_key() => {
+                let (x, y) = match direction {
+                    Direction::Left => (KEY_PAN_PX, 0.0),
+                    Direction::Right => (-KEY_PAN_PX, 0.0),
+                    Direction::Up => (0.0, KEY_PAN_PX),
+                    Direction::Down => (0.0, -KEY_PAN_PX),
                 };
-                self.lens = self.lens.moved(x, y, size);
+                self.viewport = self.viewport.moved(x, y, size);
             }
-            (Some(way), _) => self.move_focus(ctx, way),
-            (None, "+" | "=") => self.zoom(ctx, ZOOM_STEP),
-            (None, "-" | "_") => self.zoom(ctx, 1.0 / ZOOM_STEP),
-            (None, "0") => self.zoom(ctx, 0.0),
+            (Some(direction), _) => self.move_focus(ctx, direction),
+            (None, "+" | "=") => self.zoom(ctx, Zoom::In),
+            (None, "-" | "_") => self.zoom(ctx, Zoom::Out),
+            (None, "0") => self.zoom(ctx, Zoom::Fit),
             (None, _) => return false,
         }
         event.prevent_default();
@@ -255,47 +307,56 @@ impl Board {
     }
 
     /// Moves from the focused node to its neighbour in a direction.
-    fn move_focus(&mut self, ctx: &Context<Self>, way: Direction) {
+    fn move_focus(&mut self, ctx: &Context<Self>, direction: Direction) {
         let picture = &ctx.props().picture;
         let nodes = &picture.snapshot.nodes;
-        let from = self.selected_at(picture).unwrap_or(0);
-        let peer = |&(a, b, _): &(usize, usize, bool)| match from {
-            at if at == a => Some(b),
-            at if at == b => Some(a),
+        let from = Self::selected_index(picture).unwrap_or(0);
+        let other_end = |&(a, b, _): &(usize, usize, bool)| match from {
+            index if index == a => Some(b),
+            index if index == b => Some(a),
             _ => None,
         };
-        let peers: Vec<usize> = picture.snapshot.links.iter().filter_map(peer).collect();
+        let peers: Vec<usize> = picture
+            .snapshot
+            .links
+            .iter()
+            .filter_map(other_end)
+            .collect();
         let to = if picture.selected.is_none() {
             Some(0)
         } else {
-            self.seen.neighbour(from, way, &peers)
+            self.seating.neighbour(from, direction, &peers)
         };
         let Some((to, node)) = to.and_then(|to| Some((to, nodes.get(to)?))) else {
             return;
         };
-        if let Some(seat) = self.places.whole.seats.get(to) {
-            self.lens = self.lens.showing(seat.place, ctx.props().size);
+        if let Some(seat) = self.positions.unzoomed.seats.get(to) {
+            self.viewport = self.viewport.showing(seat.place, ctx.props().size);
         }
         picture.dispatch.emit(Action::GoTo(node.id));
     }
 
-    /// Zooms with Ctrl + wheel, as embedded maps do, or with the wheel alone while the picture has the focus; otherwise the page scrolls.
-    pub(super) fn wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) -> bool {
+    /// Zooms around the pointer.
+    pub(super) fn on_wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) -> bool {
         // Covers both a wheel's large steps and a touchpad's small ones.
-        let turned = (event.delta_y().abs() / 100.0).clamp(0.02, 1.0) * 0.25;
-        let by = if event.delta_y() < 0.0 {
-            1.0 + turned
+        let step = (event.delta_y().abs() / 100.0).clamp(0.02, 1.0) * 0.25;
+        let factor = if event.delta_y() < 0.0 {
+            1.0 + step
         } else {
-            1.0 / (1.0 + turned)
+            1.0 / (1.0 + step)
         };
-        self.lens = self.lens.zoomed(by, self.at(event), ctx.props().size);
+        self.viewport = self
+            .viewport
+            .zoomed(factor, self.position_of(event), ctx.props().size);
         true
     }
 
+    /// Returns a listener that passes on the wheel events that zoom: with Ctrl, as in embedded maps, or while the picture has the focus.
+    /// The others scroll the page.
     pub(super) fn listen_for_wheel(&self, ctx: &Context<Self>) -> Option<EventListener> {
-        let element = self.picture.cast::<web_sys::Element>()?;
+        let element = self.container.cast::<web_sys::Element>()?;
         let link = ctx.link().clone();
-        let picture = element.clone();
+        let container = element.clone();
         let options = EventListenerOptions::enable_prevent_default();
         Some(EventListener::new_with_options(
             &element,
@@ -306,9 +367,9 @@ impl Board {
                     return;
                 };
                 let focused = web_sys::window()
-                    .and_then(|w| w.document())
-                    .and_then(|d| d.active_element());
-                let is_inside = focused.is_some_and(|focused| picture.contains(Some(&focused)));
+                    .and_then(|window| window.document())
+                    .and_then(|document| document.active_element());
+                let is_inside = focused.is_some_and(|focused| container.contains(Some(&focused)));
                 if event.ctrl_key() || is_inside {
                     event.prevent_default();
                     link.send_message(BoardMsg::Wheel(event.clone()));
@@ -317,88 +378,94 @@ impl Board {
         ))
     }
 
-    // -- drawing --
-
-    pub(super) fn with_paper<T>(
+    /// Calls `action` with the picture as a [`DrawingArea`], which turns strokes into commands.
+    pub(super) fn with_drawing_area<T>(
         &self,
         snapshot: &Snapshot,
-        does: impl FnOnce(&DrawingArea<'_>) -> T,
+        action: impl FnOnce(&DrawingArea<'_>) -> T,
     ) -> T {
         let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-        does(&DrawingArea {
-            seating: &self.seen,
+        action(&DrawingArea {
+            seating: &self.seating,
             ports: &ports,
             links: &snapshot.links,
             sides: &snapshot.sides,
         })
     }
 
-    fn give_commands(&self, ctx: &Context<Self>, lines: Result<Vec<String>, String>) {
+    /// Sends the commands, or shows the reason why there are none.
+    fn send_commands(&self, ctx: &Context<Self>, commands: Result<Vec<String>, String>) {
         let dispatch = &ctx.props().picture.dispatch;
-        match lines {
-            Ok(lines) => {
-                for line in lines {
-                    dispatch.emit(Action::Command(line));
+        match commands {
+            Ok(commands) => {
+                for command in commands {
+                    dispatch.emit(Action::Command(command));
                 }
             }
-            Err(why) => dispatch.emit(Action::Refuse(why)),
+            Err(reason) => dispatch.emit(Action::Refuse(reason)),
         }
     }
 
-    fn cut(&self, ctx: &Context<Self>, stroke: Stroke) {
-        if distance(stroke.0, stroke.1) < DRAG_FROM {
+    /// Cuts the links that a stroke crosses.
+    fn cut(&self, ctx: &Context<Self>, stroke @ (from, to): Stroke) {
+        if distance(from, to) < DRAG_THRESHOLD_PX {
             return;
         }
-        let lines = self.with_paper(&ctx.props().picture.snapshot, |paper| paper.cut(stroke));
-        self.give_commands(ctx, lines);
+        let commands =
+            self.with_drawing_area(&ctx.props().picture.snapshot, |area| area.cut(stroke));
+        self.send_commands(ctx, commands);
     }
 
+    /// Links the nodes at two indexes.
     fn link(&self, ctx: &Context<Self>, from: usize, to: usize) {
-        let line = self.with_paper(&ctx.props().picture.snapshot, |paper| paper.link(from, to));
-        self.give_commands(ctx, Ok(line.into_iter().collect()));
+        let command =
+            self.with_drawing_area(&ctx.props().picture.snapshot, |area| area.link(from, to));
+        self.send_commands(ctx, Ok(command.into_iter().collect()));
     }
 
-    fn paint(&mut self, ctx: &Context<Self>, node: Option<usize>, paints: bool) -> bool {
-        let Some(id) = id_at(ctx, node) else {
+    /// Paints the node at an index, or removes its paint; returns whether that has changed anything.
+    fn paint(&mut self, ctx: &Context<Self>, node: Option<usize>, mode: PaintMode) -> bool {
+        let Some(id) = node_id_at(ctx, node) else {
             return false;
         };
-        if paints {
-            self.painted.insert(id)
-        } else {
-            self.painted.remove(&id)
+        match mode {
+            PaintMode::Add => self.painted.insert(id),
+            PaintMode::Remove => self.painted.remove(&id),
         }
     }
 
+    /// Splits the room into the painted nodes and the others.
     pub(super) fn split(&mut self, ctx: &Context<Self>) -> bool {
         let snapshot = &ctx.props().picture.snapshot;
         let nodes = snapshot.nodes.iter();
-        let marks: Vec<bool> = nodes.map(|node| self.painted.contains(&node.id)).collect();
-        let line = self.with_paper(snapshot, |paper| paper.partition(&marks));
-        if line.is_ok() {
+        let is_painted: Vec<bool> = nodes.map(|node| self.painted.contains(&node.id)).collect();
+        let command = self.with_drawing_area(snapshot, |area| area.partition(&is_painted));
+        if command.is_ok() {
             self.painted.clear();
         }
-        self.give_commands(ctx, line.map(|line| vec![line]));
+        self.send_commands(ctx, command.map(|command| vec![command]));
         true
     }
 }
 
 /// Returns the id of a node, by its index.
-fn id_at(ctx: &Context<Board>, at: Option<usize>) -> Option<NodeId> {
-    Some(ctx.props().picture.snapshot.nodes.get(at?)?.id)
+fn node_id_at(ctx: &Context<Board>, index: Option<usize>) -> Option<NodeId> {
+    Some(ctx.props().picture.snapshot.nodes.get(index?)?.id)
 }
 
 /// Returns the nearest matching element around an event's target.
-fn around(event: &MouseEvent, selector: &str) -> Option<web_sys::Element> {
+fn closest(event: &MouseEvent, selector: &str) -> Option<web_sys::Element> {
     let target = event.target_dyn_into::<web_sys::Element>()?;
     target.closest(selector).ok()?
 }
 
 /// Returns the node whose element an event comes from.
-fn disc_of(event: &MouseEvent) -> Option<NodeId> {
-    let id = around(event, ".node")?.id();
+fn target_node(event: &MouseEvent) -> Option<NodeId> {
+    let id = closest(event, ".node")?.id();
     id.strip_prefix("disc-")?.parse().ok().map(NodeId)
 }
 
+/// Returns a listener that cancels drawing when Escape is pressed anywhere on the page.
 pub(super) fn listen_for_escape(ctx: &Context<Board>) -> EventListener {
     let link = ctx.link().clone();
     let window = web_sys::window().expect("a component is on a page");

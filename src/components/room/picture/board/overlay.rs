@@ -1,145 +1,159 @@
-//! The picture's elements above its layers: the focused node, the line being drawn, the tooltip and the notes.
+//! The picture's elements above its layers: the focused node, names, a node's actions, the stroke being drawn and the tooltip.
 
 use yew::prelude::*;
 
-use super::{Board, BoardMsg, Gesture};
+use super::{Board, BoardMsg, Gesture, NODE_TARGET_MIN_PX};
 use crate::components::room::node_actions::{frequent, press_once};
 use crate::components::room::picture::PictureProps;
-use crate::components::room::picture::room::clusters;
-use crate::components::room::picture::scene::{Naming, label, short_name};
+use crate::components::room::picture::names::{NamePlacement, short_name};
+use crate::components::room::picture::scene::node_label;
+use crate::components::room::picture::svg_room::group_borders;
 use crate::components::widgets::handlers::select_by_key;
+use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
 use crate::page::drawing::{Stroke, Tool};
 
+/// The distance between the pointer and its tooltip, in CSS pixels.
+const TOOLTIP_GAP_PX: f64 = 12.0;
+
 impl Board {
     /// The single element that stands for the focused node in a large room.
-    pub(super) fn stand_in(&self, props: &PictureProps, size: Size) -> Html {
+    pub(super) fn focus_proxy(&self, props: &PictureProps, size @ (width, height): Size) -> Html {
         let nodes = &props.snapshot.nodes;
-        let at = self.selected_at(props);
-        let node = nodes.get(at.unwrap_or(0));
-        let seat = self.seen.seats.get(at.unwrap_or(0));
+        let selected_index = Self::selected_index(props);
+        let node = nodes.get(selected_index.unwrap_or(0));
+        let seat = self.seating.seats.get(selected_index.unwrap_or(0));
         let (Some(node), Some(seat)) = (node, seat) else {
             return Html::default();
         };
-        let radius = self.seen.disc();
+        let radius = self.seating.disc();
         let id = node.id;
         let onkeydown = select_by_key(&props.dispatch, id);
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
-            label(node),
+            node_label(node),
             nodes.len()
         );
         html! {
             <svg
                 class="room"
-                width={px(size.0)}
-                height={px(size.1)}
-                viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}
+                width={px(width)}
+                height={px(height)}
+                viewBox={view_box(size)}
                 role="group"
                 aria-label={format!("Picture of the room: {} nodes; the cards list the same", nodes.len())}
             >
-                { clusters(&self.seen) }
+                { group_borders(&self.seating) }
                 <g
-                    class={classes!("node", "stand-in", at.is_some().then_some("selected"))}
+                    class={classes!("node", "stand-in", selected_index.is_some().then_some("selected"))}
                     transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
                     role="button"
                     tabindex="0"
                     id={format!("disc-{}", id.0)}
-                    aria-pressed={at.is_some().to_string()}
+                    aria-pressed={selected_index.is_some().to_string()}
                     {onkeydown}
                     data-point={Pointed::Node(id).to_string()}
                 >
                     <title>{ label }</title>
-                    <circle class="halo" r={px((radius * HALO).max(12.0))} />
+                    <circle class="halo" r={px((radius * HALO).max(NODE_TARGET_MIN_PX))} />
                 </g>
             </svg>
         }
     }
 
     /// The names below the discs, on a layer of their own, so that no disc covers one.
-    pub(super) fn names(&self, props: &PictureProps, size: Size) -> Html {
-        let below = self.seen.disc() * RIM + NAME_BELOW;
-        let all = props
+    pub(super) fn name_layer(&self, props: &PictureProps, size: Size) -> Html {
+        let offset_y = self.seating.disc() * RIM + NAME_BELOW;
+        let nodes = props
             .snapshot
             .nodes
             .iter()
-            .zip(&self.seen.seats)
-            .zip(self.named.iter());
-        let names = all.filter(|(_, naming)| **naming != Naming::Nowhere).map(|((node, seat), _)| {
-            html! {
-                <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(seat.place.y + below)} dy="0.85em">
-                    { short_name(node) }
-                </text>
-            }
-        });
-        html! {
-            <svg class="node-names layer" viewBox={format!("0 0 {} {}", px(size.0), px(size.1))} aria-hidden="true">
-                { for names }
-            </svg>
-        }
+            .zip(&self.seating.seats)
+            .zip(self.name_placements.iter());
+        let names = nodes
+            .filter(|(_, placement)| **placement != NamePlacement::Hidden)
+            .map(|((node, seat), _)| {
+                html! {
+                    <text
+                        key={node.id.0}
+                        class="name below"
+                        x={px(seat.place.x)}
+                        y={px(seat.place.y + offset_y)}
+                        dy="0.85em"
+                    >
+                        { short_name(node) }
+                    </text>
+                }
+            });
+        html! { <svg class="node-names layer" viewBox={view_box(size)} aria-hidden="true">{ for names }</svg> }
     }
 
     /// The frequent actions of the node that was clicked, beside it.
-    pub(super) fn node_actions(&self, props: &PictureProps, size: Size) -> Option<Html> {
-        let at = self
+    pub(super) fn action_buttons(&self, props: &PictureProps, (_, height): Size) -> Option<Html> {
+        let index = self
             .clicked
             .filter(|id| props.selected == Some(*id))
-            .and(self.selected_at(props))?;
-        let (node, place) = (&props.snapshot.nodes[at], self.seen.seats.get(at)?.place);
-        let verbs = frequent(node).into_iter().map(|verb| {
-            let press = press_once(&props.dispatch, verb.action);
+            .and(Self::selected_index(props))?;
+        let (node, position) = (
+            &props.snapshot.nodes[index],
+            self.seating.seats.get(index)?.place,
+        );
+        let buttons = frequent(node).into_iter().map(|verb| {
+            let send_action = press_once(&props.dispatch, verb.action);
             // The picture would take it for a click on what is below.
-            let onclick = press.reform(|event: MouseEvent| {
+            let onclick = send_action.reform(|event: MouseEvent| {
                 event.stop_propagation();
                 event
             });
             html! { <button key={verb.place} type="button" class="quiet" {onclick}>{ verb.label }</button> }
         });
         // Towards the middle, where there is room.
-        let away = self.seen.disc() * HALO + 2.0;
-        let side = if place.y > size.1 / 2.0 {
-            format!("bottom: {}px", px(size.1 - place.y + away))
+        let offset = self.seating.disc() * HALO + 2.0;
+        let vertical = if position.y > height / 2.0 {
+            format!("bottom: {}px", px(height - position.y + offset))
         } else {
-            format!("top: {}px", px(place.y + away))
+            format!("top: {}px", px(position.y + offset))
         };
-        let style = format!("{side}; --x: {}px", px(place.x));
+        let style = format!("{vertical}; --x: {}px", px(position.x));
         Some(html! {
-            <div class="node-actions" role="group" aria-label={node.name.to_string()} {style}>{ for verbs }</div>
+            <div class="node-actions" role="group" aria-label={node.name.to_string()} {style}>{ for buttons }</div>
         })
     }
 
     /// The stroke in progress: a line and the links it crosses, a new link, or painted nodes.
     pub(super) fn stroke_in_progress(&self, props: &PictureProps, size: Size) -> Html {
-        let seats = &self.seen.seats;
+        let seats = &self.seating.seats;
         let line = |class: &'static str, (a, b): Stroke| {
             html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
         };
         let stroke = match self.gesture {
             Gesture::Cutting(stroke) => {
-                let crossed = self.with_paper(&props.snapshot, |paper| paper.crossed(stroke));
-                let crossed = crossed.into_iter().filter_map(|at| {
-                    let (a, b, _) = *props.snapshot.links.get(at)?;
+                let crossed = self.with_drawing_area(&props.snapshot, |area| area.crossed(stroke));
+                let crossed = crossed.into_iter().filter_map(|index| {
+                    let (a, b, _) = *props.snapshot.links.get(index)?;
                     Some(line("crossed", (seats.get(a)?.place, seats.get(b)?.place)))
                 });
                 html! { <>{ for crossed }{ line("knife", stroke) }</> }
             }
-            Gesture::Linking(from, to, _) => match seats.get(from) {
+            Gesture::Linking { from, pointer, .. } => match seats.get(from) {
                 Some(seat) => {
-                    let other = self.node_at(to).filter(|at| *at != from);
-                    let end = other.and_then(|at| seats.get(at)).map_or(to, |it| it.place);
+                    let target = self.node_index_at(pointer).filter(|index| *index != from);
+                    let end = target
+                        .and_then(|index| seats.get(index))
+                        .map_or(pointer, |seat| seat.place);
                     line("link-to-be", (seat.place, end))
                 }
                 None => Html::default(),
             },
-            Gesture::Nothing | Gesture::Pressing(_) | Gesture::Moving(_) | Gesture::Painting(_) => {
+            Gesture::Idle | Gesture::Pressing(_) | Gesture::Panning(_) | Gesture::Painting(_) => {
                 Html::default()
             }
         };
         if stroke == Html::default() && self.painted.is_empty() {
             return Html::default();
         }
-        let radius = (self.seen.disc() * 1.7).max(7.0);
+        let radius = (self.seating.disc() * 1.7).max(7.0);
         let nodes = props.snapshot.nodes.iter().zip(seats);
         let painted = nodes.filter(|(node, _)| self.painted.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
@@ -149,47 +163,48 @@ impl Board {
                 </g>
             }
         });
-        html! {
-            <svg class="drawn layer" viewBox={format!("0 0 {} {}", px(size.0), px(size.1))} aria-hidden="true">
-                { for painted }
-                { stroke }
-            </svg>
-        }
+        html! { <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ stroke }</svg> }
     }
 
-    /// The tooltip.
-    pub(super) fn tip(&self, props: &PictureProps, size: Size) -> Html {
-        let Some((hit, at)) = self.hover.filter(|_| self.gesture == Gesture::Nothing) else {
+    /// The tooltip of what the pointer is on. It extends towards the middle of the picture.
+    pub(super) fn tooltip(&self, props: &PictureProps, (width, height): Size) -> Html {
+        let Some((hit, pointer)) = self.hover.filter(|_| self.gesture == Gesture::Idle) else {
             return Html::default();
         };
-        let words = hit.words(&props.snapshot);
-        let side = if at.x > size.0 / 2.0 {
-            format!("inset-inline-end: {}px", px(size.0 - at.x + 12.0))
+        let text = hit.tooltip(&props.snapshot);
+        let horizontal = if pointer.x > width / 2.0 {
+            format!(
+                "inset-inline-end: {}px",
+                px(width - pointer.x + TOOLTIP_GAP_PX)
+            )
         } else {
-            format!("inset-inline-start: {}px", px(at.x + 12.0))
+            format!("inset-inline-start: {}px", px(pointer.x + TOOLTIP_GAP_PX))
         };
-        let above = if at.y > size.1 / 2.0 {
-            format!("inset-block-end: {}px", px(size.1 - at.y + 12.0))
+        let vertical = if pointer.y > height / 2.0 {
+            format!(
+                "inset-block-end: {}px",
+                px(height - pointer.y + TOOLTIP_GAP_PX)
+            )
         } else {
-            format!("inset-block-start: {}px", px(at.y + 12.0))
+            format!("inset-block-start: {}px", px(pointer.y + TOOLTIP_GAP_PX))
         };
-        html! { <p class="tip" aria-hidden="true" style={format!("{side}; {above}")}>{ words }</p> }
+        html! { <p class="tip" aria-hidden="true" style={format!("{horizontal}; {vertical}")}>{ text }</p> }
     }
 
-    /// The notes for the tools: the number of painted nodes, and buttons.
-    pub(super) fn notes(&self, ctx: &Context<Self>) -> Html {
+    /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
+    pub(super) fn sides_controls(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        let count = self.painted.len();
-        let of = ctx.props().picture.snapshot.nodes.len();
+        let painted_count = self.painted.len();
+        let node_count = ctx.props().picture.snapshot.nodes.len();
         html! {
             <div class="picture-notes">
                 if self.tool == Tool::Sides {
                     <p class="sides">
-                        <span>{ format!("{count} of {of} painted") }</span>
+                        <span>{ format!("{painted_count} of {node_count} painted") }</span>
                         <button
                             type="button"
                             class="small"
-                            disabled={count == 0 || count == of}
+                            disabled={painted_count == 0 || painted_count == node_count}
                             onclick={link.callback(|_: MouseEvent| BoardMsg::Split)}
                         >
                             { "Split" }
@@ -197,8 +212,8 @@ impl Board {
                         <button
                             type="button"
                             class="small"
-                            disabled={count == 0}
-                            onclick={link.callback(|_: MouseEvent| BoardMsg::Clear)}
+                            disabled={painted_count == 0}
+                            onclick={link.callback(|_: MouseEvent| BoardMsg::ClearPaint)}
                         >
                             { "Clear" }
                         </button>

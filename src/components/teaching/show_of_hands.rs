@@ -9,21 +9,25 @@ use crate::components::widgets::lucide::{self, icon};
 const HANDS_MAX: u32 = 9_999;
 
 /// The number of hands for each guess; 0 if none was entered.
-pub(super) type Hands = Vec<u32>;
+pub(super) type HandCounts = Vec<u32>;
 
-/// A field for each guess.
-pub(super) fn fields(guesses: &[String], hands: &[u32], on_change: &Callback<Hands>) -> Html {
-    let fields = guesses.iter().enumerate().map(|(at, guess)| {
-        let mut all = hands.to_vec();
-        all.resize(guesses.len(), 0);
-        let value = Some(all[at])
+/// A number field for each guess.
+pub(super) fn count_fields(
+    guesses: &[String],
+    hands: &[u32],
+    on_change: &Callback<HandCounts>,
+) -> Html {
+    let fields = guesses.iter().enumerate().map(|(index, guess)| {
+        let mut counts = hands.to_vec();
+        counts.resize(guesses.len(), 0);
+        let value = Some(counts[index])
             .filter(|count| *count > 0)
             .map(|count| count.to_string());
         let oninput = on_change.reform(move |event: InputEvent| {
-            let mut all = all.clone();
+            let mut counts = counts.clone();
             let count = typed(&event).parse::<f64>().unwrap_or_default();
-            all[at] = (count as u32).min(HANDS_MAX);
-            all
+            counts[index] = (count as u32).min(HANDS_MAX);
+            counts
         });
         html! {
             <label>
@@ -50,24 +54,27 @@ pub(super) fn fields(guesses: &[String], hands: &[u32], on_change: &Callback<Han
 }
 
 /// A bar for each guess; nothing if no hand was raised.
-pub(super) fn bars(guesses: &[String], right: usize, hands: &[u32]) -> Html {
-    let most = hands.iter().copied().max().unwrap_or_default();
-    if most == 0 {
+pub(super) fn result_bars(guesses: &[String], right_index: usize, hands: &[u32]) -> Html {
+    let count_max = hands.iter().copied().max().unwrap_or_default();
+    if count_max == 0 {
         return Html::default();
     }
-    let rows = guesses.iter().zip(hands).enumerate().map(|(at, (guess, count))| {
+    let rows = guesses.iter().zip(hands).enumerate().map(|(index, (guess, count))| {
         html! {
-            <li class={classes!((at == right).then_some("right"))}>
-                <span>{ guess }if at == right { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }</span>
+            <li class={classes!((index == right_index).then_some("right"))}>
+                <span>
+                    { guess }
+                    if index == right_index { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }
+                </span>
                 <b>{ count }</b>
-                <i style={format!("width: {}%", count * 100 / most)} />
+                <i style={format!("width: {}%", count * 100 / count_max)} />
             </li>
         }
     });
-    let were_right = hands.get(right).copied().unwrap_or_default();
+    let right_count = hands.get(right_index).copied().unwrap_or_default();
     html! {
         <section class="lesson-aside hands" aria-label="Show of hands">
-            <h2>{ format!("{were_right} of {} guessed right", hands.iter().sum::<u32>()) }</h2>
+            <h2>{ format!("{right_count} of {} guessed right", hands.iter().sum::<u32>()) }</h2>
             <ul>{ for rows }</ul>
         </section>
     }

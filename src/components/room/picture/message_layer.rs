@@ -1,0 +1,384 @@
+//! The canvas of the messages in flight.
+
+use wasm_bindgen::Clamped;
+use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
+
+use super::canvas::{Palette, SpriteSheet, add_circle, draw_cross, draw_ring, scaled_context};
+use super::scene::{Journey, PictureScene, colours_by_origin};
+use super::titles::{Label, titles_fit};
+use crate::display::geometry::{Size, Spot};
+use crate::display::people::COLOURS;
+use crate::display::raster::{self, Colour, MarkStyle, Raster};
+use crate::display::snapshot::Dot;
+use crate::display::snapshot::titles::Titles;
+use crate::protocol::PacketMark;
+
+/// The most messages that are drawn as sprites. More are drawn as one image: without a graphics processor, sprites would take many
+/// times as long.
+const SPRITES_MAX: usize = 200;
+/// The smallest radius of a message, in CSS pixels.
+const RADIUS_MIN_PX: f64 = 2.2;
+/// The size of other messages while news is followed, relative to those that carry it.
+const UNFOLLOWED_SCALE: f64 = 0.55;
+/// The size of the messages with the selected node's news, relative to the others.
+const SELECTED_ORIGIN_SCALE: f64 = 1.35;
+/// The index of the colour for messages without that of an origin. It follows the nodes' colours.
+const NEUTRAL_COLOUR: usize = COLOURS;
+/// The kinds of messages, in the order of their sprites.
+const MARKS: [PacketMark; 3] = [PacketMark::News, PacketMark::Question, PacketMark::Answer];
+
+/// Draws the messages.
+pub(super) struct MessageLayer {
+    context: Context,
+    palette: Palette,
+    sprites: Option<MessageSprites>,
+    /// `None` if the page's colours could not be read as numbers.
+    rasteriser: Option<Rasteriser>,
+}
+
+/// A sprite for each colour and kind of message, filled and hollow.
+struct MessageSprites {
+    radius: f64,
+    sheet: SpriteSheet,
+}
+
+/// Draws many messages as the pixels of one image.
+struct Rasteriser {
+    raster: Raster,
+    /// The colours of messages, by index.
+    colours: Vec<Colour>,
+    background: Colour,
+}
+
+impl Rasteriser {
+    fn new(palette: &Palette, size: Size, pixel_ratio: f64) -> Option<Self> {
+        let colours = palette.people.iter().chain([&palette.message]);
+        Some(Self {
+            colours: colours
+                .map(|css| raster::colour(css))
+                .collect::<Option<_>>()?,
+            background: raster::colour(&palette.background)?,
+            raster: Raster::new(size, pixel_ratio),
+        })
+    }
+
+    /// Adds a message to the image.
+    fn add(&mut self, message: &PlacedMessage<'_>, radius: f64) {
+        let (colour, is_copy) = (self.colours[message.colour], message.dot.is_copy);
+        let (inside, outline) = if is_copy {
+            (self.background, colour)
+        } else {
+            (colour, self.background)
+        };
+        let style = MarkStyle {
+            mark: message.dot.mark,
+            size: radius,
+            inside,
+            outline,
+            thickness: outline_width(radius, is_copy),
+        };
+        self.raster
+            .print((message.position.x, message.position.y), &style);
+    }
+
+    /// Copies the image onto a canvas.
+    fn copy_to(&self, context: &Context) {
+        const BYTES_PER_PIXEL: usize = 4;
+        let (pixels, width, rows) = self.raster.image();
+        if rows.is_empty() {
+            return;
+        }
+        let pixels =
+            &pixels[rows.start * width * BYTES_PER_PIXEL..rows.end * width * BYTES_PER_PIXEL];
+        // This fails only for an image without a size.
+        let _ = ImageData::new_with_u8_clamped_array(Clamped(pixels), width as u32)
+            .and_then(|image| context.put_image_data(&image, 0.0, rows.start as f64));
+    }
+}
+
+/// A message as it appears on the screen.
+struct PlacedMessage<'a> {
+    dot: &'a Dot,
+    position: Spot,
+    journey: Journey,
+    /// The index of its colour.
+    colour: usize,
+    /// Its size relative to the others.
+    scale: f64,
+    /// It is an arrow that does not move.
+    is_arrow: bool,
+}
+
+impl<'a> PlacedMessage<'a> {
+    /// Returns `None` if a message with this radius is outside the picture. The news of `selected_origin`, a node's index, is larger.
+    fn new(
+        dot: &'a Dot,
+        scene: &PictureScene,
+        selected_origin: Option<usize>,
+        radius: f64,
+    ) -> Option<Self> {
+        let is_arrow = scene.is_still && !dot.is_lost;
+        let progress = if is_arrow { 0.5 } else { dot.progress };
+        let journey = Journey::of(&scene.seating, &Dot { progress, ..*dot })?;
+        let position @ Spot { x, y } = journey.position();
+        let (width, height) = scene.size;
+        if x < -radius || y < -radius || x > width + radius || y > height + radius {
+            return None;
+        }
+        let (colour, scale) = match scene.rumor_colour() {
+            Some(colour) if dot.origin.is_some() => (colour, 1.0),
+            Some(_) => (NEUTRAL_COLOUR, UNFOLLOWED_SCALE),
+            None => {
+                let origin = dot.origin.filter(|_| colours_by_origin(&scene.snapshot));
+                let colour = origin.and_then(|origin| scene.colours.get(origin).copied());
+                let is_enlarged = selected_origin.is_some() && dot.origin == selected_origin;
+                (
+                    colour.unwrap_or(NEUTRAL_COLOUR),
+                    if is_enlarged {
+                        SELECTED_ORIGIN_SCALE
+                    } else {
+                        1.0
+                    },
+                )
+            }
+        };
+        Some(Self {
+            dot,
+            position,
+            journey,
+            colour,
+            scale,
+            is_arrow,
+        })
+    }
+}
+
+impl MessageLayer {
+    pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
+        let palette = Palette::of(canvas)?;
+        let pixel_ratio = web_sys::window()?.device_pixel_ratio().max(1.0);
+        Some(Self {
+            context: scaled_context(canvas, size)?,
+            rasteriser: Rasteriser::new(&palette, size, pixel_ratio),
+            palette,
+            sprites: None,
+        })
+    }
+
+    /// Redraws the messages.
+    pub(super) fn draw(&mut self, dots: &[Dot], titles: &Titles, scene: &PictureScene) {
+        let (selected_origin, radius) = (scene.selected_index(), message_radius(dots.len(), scene));
+        let (width, height) = scene.size;
+        self.context.clear_rect(0.0, 0.0, width, height);
+        let messages: Vec<_> = dots
+            .iter()
+            .filter_map(|dot| PlacedMessage::new(dot, scene, selected_origin, radius))
+            .collect();
+        let moving = messages
+            .iter()
+            .filter(|message| !message.dot.is_lost && !message.is_arrow);
+        match &mut self.rasteriser {
+            Some(rasteriser) if dots.len() > SPRITES_MAX => {
+                rasteriser.raster.wipe();
+                for message in moving {
+                    rasteriser.add(message, radius * message.scale);
+                }
+                rasteriser.copy_to(&self.context);
+            }
+            _ => self.draw_sprites(moving, radius),
+        }
+        if scene.has_titles && titles_fit(titles, scene.size, scene.text_scale) {
+            self.draw_titles(&messages, titles, scene);
+        }
+        for message in &messages {
+            self.draw_symbols(message, radius * message.scale, scene);
+        }
+    }
+
+    /// Returns the CSS colour at an index.
+    fn colour(&self, index: usize) -> &str {
+        self.palette
+            .people
+            .get(index)
+            .unwrap_or(&self.palette.message)
+    }
+
+    /// Sets the colours for the shape of a message. That of a second copy is hollow.
+    fn set_colours(&self, context: &Context, colour: usize, is_copy: bool) {
+        let (colour, background) = (self.colour(colour), &*self.palette.background);
+        let (inside, outline) = if is_copy {
+            (background, colour)
+        } else {
+            (colour, background)
+        };
+        context.set_fill_style_str(inside);
+        context.set_stroke_style_str(outline);
+    }
+
+    fn draw_sprites<'a>(
+        &mut self,
+        messages: impl Iterator<Item = &'a PlacedMessage<'a>>,
+        radius: f64,
+    ) {
+        self.update_sprites(radius);
+        let Some(MessageSprites { sheet, .. }) = &self.sprites else {
+            return;
+        };
+        for message in messages {
+            let index = sprite_index(message.colour, message.dot.mark, message.dot.is_copy);
+            sheet.draw(
+                &self.context,
+                index,
+                message.position.x,
+                message.position.y,
+                message.scale,
+            );
+        }
+    }
+
+    /// Makes the sprites, in the order of [`sprite_index`], unless they already have this radius.
+    fn update_sprites(&mut self, radius: f64) {
+        if self
+            .sprites
+            .as_ref()
+            .is_some_and(|sprites| sprites.radius == radius)
+        {
+            return;
+        }
+        let count = (NEUTRAL_COLOUR + 1) * MARKS.len() * 2;
+        let sheet = SpriteSheet::new(count, radius * 1.7, |context, index| {
+            let (colour, mark, is_copy) = (
+                index / 2 / MARKS.len(),
+                MARKS[index / 2 % MARKS.len()],
+                index % 2 == 1,
+            );
+            context.begin_path();
+            match mark {
+                PacketMark::News => add_circle(context, 0.0, 0.0, radius),
+                PacketMark::Question => context.rect(-radius, -radius, 2.0 * radius, 2.0 * radius),
+                PacketMark::Answer => add_diamond(context, radius * 1.3),
+            }
+            self.set_colours(context, colour, is_copy);
+            context.set_line_width(outline_width(radius, is_copy));
+            context.fill();
+            context.stroke();
+        });
+        self.sprites = sheet.map(|sheet| MessageSprites { radius, sheet });
+    }
+
+    /// Covers messages with their titles, unless those would cover a node. Of two that would overlap, the older one has its title.
+    fn draw_titles(&self, messages: &[PlacedMessage<'_>], titles: &Titles, scene: &PictureScene) {
+        /// The shortest journey with a label, in CSS pixels. On a shorter one it would cover a name.
+        const JOURNEY_MIN_PX: f64 = 44.0;
+        let (seats, disc_radius) = (&scene.seating.seats, scene.seating.disc());
+        // The symbols of the others say more than a title.
+        let is_plain = |dot: &Dot| !(dot.is_lost || dot.is_held || dot.is_copy);
+        let mut labels: Vec<Label<'_>> = Vec::new();
+        for (number, title) in titles {
+            let Some(message) = messages
+                .iter()
+                .find(|message| message.dot.number == *number && is_plain(message.dot))
+            else {
+                continue;
+            };
+            let label = Label::new(title, message.position, scene.text_scale);
+            let has_room = message.journey.length() >= JOURNEY_MIN_PX * scene.text_scale
+                && !seats
+                    .iter()
+                    .any(|seat| label.covers(seat.place, disc_radius))
+                && !labels.iter().any(|earlier| earlier.overlaps(&label));
+            if has_room {
+                let Palette {
+                    background, font, ..
+                } = &self.palette;
+                label.draw(&self.context, self.colour(message.colour), background, font);
+                labels.push(label);
+            }
+        }
+    }
+
+    /// Draws what has no sprite: the cross of a lost message, an arrow, the pause sign of a held one, and the ring of a highlighted one.
+    fn draw_symbols(&self, message: &PlacedMessage<'_>, radius: f64, scene: &PictureScene) {
+        let (dot, Spot { x, y }) = (message.dot, message.position);
+        if dot.is_lost {
+            draw_cross(&self.context, (x, y), radius, &self.palette.lost, 2.5);
+        } else if message.is_arrow {
+            self.draw_arrow(message, radius * 1.6);
+        }
+        if dot.is_held {
+            self.draw_pause_sign(message.position, radius);
+        }
+        if scene.highlights.has_message(dot.number) {
+            draw_ring(&self.context, (x, y), radius * 2.0, &self.palette.text, 2.0);
+        }
+    }
+
+    /// Draws a triangle that points where the message goes.
+    fn draw_arrow(&self, message: &PlacedMessage<'_>, half_length: f64) {
+        let (context, Spot { x, y }, is_copy) =
+            (&self.context, message.position, message.dot.is_copy);
+        let (unit_x, unit_y) = message.journey.direction();
+        let (dx, dy) = (unit_x * half_length, unit_y * half_length);
+        context.begin_path();
+        context.move_to(x + dx, y + dy);
+        context.line_to(x - dx - dy * 0.6, y - dy + dx * 0.6);
+        context.line_to(x - dx + dy * 0.6, y - dy - dx * 0.6);
+        context.close_path();
+        self.set_colours(context, message.colour, is_copy);
+        context.set_line_width(if is_copy { 1.5 } else { half_length * 0.17 });
+        context.fill();
+        context.stroke();
+    }
+
+    /// Draws two bars at the upper right of a message.
+    fn draw_pause_sign(&self, Spot { x, y }: Spot, radius: f64) {
+        let context = &self.context;
+        context.set_fill_style_str(&self.palette.frozen);
+        let (left, top, height) = (x + radius + 2.0, y - radius - 2.0, radius.max(3.0) * 1.8);
+        context.fill_rect(left, top, 2.0, height);
+        context.fill_rect(left + 4.0, top, 2.0, height);
+    }
+}
+
+/// Returns the radius of messages in CSS pixels: the more there are, the smaller.
+fn message_radius(message_count: usize, scene: &PictureScene) -> f64 {
+    let radius: f64 = match message_count {
+        0..=80 => 5.5,
+        81..=200 => 4.0,
+        201..=600 => 3.0,
+        _ => RADIUS_MIN_PX,
+    };
+    // A message must not be mistaken for a node.
+    if scene.followed.is_some() {
+        radius.min((scene.seating.disc() * 0.5).max(RADIUS_MIN_PX))
+    } else {
+        radius
+    }
+}
+
+/// Returns the width of a message's outline.
+fn outline_width(radius: f64, is_copy: bool) -> f64 {
+    if is_copy {
+        (radius * 0.45).max(1.0)
+    } else {
+        radius * 0.27
+    }
+}
+
+/// Returns the index of a sprite: there is one for each colour, kind, and first or second copy.
+fn sprite_index(colour: usize, mark: PacketMark, is_copy: bool) -> usize {
+    let mark_index = MARKS
+        .iter()
+        .position(|candidate| *candidate == mark)
+        .unwrap_or(0);
+    (colour * MARKS.len() + mark_index) * 2 + usize::from(is_copy)
+}
+
+/// Adds a diamond around the origin to the path.
+fn add_diamond(context: &Context, radius: f64) {
+    context.move_to(0.0, -radius);
+    context.line_to(radius, 0.0);
+    context.line_to(0.0, radius);
+    context.line_to(-radius, 0.0);
+    context.close_path();
+}

@@ -1,0 +1,192 @@
+//! The positions of the nodes' names in the picture.
+
+use std::rc::Rc;
+
+use super::PictureProps;
+use crate::display::geometry::{FULL_CARDS_MAX, LevelName, RIM, Seating, Size, Viewport};
+use crate::display::layout::LARGE_TEXT;
+use crate::display::layout::figure::width_of;
+use crate::display::people::shortened;
+use crate::display::snapshot::NodeView;
+
+/// The most letters of a name in the picture.
+const NAME_CHARS_MAX: usize = 11;
+/// The size of names in large text, relative to other text: the style sheet enlarges them on a projector.
+const LARGE_TEXT_NAME_SCALE: f64 = 8.0 / 7.0;
+/// The horizontal space around a name, in CSS pixels.
+const PADDING_PX: f64 = 6.0;
+
+/// The position of a node's name.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum NamePlacement {
+    /// There is no room for it.
+    Hidden,
+    /// Outside the ring of nodes, and not rotated.
+    Horizontal {
+        /// The horizontal distance from the disc's centre to the text's centre, in CSS pixels.
+        x: f64,
+        /// The vertical distance from the disc's centre down to the text's baseline, in CSS pixels; negative above it.
+        y: f64,
+    },
+    /// Along the line from the centre of the ring.
+    Radial,
+    /// Below the disc.
+    Below,
+}
+
+/// Returns a node's name in the picture. Its tooltip and its card have all of a long one.
+pub(super) fn short_name(node: &NodeView) -> String {
+    shortened(&node.name, NAME_CHARS_MAX)
+}
+
+/// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
+/// that has room for it. The names of the nodes at the `preferred` indexes are placed before the others.
+pub(super) fn place_names(
+    picture: &PictureProps,
+    seating: &Seating,
+    viewport: Viewport,
+    size: Size,
+    preferred: &[usize],
+) -> Vec<NamePlacement> {
+    let text_scale = if picture.text >= LARGE_TEXT {
+        picture.text * LARGE_TEXT_NAME_SCALE
+    } else {
+        picture.text
+    };
+    if seating.has_level_names {
+        horizontal_names(picture, seating, size, text_scale, preferred)
+    } else if seating.is_ring {
+        radial_names(picture, seating, viewport, text_scale, preferred)
+    } else {
+        names_below(picture, seating, size, text_scale, preferred)
+    }
+}
+
+/// Places the names of a small ring, each with its note, outside the ring.
+fn horizontal_names(
+    picture: &PictureProps,
+    seating: &Seating,
+    size: Size,
+    text_scale: f64,
+    preferred: &[usize],
+) -> Vec<NamePlacement> {
+    const FONT_SIZE_PX: f64 = 14.0;
+    const LINE_HEIGHT_PX: f64 = 17.0;
+    /// The space between a name and its note, relative to the font size.
+    const NOTE_GAP: f64 = 0.3;
+    let width = |node: &Rc<NodeView>| {
+        let note_width = picture
+            .lit
+            .note(node.id)
+            .map_or(0.0, |note| width_of(note) + NOTE_GAP);
+        ((width_of(&short_name(node)) + note_width) * FONT_SIZE_PX + PADDING_PX) * text_scale
+    };
+    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(width).collect();
+    let placement = |name| match name {
+        Some(LevelName { x, y, .. }) => NamePlacement::Horizontal { x, y },
+        None => NamePlacement::Hidden,
+    };
+    let names = seating.names_level(&widths, LINE_HEIGHT_PX * text_scale, size, preferred);
+    names.into_iter().map(placement).collect()
+}
+
+/// Places the names of a large ring like rays. Without room for that, only the `preferred` nodes have names, above or below them.
+fn radial_names(
+    picture: &PictureProps,
+    seating: &Seating,
+    viewport: Viewport,
+    text_scale: f64,
+    preferred: &[usize],
+) -> Vec<NamePlacement> {
+    const LINE_HEIGHT_PX: f64 = 16.0;
+    /// The space between a disc's rim and its name, and the height of the letters above their baseline.
+    const GAP_PX: f64 = 5.0;
+    const ASCENT_PX: f64 = 12.0;
+    let has_room = if viewport == Viewport::default() {
+        seating.has_rays
+    } else {
+        seating.spacing >= LINE_HEIGHT_PX * text_scale
+    };
+    let placement = |index: usize| {
+        if has_room {
+            NamePlacement::Radial
+        } else if preferred.contains(&index) {
+            let is_below = seating
+                .seats
+                .get(index)
+                .is_some_and(|seat| seat.outward > 0.0);
+            let offset = seating.disc() * RIM + GAP_PX;
+            NamePlacement::Horizontal {
+                x: 0.0,
+                y: if is_below {
+                    offset + ASCENT_PX * text_scale
+                } else {
+                    -offset
+                },
+            }
+        } else {
+            NamePlacement::Hidden
+        }
+    };
+    (0..picture.snapshot.nodes.len()).map(placement).collect()
+}
+
+/// Places a name below each disc that has room for it.
+fn names_below(
+    picture: &PictureProps,
+    seating: &Seating,
+    size: Size,
+    text_scale: f64,
+    preferred: &[usize],
+) -> Vec<NamePlacement> {
+    const FONT_SIZE_PX: f64 = 13.0;
+    const LINE_HEIGHT_PX: f64 = 15.0;
+    let width = |node: &Rc<NodeView>| {
+        (width_of(&short_name(node)) * FONT_SIZE_PX + PADDING_PX) * text_scale
+    };
+    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(width).collect();
+    let placement = |has_room| {
+        if has_room {
+            NamePlacement::Below
+        } else {
+            NamePlacement::Hidden
+        }
+    };
+    let fitting = seating.names_below(&widths, LINE_HEIGHT_PX * text_scale, size, preferred);
+    fitting.into_iter().map(placement).collect()
+}
+
+/// Shows the names of the `preferred` nodes in a picture with rings, even where that covers a disc. In a large room the others have no
+/// names until the picture is enlarged: a few at random would only hide the news.
+#[inline(never)]
+pub(super) fn force_preferred_names(
+    placements: &mut [NamePlacement],
+    picture: &PictureProps,
+    seating: &Seating,
+    viewport: Viewport,
+    preferred: &[usize],
+) {
+    /// The space of a usual name, in CSS pixels.
+    const NAME_WIDTH_PX: f64 = 56.0;
+    const NAME_HEIGHT_PX: f64 = 15.0;
+    if placements.len() > FULL_CARDS_MAX && viewport == Viewport::default() {
+        placements.fill(NamePlacement::Hidden);
+    }
+    for (rank, &index) in preferred.iter().enumerate() {
+        let is_near = |neighbour: usize| {
+            let (position, neighbour_position) =
+                (seating.seats[index].place, seating.seats[neighbour].place);
+            neighbour != index
+                && (position.x - neighbour_position.x).abs() < NAME_WIDTH_PX * picture.text
+                && (position.y - neighbour_position.y).abs() < NAME_HEIGHT_PX * picture.text
+        };
+        if placements[index] == NamePlacement::Hidden
+            && !preferred[..rank].iter().copied().any(is_near)
+        {
+            for neighbour in (0..placements.len()).filter(|neighbour| is_near(*neighbour)) {
+                placements[neighbour] = NamePlacement::Hidden;
+            }
+            placements[index] = NamePlacement::Below;
+        }
+    }
+}
