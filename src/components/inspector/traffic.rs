@@ -68,7 +68,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes));
         }
         SortOrder::Undelivered => {
-            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(undelivered(node)))
+            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(undelivered(node)));
         }
     }
     let columns = COLUMNS.map(|(column, label, title)| {

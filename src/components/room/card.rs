@@ -89,7 +89,7 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         let is_hovered = is_hovered.setter();
         // A finger leaves after each touch.
         let update = move |event: PointerEvent| {
-            is_hovered.set(is_entering || event.pointer_type() == "touch")
+            is_hovered.set(is_entering || event.pointer_type() == "touch");
         };
         (density == Density::Full).then(|| Callback::from(update))
     };

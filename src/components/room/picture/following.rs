@@ -1,17 +1,15 @@
-//! The parts of the picture that belong to followed news: the menu that chooses it, the rings, and the routes that it took.
+//! The parts of the picture that belong to followed news: the menu that chooses it, and the rings around its origin.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::names::short_name;
-use super::svg_room::line_path;
 use crate::components::widgets::controls::{button, small, toggle};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::{Choice, Followed, UNFOLLOWED_MAX};
-use crate::display::geometry::{Seating, Size, px};
-use crate::display::news::Audience;
+use crate::display::geometry::{Size, px};
 use crate::display::people::shortened;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
@@ -78,10 +76,4 @@ pub(super) fn follow_menu(
 pub(super) fn ring_guides(radii: &[Size], size @ (width, height): Size) -> Html {
     let ring = |&(rx, ry): &Size| html! { <ellipse cx={px(width / 2.0)} cy={px(height / 2.0)} rx={px(rx)} ry={px(ry)} /> };
     html! { <svg class="rings layer" viewBox={view_box(size)} aria-hidden="true">{ for radii.iter().map(ring) }</svg> }
-}
-
-/// A line to each node that has heard, from the node that told it.
-#[inline(never)]
-pub(super) fn route_lines(audience: &Audience, seating: &Seating) -> Html {
-    line_path("ways", audience.ways(), seating)
 }

@@ -415,7 +415,7 @@ impl NodeLayer {
         });
         let sign_radius = (radius * 0.55).clamp(SIGN_RADIUS_MIN_PX, SIGN_RADIUS_MAX_PX);
         let warning_sign = SpriteSheet::new(1, sign_radius + 2.0, |context, _| {
-            draw_warning_sign(context, palette, sign_radius)
+            draw_warning_sign(context, palette, sign_radius);
         });
         self.sprites = discs
             .zip(warning_sign)

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::following::route_lines;
 use super::names::{NamePlacement, short_name};
 use super::scene::{mark_of, node_label};
 use crate::components::room::card::side_class;
@@ -138,14 +137,14 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
                 highlights={Rc::clone(highlights)}
             />
             if !room.suspicions.is_empty() { { suspicion_lines(&room.suspicions, seating) } }
-            if let Some(audience) = audience { { route_lines(audience, seating) } }
+            if let Some(audience) = audience { { line_path("ways", audience.ways(), seating) } }
             { for discs }
         </svg>
     }
 }
 
 /// One path with a line between each pair of nodes, given by their indexes.
-pub(super) fn line_path(
+fn line_path(
     class: &'static str,
     pairs: impl Iterator<Item = (usize, usize)>,
     seating: &Seating,
