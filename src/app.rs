@@ -24,10 +24,10 @@ use crate::components::room::tools::{RoomState, RoomTools};
 use crate::components::share::{code_dialog, share_dialog, share_sweep_dialog};
 use crate::components::stage::{Scene, stage};
 use crate::components::time::playback::Transport;
-use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::dialogs::display_window;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
-use crate::components::widgets::live_region::live;
+use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::snapshot::cards::CardViews;
@@ -459,7 +459,7 @@ impl Component for App {
                         class="main"
                         aria-label="Nodes"
                         tabindex="-1"
-                        onclick={writing.map(|_| press(dispatch, Action::Write(WriteAction::Trace)))}
+                        onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
                     >
                         // Elsewhere the header has it.
                         if self.mode.is_embedded {
@@ -543,7 +543,7 @@ impl Component for App {
                     Some(Dialog::Commands) => commands_dialog(dispatch, None),
                 } }
                 { picker(ctx) }
-                { live(&self.voice.spoken) }
+                { live_region(&self.voice.spoken) }
             </div>
         };
         let page = html! {
@@ -633,8 +633,8 @@ impl App {
             is_presenting: self.mode.is_presenting,
             selected: selected.map(|node| {
                 (
-                    node_actions::freeze_or_thaw(node),
-                    node_actions::kill_or_restart(node),
+                    node_actions::freeze_or_thaw_command(node),
+                    node_actions::kill_or_restart_command(node),
                 )
             }),
         };

@@ -12,7 +12,7 @@ use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
-use crate::components::widgets::controls::press;
+use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
 use crate::experiments::job::{AnyJob, Job};
@@ -151,7 +151,7 @@ impl App {
             <main id="stage" class="place experiment" aria-label={page.title} tabindex="-1">
                 <div class="place-top">
                     if self.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
-                    <button type="button" class="quiet" onclick={press(dispatch, Action::Go(back))}>
+                    <button type="button" class="quiet" onclick={send_on_click(dispatch, Action::Go(back))}>
                         { icon(lucide::ARROW_LEFT) }
                         <span class="unseen">{ "Back to " }</span>
                         { back.label() }

@@ -1,7 +1,7 @@
 //! The released modules of `components`.
 
 pub mod answer {
-    pub use crate::components::inspector::why::answer;
+    pub use crate::components::inspector::why::answer_section as answer;
 }
 pub mod as_table {
     pub use crate::components::charts::as_table::{AsTable, AsTableProps};
@@ -14,7 +14,7 @@ pub mod caption {
 }
 pub mod card {
     pub use crate::components::room::card::{
-        Card, CardProps, book_row, menu_below, side_class, who,
+        Card, CardProps, book_row, display_name as who, menu_below, side_class,
     };
 }
 pub mod cards {
@@ -32,8 +32,10 @@ pub mod contest_dialog {
 }
 pub mod controls {
     pub use crate::components::widgets::controls::{
-        button, cell, check, choice, filter, foldable, heads, press, row, row_with, save_picture,
-        small, toggle, unfold,
+        button, checkbox as check, filter_field as filter, foldable_classes as foldable,
+        labelled_select as choice, save_picture_buttons as save_picture, send_on_click as press,
+        small, table_cell as cell, table_head as heads, table_row as row,
+        table_row_with as row_with, toggle_button as toggle, unfold_button as unfold,
     };
 }
 pub mod crowd_dialog {
@@ -60,7 +62,7 @@ pub mod faults_panel {
     pub use crate::components::inspector::faults::faults_panel;
 }
 pub mod flights_panel {
-    pub use crate::components::inspector::in_flight::flights_panel;
+    pub use crate::components::inspector::in_flight::in_flight_panel as flights_panel;
 }
 pub mod header {
     pub use crate::compat::frame::{Header, HeaderProps};
@@ -78,13 +80,13 @@ pub mod links_panel {
     pub use crate::components::inspector::links::{LinksPanel, LinksPanelProps};
 }
 pub mod live {
-    pub use crate::components::widgets::live_region::live;
+    pub use crate::components::widgets::live_region::live_region as live;
 }
 pub mod log_panel {
     pub use crate::components::inspector::log::{log_panel, range_chip};
 }
 pub mod mark {
-    pub use crate::components::widgets::icons::{logo, status_mark, word};
+    pub use crate::components::widgets::icons::{logo, status_mark, status_word as word};
     pub use crate::components::widgets::lucide::icon;
     pub mod sign {
         use crate::components::widgets::lucide;
@@ -138,7 +140,7 @@ pub mod node_faults {
     pub use crate::components::inspector::node_faults::{NodeFaults, NodeFaultsProps, node_faults};
 }
 pub mod node_panel {
-    pub use crate::components::inspector::node::{node_panel, variables};
+    pub use crate::components::inspector::node::{node_panel, variables_table as variables};
 }
 pub mod panel {
     pub use crate::components::inspector::panel::{Draft, InspectorProps, Panel};
@@ -147,7 +149,7 @@ pub mod papers_dialog {
     pub use crate::compat::frame::papers_dialog;
 }
 pub mod peers {
-    pub use crate::components::room::peers::peers;
+    pub use crate::components::room::peers::peer_editor as peers;
 }
 pub mod picture {
     pub use crate::components::room::picture::{Picture, PictureProps};
@@ -193,7 +195,9 @@ pub mod tree_view {
 pub mod verbs {
     pub use self::frequent as at_hand;
     pub use crate::components::room::node_actions::{
-        Verb, all, freeze_or_thaw, frequent, kill_or_restart, troubles,
+        Verb, all_actions as all, fault_actions as troubles,
+        freeze_or_thaw_command as freeze_or_thaw, frequent_actions as frequent,
+        kill_or_restart_command as kill_or_restart,
     };
 }
 pub mod writing_panel {

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::inspector::faults::faults_panel;
 use super::inspector::history::history_panel;
-use super::inspector::in_flight::flights_panel;
+use super::inspector::in_flight::in_flight_panel;
 use super::inspector::log::log_panel;
 use super::inspector::panel::InspectorProps;
 use super::inspector::run::run_panel;
 use super::inspector::send::send_panel;
-use super::widgets::controls::{index_of, press};
+use super::widgets::controls::{index_of, send_on_click};
 use super::widgets::handlers::on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Tab};
@@ -67,7 +67,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 aria-selected={is_selected.to_string()}
                 aria-controls="panel"
                 tabindex={if is_selected { "0" } else { "-1" }}
-                onclick={press(dispatch, Action::Tab(tab))}
+                onclick={send_on_click(dispatch, Action::Tab(tab))}
             >
                 { tab.label() }
             </button>
@@ -96,7 +96,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             props.panel.held,
         ),
         Tab::Log | Tab::Node => log_panel(props),
-        Tab::Flights => flights_panel(props),
+        Tab::Flights => in_flight_panel(props),
         Tab::Send => send_panel(props),
         // The page has these in the Network menu and in Compare; programs can still ask for them here.
         Tab::Faults => faults_panel(props),
@@ -111,7 +111,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                     class="quiet sign sheet-close"
                     aria-label="Close the inspector"
                     title="Close the inspector (I)"
-                    onclick={press(dispatch, Action::Inspector)}
+                    onclick={send_on_click(dispatch, Action::Inspector)}
                 >
                     { icon(lucide::X) }
                 </button>

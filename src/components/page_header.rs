@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::widgets::controls::press;
-use super::widgets::handlers::send_some;
+use super::widgets::controls::send_on_click;
+use super::widgets::handlers::send_if_some;
 use super::widgets::icons::logo;
 use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
@@ -26,7 +26,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
     let dispatch = &props.dispatch;
     let places = Place::ALL.map(|place| {
         // With a modifier the browser opens the link elsewhere.
-        let onclick = send_some(dispatch, move |event: MouseEvent| {
+        let onclick = send_if_some(dispatch, move |event: MouseEvent| {
             (!event.ctrl_key() && !event.meta_key() && !event.shift_key()).then(|| {
                 event.prevent_default();
                 Action::Go(place)
@@ -43,7 +43,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         Dialog::Share(Extent::default())
     };
     let dialog_button = |class: &'static str, icon_path, label: &'static str, dialog| {
-        let onclick = press(dispatch, Action::Dialog(Some(dialog)));
+        let onclick = send_on_click(dispatch, Action::Dialog(Some(dialog)));
         html! {
             <button type="button" {class} title={label} {onclick}>{ icon(icon_path) }<span>{ label }</span></button>
         }
@@ -55,7 +55,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 class="quiet"
                 title="Large and light, for a projector (P)"
                 aria-pressed={props.is_presenting.to_string()}
-                onclick={press(dispatch, Action::Present)}
+                onclick={send_on_click(dispatch, Action::Present)}
             >
                 { icon(lucide::PRESENTATION) }
                 <span>{ "Present" }</span>

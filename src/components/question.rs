@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::tenths;
-use crate::components::widgets::controls::{heads, press};
+use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::{px, segment};
 use crate::display::people::{Colours, initial};
@@ -111,7 +111,7 @@ pub(crate) fn RequestButton(RequestButtonProps { dispatch, name }: &RequestButto
                 type="button"
                 class="request"
                 aria-label={format!("Request: give {name} a value")}
-                onclick={press(dispatch, Action::Command(format!("request {name}")))}
+                onclick={send_on_click(dispatch, Action::Command(format!("request {name}")))}
             >
                 { "Request" }
             </button>
@@ -167,7 +167,7 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
                     <strong>{ view.question.asked() }</strong>
                     { format!(" {} {}.", view.caption.strong, view.meter) }
                 </caption>
-                { heads("", &["Node", "Answer", "Verdict", "Detail"]) }
+                { table_head("", &["Node", "Answer", "Verdict", "Detail"]) }
                 <tbody>{ for answers.listed.iter().map(row) }</tbody>
             </table>
             if answers.unlisted > 0 { <p class="more">{ format!("and {} more", answers.unlisted) }</p> }

@@ -3,7 +3,7 @@
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
-use super::widgets::controls::{button, press, small, toggle};
+use super::widgets::controls::{button, send_on_click, small, toggle_button};
 use super::widgets::dialogs::Window;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind};
@@ -50,7 +50,7 @@ const EXTENTS: [(Extent, &str, &str); 3] = [
 pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareData) -> Html {
     let extent_buttons = EXTENTS.map(|(option, label, _)| {
         let action = Action::Dialog(Some(Dialog::Share(option)));
-        toggle(dispatch, "segment", label, option == extent, Some(action))
+        toggle_button(dispatch, "segment", label, option == extent, Some(action))
     });
     let meaning = EXTENTS.iter().find(|(option, ..)| *option == extent);
     let extent_choice = html! {
@@ -91,7 +91,11 @@ fn link_dialog(dispatch: &Callback<Action>, heading: Html, share: &ShareData) ->
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
                 <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={share.address.clone()} />
-                <button type="button" class="primary" onclick={press(dispatch, Action::Copy(share.address.clone()))}>
+                <button
+                    type="button"
+                    class="primary"
+                    onclick={send_on_click(dispatch, Action::Copy(share.address.clone()))}
+                >
                     { "Copy link" }
                 </button>
             </div>

@@ -11,9 +11,9 @@ use crate::base::time::tenths;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::{
-    button, choice, heads, number_row, press, save_picture, small,
+    button, labelled_select, number_row, save_picture_buttons, send_on_click, small, table_head,
 };
-use crate::components::widgets::handlers::{consume, send_some, store};
+use crate::components::widgets::handlers::{consume_event, send_if_some, state_setter};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -104,7 +104,7 @@ pub fn rumor_choice(
         })
     };
     let options = options.collect();
-    choice(
+    labelled_select(
         "rumor",
         "field follow",
         "Shows",
@@ -124,7 +124,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let reading_time = crosshair
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
-    let on_crosshair = store(&crosshair);
+    let on_crosshair = state_setter(&crosshair);
     let fixed_options = [
         ("all news: agreement", Action::AllNews(true)),
         ("the rumor with the latest news", Action::AllNews(false)),
@@ -270,7 +270,7 @@ fn crosshair_slider(
                 "Home" => from,
                 "End" => until,
                 "Enter" => {
-                    consume(&event);
+                    consume_event(&event);
                     dispatch.emit(Action::Time(TimeAction::Seek(time)));
                     return;
                 }
@@ -280,7 +280,7 @@ fn crosshair_slider(
                 }
                 _ => return,
             };
-            consume(&event);
+            consume_event(&event);
             on_crosshair.emit(Some(target.clamp(from, until)));
         })
     };
@@ -339,7 +339,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
         has_run_time_axis.then(|| plot.instant(f64::from(event.offset_x())))
     });
     let onpointerleave = on_crosshair.reform(|_: PointerEvent| None);
-    let onclick = send_some(dispatch, move |event: MouseEvent| {
+    let onclick = send_if_some(dispatch, move |event: MouseEvent| {
         let time = plot.instant(f64::from(event.offset_x()));
         has_run_time_axis.then_some(Action::Time(TimeAction::Seek(time)))
     });
@@ -431,7 +431,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                     y={px(y)}
                     width={px((width - 1.0).max(0.0))}
                     height={px(height)}
-                    onclick={press(dispatch, Action::Select(Some(node.id)))}
+                    onclick={send_on_click(dispatch, Action::Select(Some(node.id)))}
                 >
                     <title>{ format!("{}: {}", node.name, counts.join(", ")) }</title>
                 </rect>
@@ -469,7 +469,7 @@ fn table_and_files(
 ) -> Html {
     let csv = Action::Download(FileKind::Table(chart));
     let saves = html! {
-        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Chart(chart)) }</>
+        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture_buttons(dispatch, Figure::Chart(chart)) }</>
     };
     let curves = Rc::clone(curves);
     let table = Callback::from(move |()| chart_table(&curves, chart));
@@ -525,7 +525,7 @@ fn coverage_table(curves: &Curves) -> Html {
     });
     html! {
         <table class="numbers">
-            { heads("", &["At", "this run", "theory", "Serf", "seeds 5%", "50%", "95%"]) }
+            { table_head("", &["At", "this run", "theory", "Serf", "seeds 5%", "50%", "95%"]) }
             <tbody>{ for rows }</tbody>
         </table>
     }
@@ -538,7 +538,10 @@ fn messages_table(curves: &Curves) -> Html {
         number_row(time_label(curves, bar.from), cells)
     });
     html! {
-        <table class="numbers">{ heads("", &["From", "news", "repeats", "lost"]) }<tbody>{ for rows }</tbody></table>
+        <table class="numbers">
+            { table_head("", &["From", "news", "repeats", "lost"]) }
+            <tbody>{ for rows }</tbody>
+        </table>
     }
 }
 
@@ -553,7 +556,7 @@ fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
     let headers: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
     html! {
         <>
-            <table class="numbers">{ heads("", &headers) }<tbody>{ for rows }</tbody></table>
+            <table class="numbers">{ table_head("", &headers) }<tbody>{ for rows }</tbody></table>
             if unlisted > 0 { { small("note", format!("The CSV has {unlisted} more nodes.")) } }
         </>
     }
@@ -565,5 +568,5 @@ fn plain_table((headers, rows): Table) -> Html {
         let mut cells = cells.into_iter();
         number_row(cells.next().unwrap_or_default(), cells)
     });
-    html! { <table class="numbers">{ heads("", headers) }<tbody>{ for rows }</tbody></table> }
+    html! { <table class="numbers">{ table_head("", headers) }<tbody>{ for rows }</tbody></table> }
 }

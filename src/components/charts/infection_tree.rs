@@ -11,9 +11,9 @@ use super::curves::{replay_progress, rumor_choice};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{
-    button, heads, index_of, row, save_picture, small, toggle,
+    button, index_of, save_picture_buttons, small, table_head, table_row, toggle_button,
 };
-use crate::components::widgets::handlers::{consume, store_on_click};
+use crate::components::widgets::handlers::{consume_event, store_on_click};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -99,7 +99,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     });
     let axis_toggle = |label, axis: Across| {
         let action = Some(Action::Across(axis));
-        toggle(dispatch, "small", label, props.across == axis, action)
+        toggle_button(dispatch, "small", label, props.across == axis, action)
     };
     html! {
         <div class="matrix-room tree-room">
@@ -303,7 +303,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                 } else {
                     return;
                 }
-                consume(&event);
+                consume_event(&event);
             })
         };
         let onclick = {
@@ -419,7 +419,9 @@ fn accessible_name(tree: &Tree, node: &Heard) -> String {
 /// The tree's data as a table and as files.
 fn table_and_files(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
     let csv = Action::Download(FileKind::TreeTable);
-    let saves = html! { <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture(dispatch, Figure::Tree) }</> };
+    let saves = html! {
+        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture_buttons(dispatch, Figure::Tree) }</>
+    };
     let tree = Rc::clone(tree);
     let table = Callback::from(move |()| tree_table(&tree));
     html! { <AsTable {saves} label="The tree, as a table" {table} /> }
@@ -435,13 +437,13 @@ fn tree_table(tree: &Tree) -> Html {
         let counts = [node.hop, node.repeats, node.children]
             .map(|count| ("number", count.to_string().into()));
         let cells = [("", parent), ("number", tenths(node.at).into())];
-        row("", name, cells.into_iter().chain(counts))
+        table_row("", name, cells.into_iter().chain(counts))
     });
     let unlisted = tree.nodes.len().saturating_sub(TABLE_ROWS_MAX);
     html! {
         <>
             <table class="numbers">
-                { heads("", &["Node", "from", "at", "hop", "repeats", "told"]) }
+                { table_head("", &["Node", "from", "at", "hop", "repeats", "told"]) }
                 <tbody>{ for rows }</tbody>
             </table>
             if unlisted > 0 { { small("note", format!("{unlisted} more nodes are in the CSV.")) } }

@@ -11,10 +11,11 @@ use crate::base::time::tenths;
 use crate::components::inspector::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
-    button, choice, heads, index_of, press, save_picture, small, toggle,
+    button, index_of, labelled_select, save_picture_buttons, send_on_click, small, table_head,
+    toggle_button,
 };
-use crate::components::widgets::handlers::{has_modifier, on_key, store};
-use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::handlers::{has_modifier, on_key, state_setter};
+use crate::components::widgets::icons::{status_mark, status_word};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
@@ -142,7 +143,7 @@ fn rumor_select(props: &LanesViewProps) -> Html {
             .and_then(|index| lanes.rumors.get(index));
         Action::Follow(rumor.map(|(id, _)| *id))
     });
-    choice(
+    labelled_select(
         "lane-rumor",
         "field follow",
         "Follow",
@@ -170,7 +171,7 @@ fn time_tools(props: &LanesViewProps) -> Html {
     });
     html! {
         <>
-            { choice("lane-span", "field", "Shows", spans, selected_index, dispatch.reform(Action::LaneSpan)) }
+            { labelled_select("lane-span", "field", "Shows", spans, selected_index, dispatch.reform(Action::LaneSpan)) }
             <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom }</div>
         </>
     }
@@ -192,7 +193,7 @@ fn event_tools(props: &LanesViewProps) -> Html {
         <div class="field" role="group" aria-label="Events">
             <span>{ "Events" }</span>
             { for steps }
-            { toggle(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
+            { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
         </div>
     }
 }
@@ -213,7 +214,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
         seats.map(|(seat, label)| {
             let has_seat = arrangement.seat(node) == Some(seat);
             let action = LanesAction::Seat(node, (!has_seat).then_some(seat));
-            toggle(
+            toggle_button(
                 dispatch,
                 "small",
                 label,
@@ -233,7 +234,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
     };
     html! {
         <>
-            { choice("lane-order", "field", "Order", orders, order, on_order) }
+            { labelled_select("lane-order", "field", "Order", orders, order, on_order) }
             <div class="field" role="group" aria-label="Lanes">
                 <span>{ "Lane" }</span>
                 if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }
@@ -250,8 +251,8 @@ fn export_tools(props: &LanesViewProps) -> Html {
     let (dispatch, is_table) = (&props.dispatch, props.aspect.is_table);
     html! {
         <div class="lane-exports">
-            { toggle(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
-            { save_picture(dispatch, Figure::Lanes) }
+            { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
+            { save_picture_buttons(dispatch, Figure::Lanes) }
         </div>
     }
 }
@@ -270,7 +271,7 @@ fn symbol_button(
             class="mark-button"
             title={label}
             aria-label={label}
-            onclick={press(dispatch, Action::Lanes(action))}
+            onclick={send_on_click(dispatch, Action::Lanes(action))}
         >
             <span aria-hidden="true">{ symbol }</span>
         </button>
@@ -289,7 +290,7 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
             <tr
                 class={classes!(is_highlighted.then_some("lit"), is_current.then_some("selected"))}
                 data-point={Pointed::Entry(event.number).to_string()}
-                onclick={press(dispatch, select_event)}
+                onclick={send_on_click(dispatch, select_event)}
             >
                 <td class="at" title={seconds(event.at)}>{ tenths(event.at) }</td>
                 <td class="told">{ &event.sentence }</td>
@@ -306,7 +307,7 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
             <div>
                 <table class="log">
                     <caption>{ caption }</caption>
-                    { heads("", &["Time", "What"]) }
+                    { table_head("", &["Time", "What"]) }
                     <tbody>{ for rows }</tbody>
                 </table>
                 if lanes.told.len() == TOLD_MAX {
@@ -430,7 +431,7 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
         };
         let is_selected = props.selected == Some(id);
         let class = classes!(
-            word(lane.status),
+            status_word(lane.status),
             colours.class(id),
             is_selected.then_some("selected"),
             props.highlights.has_node(id).then_some("lit"),
@@ -442,7 +443,7 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
                     class="lane-name"
                     title={lane.name.to_string()}
                     aria-pressed={is_selected.to_string()}
-                    onclick={press(&props.dispatch, Action::Select(Some(id)))}
+                    onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
                 >
                     { status_mark(lane.status) }
                     <span>{ &*lane.name }</span>
@@ -595,7 +596,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
             });
         })
     };
-    let onpointercancel = store(&drag).reform(|_: PointerEvent| None);
+    let onpointercancel = state_setter(&drag).reform(|_: PointerEvent| None);
     let mut axis_shapes = plan.times(lanes, AXIS_BASELINE_PX);
     if let Some((from, to)) = *drag {
         let size = ((from - to).abs(), AXIS_HEIGHT_PX);

@@ -5,9 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::question::{answer_table, use_question};
-use crate::components::widgets::controls::{foldable, press, save_picture, toggle, unfold};
-use crate::components::widgets::handlers::{consume, has_modifier, store, store_on_click};
-use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::controls::{
+    foldable_classes, save_picture_buttons, send_on_click, toggle_button, unfold_button,
+};
+use crate::components::widgets::handlers::{
+    consume_event, has_modifier, state_setter, store_on_click,
+};
+use crate::components::widgets::icons::{status_mark, status_word};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
@@ -142,7 +146,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
     ];
     let orders = orders.map(|(option, label)| {
         let action = Some(Action::MatrixOrder(option));
-        toggle(dispatch, "segment", label, option == props.order, action)
+        toggle_button(dispatch, "segment", label, option == props.order, action)
     });
     let topics = [
         (Topic::Favourites, "Favourites", true),
@@ -154,7 +158,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
         .filter(|(.., is_available)| *is_available);
     let topics = topics.map(|(option, label, _)| {
         let action = Some(Action::MatrixTopic(option));
-        toggle(dispatch, "segment", label, option == topic, action)
+        toggle_button(dispatch, "segment", label, option == topic, action)
     });
     let (legend_lead, legend_keys): (_, &[_]) = match topic {
         Topic::Favourites => (
@@ -201,13 +205,13 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
     };
     let is_unfolded = use_state_eq(|| false);
     html! {
-        <div class={foldable("matrix-room", *is_unfolded)}>
+        <div class={foldable_classes("matrix-room", *is_unfolded)}>
             <Toolbar class="matrix-top" label="Knowledge">
                 if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topics }</div> }
                 <div class="views" role="group" aria-label="Order of the rows">{ for orders }</div>
                 <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
-                { unfold(&is_unfolded) }
-                { save_picture(dispatch, Figure::Matrix) }
+                { unfold_button(&is_unfolded) }
+                { save_picture_buttons(dispatch, Figure::Matrix) }
             </Toolbar>
             if matrix.rows.len() <= table_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
         </div>
@@ -272,7 +276,7 @@ fn on_matrix_key(
         } else {
             return;
         }
-        consume(&event);
+        consume_event(&event);
     })
 }
 
@@ -294,7 +298,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         score_tooltip,
         ..
     } = TopicTexts::of(matrix.topic);
-    let on_move = store(&cursor);
+    let on_move = state_setter(&cursor);
     let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move);
     let class = classes!(
         "matrix",
@@ -392,7 +396,7 @@ fn TableRow(props: &TableRowProps) -> Html {
     let cells = columns.iter().enumerate().map(|(index, column)| {
         let cell = row.cell(index, column.version);
         let is_cursor = props.cursor == Some(index);
-        let onclick = press(dispatch, Action::Ask(row.id, column.id));
+        let onclick = send_on_click(dispatch, Action::Ask(row.id, column.id));
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
@@ -422,7 +426,7 @@ fn TableRow(props: &TableRowProps) -> Html {
         }
     });
     let class = classes!(
-        word(row.status),
+        status_word(row.status),
         colours.class(row.id),
         props.is_selected.then_some("selected"),
         props.is_highlighted.then_some("lit-row")

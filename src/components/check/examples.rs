@@ -6,7 +6,7 @@ use crate::base::time::Span;
 use crate::check::configuration::vendor::Example;
 use crate::check::safety::{Conditions, Question};
 use crate::check::systems::SYSTEMS;
-use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, SafetyAction};
 
@@ -46,7 +46,7 @@ pub(super) fn is_example(text: &str) -> bool {
 /// The explanation and the examples, in place of an answer.
 pub(super) fn invitation(dispatch: &Callback<Action>) -> Html {
     let cards = examples().map(|example| {
-        let onclick = press(dispatch, action(example));
+        let onclick = send_on_click(dispatch, action(example));
         html! {
             <li>
                 <button type="button" {onclick}>

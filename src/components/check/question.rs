@@ -13,8 +13,8 @@ use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, Question};
 use crate::check::systems::SYSTEMS;
-use crate::components::widgets::controls::choice;
-use crate::components::widgets::handlers::{store_typed, typed};
+use crate::components::widgets::controls::labelled_select;
+use crate::components::widgets::handlers::{set_on_input, target_value};
 use crate::page::action::{Action, SafetyAction};
 
 /// The least change of a text, in bytes, that counts as pasting another one.
@@ -93,7 +93,8 @@ pub(super) fn Form(props: &FormProps) -> Html {
         let system = place.checked_sub(1).and_then(|at| SYSTEMS.get(at));
         form.question.system = system.map(|system| system.name.to_owned());
     });
-    let oninput = props.changed(|form, event: InputEvent| form.question.text = typed(&event));
+    let oninput =
+        props.changed(|form, event: InputEvent| form.question.text = target_value(&event));
 
     let nodes = props.changed(|form, text: String| {
         let nodes = text.replace(',', "").parse().ok();
@@ -123,7 +124,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
         <section class="check-card check-question" aria-label="Question">
             <div class="check-head">
                 <h3><label for="configuration">{ "Configuration" }</label></h3>
-                { choice("check-system", "check-field", "System", names, chosen.map_or(0, |at| at + 1), choose) }
+                { labelled_select("check-system", "check-field", "System", names, chosen.map_or(0, |at| at + 1), choose) }
                 { examples::menu(&props.dispatch, earlier) }
             </div>
             { editor(window, text, &props.marks, oninput) }
@@ -236,7 +237,7 @@ fn Field(props: &FieldProps) -> Html {
         let (draft, refused) = (draft.clone(), refused.clone());
         let (set, unit, value) = (props.set.clone(), props.unit, props.value.clone());
         Callback::from(move |event: Event| {
-            let mut text = typed(&event).replace(' ', "");
+            let mut text = target_value(&event).replace(' ', "");
             if text.ends_with(|last: char| last.is_ascii_digit()) {
                 text.push_str(unit);
             }
@@ -260,7 +261,7 @@ fn Field(props: &FieldProps) -> Html {
                     placeholder="–"
                     aria-invalid={refused.is_some().then_some("true")}
                     value={(*draft).clone()}
-                    oninput={store_typed(&draft)}
+                    oninput={set_on_input(&draft)}
                     {onchange}
                 />
                 <span>{ props.unit }</span>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::english::capital;
 use crate::check::systems::Configuration;
-use crate::components::widgets::controls::{heads, small};
+use crate::components::widgets::controls::{small, table_head};
 
 /// The most rows of the table, and marks in the text. Real files have a few dozen mentions at most.
 const ROWS_MAX: usize = 200;
@@ -125,7 +125,7 @@ pub(super) fn table(read: &Configuration, rows: &[Row]) -> Html {
             if rows.is_empty() {
                 <p>{ format!("No gossip setting of {} was found.", read.system.name) }</p>
             } else {
-                <table>{ heads("", &["Line", "Setting", "Value", "Default"]) }<tbody>{ for shown }</tbody></table>
+                <table>{ table_head("", &["Line", "Setting", "Value", "Default"]) }<tbody>{ for shown }</tbody></table>
             }
             if rows.len() > ROWS_MAX {
                 { small("note", format!("{} more are not shown.", rows.len() - ROWS_MAX)) }

@@ -7,8 +7,10 @@ use yew::prelude::*;
 
 use crate::base::english::{counted, grouped};
 use crate::command::NODES_MAX;
-use crate::components::widgets::controls::{check, choice, heads, index_of, press};
-use crate::components::widgets::handlers::{store, store_on_click, typed};
+use crate::components::widgets::controls::{
+    checkbox, index_of, labelled_select, send_on_click, table_head,
+};
+use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
 use crate::components::widgets::shapes::shapes;
 use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
@@ -210,7 +212,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
     let legend = legend.map(|(colour, meaning)| {
         html! { <span><i style={format!("background: {colour}")} />{ meaning }</span> }
     });
-    let on_select = store(&selected_node).reform(Some);
+    let on_select = state_setter(&selected_node).reform(Some);
     html! {
         <>
             <div class="crowd-stage">
@@ -279,7 +281,9 @@ fn playback_controls(
         let playback = playback.clone();
         move |event: InputEvent| {
             playback.is_playing.set(false);
-            playback.round.set(typed(&event).parse().unwrap_or(0));
+            playback
+                .round
+                .set(target_value(&event).parse().unwrap_or(0));
         }
     };
     html! {
@@ -341,7 +345,9 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
             </p>
             <h3 id="crowd-question">{ "How long does the rumor take among 100,000?" }</h3>
             <div class="crowd-guesses" role="group" aria-labelledby="crowd-question">{ for guesses }</div>
-            <button type="button" class="primary" onclick={press(dispatch, Action::Crowd(start))}>{ "Start" }</button>
+            <button type="button" class="primary" onclick={send_on_click(dispatch, Action::Crowd(start))}>
+                { "Start" }
+            </button>
         </div>
     }
 }
@@ -412,7 +418,7 @@ fn results_table(rooms: &[Room]) -> Html {
     html! {
         <table class="numbers">
             <caption class="unseen">{ "The rumor in the three rooms" }</caption>
-            { heads("", &["People", "Rounds", "Heard", "Messages each", "Repeats each", "Traffic each"]) }
+            { table_head("", &["People", "Rounds", "Heard", "Messages each", "Repeats each", "Traffic each"]) }
             <tbody>{ for rows }</tbody>
         </table>
     }
@@ -451,11 +457,11 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
     let split_index = index_of(SPLIT_ROUNDS, conditions.split);
     html! {
         <div class="crowd-choices">
-            { choice("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), fanout_index, on_fanout) }
-            { choice("crowd-loss", "field column", "Lost messages", losses.to_vec(), loss_index, on_loss) }
-            { choice("crowd-split", "field column", "Split into two halves", splits.to_vec(), split_index, on_split) }
-            { check("crowd-crash", "A tenth has crashed", conditions.has_crash, on_crash.reform(usize::from)) }
-            <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Begin(with_next_seed)))}>
+            { labelled_select("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), fanout_index, on_fanout) }
+            { labelled_select("crowd-loss", "field column", "Lost messages", losses.to_vec(), loss_index, on_loss) }
+            { labelled_select("crowd-split", "field column", "Split into two halves", splits.to_vec(), split_index, on_split) }
+            { checkbox("crowd-crash", "A tenth has crashed", conditions.has_crash, on_crash.reform(usize::from)) }
+            <button type="button" onclick={send_on_click(dispatch, Action::Crowd(CrowdAction::Begin(with_next_seed)))}>
                 { "Pick others at random" }
             </button>
         </div>
@@ -474,7 +480,7 @@ fn room_commands(
             <summary>{ format!("Commands of the room of {}", grouped(room.nodes.into())) }</summary>
             <pre>{ conditions.commands(room) }</pre>
             if room.nodes <= NODES_MAX {
-                <button type="button" onclick={press(dispatch, Action::Crowd(CrowdAction::Open(room_index)))}>
+                <button type="button" onclick={send_on_click(dispatch, Action::Crowd(CrowdAction::Open(room_index)))}>
                     { "Open this run" }
                 </button>
             } else {

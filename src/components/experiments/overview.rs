@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::sweep::EXAMPLE_SWEEP;
-use crate::components::widgets::controls::{button, press_all};
+use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, TimeAction, View};
 
@@ -41,7 +41,11 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             description: "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
             example_question: "How much time does loss cost, and does a higher TTL win it back?",
             buttons: vec![
-                html! { <button type="button" class="primary" onclick={press_all(dispatch, sweep_actions)}>{ "Run this sweep" }</button> },
+                html! {
+                    <button type="button" class="primary" onclick={send_all_on_click(dispatch, sweep_actions)}>
+                        { "Run this sweep" }
+                    </button>
+                },
                 dialog_button("quiet", "Try many settings", Dialog::Sweep),
             ],
         },
@@ -51,7 +55,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             example_question: "What changes if three messages in ten are lost?",
             buttons: vec![
                 html! {
-                    <button type="button" onclick={press_all(dispatch, compare_actions)}>
+                    <button type="button" onclick={send_all_on_click(dispatch, compare_actions)}>
                         { format!("Compare with {COMPARED_SETTING}") }
                     </button>
                 },

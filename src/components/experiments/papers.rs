@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::conclusion;
 use crate::base::stats::Estimate;
-use crate::components::widgets::controls::{button, choice, small, stop_or_continue};
+use crate::components::widgets::controls::{button, labelled_select, small, stop_or_continue};
 use crate::experiments::job::Job;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
@@ -37,7 +37,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
     });
     html! {
         <div class="papers">
-            { choice("paper", "field column", "Experiment", titles, papers.table, on_table) }
+            { labelled_select("paper", "field column", "Experiment", titles, papers.table, on_table) }
             <p>{ table.is }</p>
             <p class="option">
                 if done < total {

@@ -6,8 +6,10 @@ use super::conclusion;
 use super::papers::time_left_clause;
 use crate::base::english::{capital, counted};
 use crate::command::between;
-use crate::components::widgets::controls::{button, choice, press, small, stop_or_continue};
-use crate::components::widgets::handlers::{on_submit, value_of};
+use crate::components::widgets::controls::{
+    button, labelled_select, send_on_click, small, stop_or_continue,
+};
+use crate::components::widgets::handlers::{field_value, on_submit};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
@@ -92,7 +94,7 @@ fn SweepForm(props: &SweepFormProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
     let onsubmit = on_submit(&props.dispatch, move || {
-        Action::Sweep(SweepAction::Begin(value_of(&input)))
+        Action::Sweep(SweepAction::Begin(field_value(&input)))
     });
     html! {
         <form class="field vary" {onsubmit}>
@@ -143,7 +145,7 @@ fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<
                 </span>
             </p>
             { conclusion(job.conclusion(gauge)) }
-            { choice("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
+            { labelled_select("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
             if let [axis] = &axes[..] { { sweep_curve(axis.name, gauge, job) } }
             if let Some((first_value, second_value)) = job.limit() {
                 { limit_note(dispatch, job, first_value, second_value) }
@@ -161,7 +163,7 @@ fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<
             <p
                 class="option"
             >
-                <button type="button" onclick={press(dispatch, Action::Copy(window.address.clone()))}>
+                <button type="button" onclick={send_on_click(dispatch, Action::Copy(window.address.clone()))}>
                     { "Copy link" }
                 </button>
                 if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
@@ -350,7 +352,7 @@ fn heat_cell(
     let shade = format!("--heat: {:.0}%", heat.clamp(0.0, 1.0) * HEAT_MAX_PERCENT);
     html! {
         <td style={shade} title={format!("{settings_label}: {convergence}")}>
-            <button type="button" onclick={press(dispatch, Action::Sweep(SweepAction::Open(index)))}>
+            <button type="button" onclick={send_on_click(dispatch, Action::Sweep(SweepAction::Open(index)))}>
                 <span class="unseen">{ format!("{settings_label}: ") }</span>
                 <strong>{ main_text }</strong>
                 <small>{ detail_text }</small>

@@ -9,7 +9,7 @@ use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::NemesisPanel;
 use crate::command::{Command, Statement, parse};
-use crate::components::widgets::controls::{fold, press, small};
+use crate::components::widgets::controls::{folded_section, send_on_click, small};
 use crate::components::widgets::handlers::on_submit;
 use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
@@ -41,8 +41,8 @@ fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html 
     let (nodes, settings) = (&snapshot.nodes, &snapshot.settings);
     html! {
         <>
-            { fold("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
-            { fold("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
+            { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
+            { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
             <NemesisPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
                 { small("group", "Current faults") }
@@ -51,7 +51,7 @@ fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html 
                     id="heal"
                     type="button"
                     class="small"
-                    onclick={press(dispatch, Action::Command("heal".to_owned()))}
+                    onclick={send_on_click(dispatch, Action::Command("heal".to_owned()))}
                 >
                     { "Heal everything" }
                 </button>
@@ -79,7 +79,7 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
                 type="button"
                 class="small"
                 aria-label={accessible_name}
-                onclick={press(dispatch, Action::Command(fault.undo.clone()))}
+                onclick={send_on_click(dispatch, Action::Command(fault.undo.clone()))}
             >
                 { label }
             </button>

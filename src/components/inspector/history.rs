@@ -6,8 +6,8 @@ use super::context::PageContext;
 use super::panel::{InspectorProps, Panel};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::{button, press, small};
-use crate::components::widgets::handlers::{on_submit, value_of};
+use crate::components::widgets::controls::{button, send_on_click, small};
+use crate::components::widgets::handlers::{field_value, on_submit};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
@@ -112,7 +112,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> H
                         type="button"
                         class="small"
                         aria-label={format!("Go to {name}")}
-                        onclick={press(dispatch, Action::Runs(RunAction::Switch(run.id)))}
+                        onclick={send_on_click(dispatch, Action::Runs(RunAction::Switch(run.id)))}
                     >
                         { "Go" }
                     </button>
@@ -120,7 +120,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> H
                         type="button"
                         class="small"
                         aria-label={format!("Compare with {name}")}
-                        onclick={press(dispatch, Action::Runs(RunAction::Compare(run.id)))}
+                        onclick={send_on_click(dispatch, Action::Runs(RunAction::Compare(run.id)))}
                     >
                         { "Compare" }
                     </button>
@@ -131,7 +131,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> H
                         class="small quiet"
                         data-stays=""
                         aria-label={format!("Delete {name}")}
-                        onclick={press(dispatch, Action::Runs(RunAction::Delete(run.id)))}
+                        onclick={send_on_click(dispatch, Action::Runs(RunAction::Delete(run.id)))}
                     >
                         { "Delete" }
                     </button>
@@ -154,7 +154,7 @@ fn stored_run(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
                     type="button"
                     class="small"
                     aria-label={format!("Bring back {label}")}
-                    onclick={press(dispatch, action)}
+                    onclick={send_on_click(dispatch, action)}
                 >
                     { "Bring back" }
                 </button>
@@ -176,7 +176,7 @@ fn NameField(props: &NameFieldProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
     let onsubmit = on_submit(&props.dispatch, move || {
-        Action::Runs(RunAction::Rename(value_of(&input)))
+        Action::Runs(RunAction::Rename(field_value(&input)))
     });
     html! {
         <form class="field tools" {onsubmit}>

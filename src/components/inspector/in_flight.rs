@@ -6,7 +6,7 @@ use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, button, cell, filter, heads, press, small, toggle,
+    BAR_LEVELS, button, filter_field, send_on_click, small, table_cell, table_head, toggle_button,
 };
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
@@ -16,7 +16,7 @@ use crate::page::action::{Action, BarAction, RoomAction, Tab};
 pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current: Tab) -> Html {
     let is_on = current == Tab::Flights;
     let other_tab = if is_on { Tab::Log } else { Tab::Flights };
-    toggle(
+    toggle_button(
         dispatch,
         "small",
         "In flight",
@@ -26,7 +26,7 @@ pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current: Tab) -> Htm
 }
 
 /// The messages in flight.
-pub fn flights_panel(props: &InspectorProps) -> Html {
+pub fn in_flight_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let (rows, total) = (&props.panel.flights, props.panel.flights_total);
     let now = props.snapshot.now;
@@ -39,7 +39,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
         html! {
             <table class="log flights">
                 <caption class="unseen">{ "Messages in flight, oldest first" }</caption>
-                { heads("", &["No.", "From → to", "What", "TTL", "Arrives"]) }
+                { table_head("", &["No.", "From → to", "What", "TTL", "Arrives"]) }
                 <tbody>{ for rows.iter().map(|row| message_row(row, now, &props.lit, dispatch)) }</tbody>
             </table>
         }
@@ -47,7 +47,7 @@ pub fn flights_panel(props: &InspectorProps) -> Html {
     html! {
         <>
             <div class="tools">
-                { filter(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
+                { filter_field(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
                 <span class="total">{ format!("{total} in flight") }</span>
                 { in_flight_toggle(dispatch, Tab::Flights) }
             </div>
@@ -81,19 +81,19 @@ fn message_row(
         <tr
             class={highlights.has_message(row.number).then_some("lit")}
             data-point={Pointed::Message(row.number).to_string()}
-            onclick={press(dispatch, Action::Catch(Some(row.number)))}
+            onclick={send_on_click(dispatch, Action::Catch(Some(row.number)))}
         >
             <td class="number">
                 <button
                     type="button"
                     class="why"
                     aria-label={format!("Select message {}", row.number)}
-                    onclick={press(dispatch, Action::Catch(Some(row.number)))}
+                    onclick={send_on_click(dispatch, Action::Catch(Some(row.number)))}
                 >
                     { row.number }
                 </button>
             </td>
-            { for cells.map(|(class, text)| cell((class, text.into()))) }
+            { for cells.map(|(class, text)| table_cell((class, text.into()))) }
             <td class="at">{ arrival }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>
         </tr>
     }

@@ -6,8 +6,10 @@ use web_sys::SubmitEvent;
 use yew::prelude::*;
 
 use crate::command::{CITIES_SOURCE, LINK_SETTINGS};
-use crate::components::widgets::controls::{press, small};
-use crate::components::widgets::handlers::{picked, send_some, store, typed, use_select, value_of};
+use crate::components::widgets::controls::{send_on_click, small};
+use crate::components::widgets::handlers::{
+    field_value, send_if_some, state_setter, target_selected_index, target_value, use_select,
+};
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
 
@@ -111,15 +113,16 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         LinkScope::From => format!(" from {}", port(from)),
         LinkScope::To => format!(" to {}", port(to)),
     };
-    let on_scope = store(&chosen_scope).reform(|event: Event| {
-        let (scope, _) = SCOPES[picked(&event)];
+    let on_scope = state_setter(&chosen_scope).reform(|event: Event| {
+        let (scope, _) = SCOPES[target_selected_index(&event)];
         scope
     });
     let node_select = |id: &'static str,
                        label: &'static str,
                        node_index: &UseStateHandle<usize>| {
         let selected_index = clamp_index(**node_index);
-        let onchange = store(node_index).reform(|event: Event| picked(&event));
+        let onchange =
+            state_setter(node_index).reform(|event: Event| target_selected_index(&event));
         let options = nodes.iter().enumerate().map(|(index, node)| {
             html! {
                 <option key={index} value={node.port.to_string()} selected={index == selected_index}>
@@ -153,7 +156,9 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let action_buttons = LINK_ACTIONS.map(|(label, verb)| {
         let action = Action::Command(format!("{verb}{scope_suffix}"));
         html! {
-            <button key={label} type="button" class="small" onclick={press(&props.dispatch, action)}>{ label }</button>
+            <button key={label} type="button" class="small" onclick={send_on_click(&props.dispatch, action)}>
+                { label }
+            </button>
         }
     });
     let is_between_two = matches!(scope, LinkScope::OneWay | LinkScope::BothWays);
@@ -300,9 +305,9 @@ fn LossFields(props: &FieldProps) -> Html {
             let percent = if scope_suffix.is_empty() {
                 current_percent.clone()
             } else {
-                value_of(&share_input)
+                field_value(&share_input)
             };
-            let length = Some(value_of(&burst_select))
+            let length = Some(field_value(&burst_select))
                 .filter(|length| !length.is_empty() && percent != "100");
             Action::Command(match length {
                 None => format!("loss {percent}%{scope_suffix}"),
@@ -343,7 +348,7 @@ fn LossFields(props: &FieldProps) -> Html {
 fn DuplicateSlider(props: &FieldProps) -> Html {
     let scope_suffix = props.scope_suffix.clone();
     let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(format!("duplicate {}%{scope_suffix}", typed(&event)))
+        Action::Command(format!("duplicate {}%{scope_suffix}", target_value(&event)))
     });
     let input = use_node_ref();
     html! { <div class="fault">{ percent_slider("duplicate", "Duplicates", &props.value, &input, onchange) }</div> }
@@ -365,8 +370,8 @@ struct SettingSelectProps {
 fn SettingSelect(props: &SettingSelectProps) -> Html {
     let setting = props.setting;
     let scope_suffix = props.scope_suffix.clone();
-    let onchange = send_some(&props.dispatch, move |event: Event| {
-        let value = typed(&event);
+    let onchange = send_if_some(&props.dispatch, move |event: Event| {
+        let value = target_value(&event);
         (!value.is_empty()).then(|| Action::Command(format!("{setting} {value}{scope_suffix}")))
     });
     let current_value = props.value.clone().unwrap_or_default();
@@ -402,9 +407,9 @@ fn SettingSelect(props: &SettingSelectProps) -> Html {
 fn LatencyField(props: &FieldProps) -> Html {
     let input = use_node_ref();
     let (field, scope_suffix) = (input.clone(), props.scope_suffix.clone());
-    let onsubmit = send_some(&props.dispatch, move |event: SubmitEvent| {
+    let onsubmit = send_if_some(&props.dispatch, move |event: SubmitEvent| {
         event.prevent_default();
-        let text = value_of(&field);
+        let text = field_value(&field);
         let text = text.trim();
         (!text.is_empty()).then(|| Action::Command(format!("latency {text}{scope_suffix}")))
     });

@@ -6,7 +6,9 @@ use super::in_flight::in_flight_toggle;
 use super::node::node_panel;
 use super::panel::InspectorProps;
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::{button, cell, filter, heads, press, small, toggle};
+use crate::components::widgets::controls::{
+    button, filter_field, send_on_click, small, table_cell, table_head, toggle_button,
+};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
@@ -38,18 +40,22 @@ pub fn log_panel(props: &InspectorProps) -> Html {
         <>
             { node_panel(dispatch, node, &props.snapshot.nodes, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
-                { filter(dispatch, "log-filter", "Filter the log", &props.filter) }
-                if selected.is_some() { { toggle(dispatch, "small", scope_label, is_log_of_selected, switch_scope) } }
+                { filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
+                if selected.is_some() {
+                    { toggle_button(dispatch, "small", scope_label, is_log_of_selected, switch_scope) }
+                }
                 { for props.range.map(|range| range_chip(dispatch, range)) }
-                <span title="Keep the log as it is while you read">
-                    { toggle(dispatch, "small", hold_label, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+                <span
+                    title="Keep the log as it is while you read"
+                >
+                    { toggle_button(dispatch, "small", hold_label, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
                 </span>
                 { in_flight_toggle(dispatch, Tab::Log) }
             </Toolbar>
             <div class="rows" role="log" aria-live="off" aria-label="Log">
                 <table class="log">
                     <caption class="unseen">{ "What happened, latest first" }</caption>
-                    { heads("", &["Time", "From → to", "What", "TTL", "Effect"]) }
+                    { table_head("", &["Time", "From → to", "What", "TTL", "Effect"]) }
                     <tbody>{ for rows }</tbody>
                 </table>
             </div>
@@ -80,7 +86,7 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
             type="button"
             class="chip range"
             title="Show the whole run again"
-            onclick={press(dispatch, Action::Range(None))}
+            onclick={send_on_click(dispatch, Action::Range(None))}
         >
             { format!("{} – {}", format_time(from), format_time(until)) }
             <span aria-hidden="true">{ " ✕" }</span>
@@ -113,9 +119,9 @@ fn entry_row(row: &LogRow, highlights: &Highlights, dispatch: &Callback<Action>)
             class={classes!(format!("tone-{}", row.tone.name()), is_highlighted.then_some("lit"))}
             title={row.sentence.clone()}
             data-point={Pointed::Entry(row.number).to_string()}
-            onclick={(row.node != NOBODY).then(|| press(dispatch, Action::Select(Some(row.node))))}
+            onclick={(row.node != NOBODY).then(|| send_on_click(dispatch, Action::Select(Some(row.node))))}
         >
-            { for cells.map(|(class, text)| cell((class, text.into()))) }
+            { for cells.map(|(class, text)| table_cell((class, text.into()))) }
         </tr>
     }
 }

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::why::answer;
+use super::why::answer_section;
 use crate::analysis::why::Answer;
 use crate::base::english::{capital, counted, plural};
 use crate::components::widgets::controls::{self, small};
-use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::icons::{status_mark, status_word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
@@ -19,7 +19,7 @@ pub fn node_panel(
     _room: &[Rc<NodeView>],
     why_answer: Option<&Answer>,
 ) -> Html {
-    html! { <>{ for why_answer.map(|why_answer| answer(dispatch, why_answer)) }{ for node.map(summary) }</> }
+    html! { <>{ for why_answer.map(|why_answer| answer_section(dispatch, why_answer)) }{ for node.map(summary) }</> }
 }
 
 /// A node's name and state, its faults, its numbers and its variables.
@@ -34,16 +34,16 @@ fn summary(node: &NodeView) -> Html {
     });
     html! {
         <>
-            <h2 class={classes!("node-title", word(node.status))}>
+            <h2 class={classes!("node-title", status_word(node.status))}>
                 { status_mark(node.status) }
                 { &*node.name }
                 <span class="port">{ format!(":{}", node.port) }</span>
-                <span class="status-word">{ word(node.status) }</span>
+                <span class="status-word">{ status_word(node.status) }</span>
             </h2>
             { for warnings(node).into_iter().map(|warning| small("waits", warning)) }
             if !node.health.signs.is_empty() { <ul class="signs-list" aria-label="Faults">{ for faults }</ul> }
             { small("facts", facts_text(node)) }
-            { variables(node) }
+            { variables_table(node) }
         </>
     }
 }
@@ -58,13 +58,13 @@ fn warnings(node: &NodeView) -> Vec<String> {
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (messages, frozen) = (waiting_text(node.waiting), word(Status::Frozen));
+        let (messages, frozen) = (waiting_text(node.waiting), status_word(Status::Frozen));
         warnings.push(format!(
             "{messages} for {name}: it is {frozen}{}.",
             schedule.unwrap_or_default()
         ));
     } else if let Some(schedule) = schedule {
-        warnings.push(format!("It is {}{schedule}.", word(node.status)));
+        warnings.push(format!("It is {}{schedule}.", status_word(node.status)));
     }
     if node.health.in_line > 0 {
         warnings.push(format!(
@@ -77,13 +77,13 @@ fn warnings(node: &NodeView) -> Vec<String> {
 }
 
 /// The variables of a node whose protocol is a script.
-pub fn variables(node: &NodeView) -> Html {
+pub fn variables_table(node: &NodeView) -> Html {
     if node.variables.is_empty() {
         return Html::default();
     }
     let rows = node.variables.iter().map(|(name, value)| {
         let cells = [("value", value.clone().into())];
-        controls::row("", format!("this.{name}"), cells)
+        controls::table_row("", format!("this.{name}"), cells)
     });
     html! {
         <table class="variables">

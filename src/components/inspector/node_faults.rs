@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::command::CITIES;
-use crate::components::widgets::handlers::{typed, use_select};
+use crate::components::widgets::handlers::{target_value, use_select};
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
 
@@ -115,7 +115,7 @@ fn FaultSelect(props: &FaultSelectProps) -> Html {
     let select = use_select(props.value.to_string(), true);
     let (command, name) = (props.command, props.name.clone());
     let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(match (command, typed(&event).as_str()) {
+        Action::Command(match (command, target_value(&event).as_str()) {
             ("lie", "") => format!("honest {name}"),
             (_, value) => format!("{command} {name} {value}"),
         })

@@ -8,7 +8,7 @@ use super::traffic::BudgetView;
 use crate::analysis::narration::MessageOutcomes;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{button, row, small};
+use crate::components::widgets::controls::{button, small, table_row};
 use crate::display::snapshot::{Snapshot, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
@@ -142,7 +142,7 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
     });
     let rows = rows
         .into_iter()
-        .map(|(class, name, value)| row(class, name, [("", value.into())]));
+        .map(|(class, name, value)| table_row(class, name, [("", value.into())]));
     html! { <table class="numbers"><caption><h3>{ "Numbers" }</h3></caption><tbody>{ for rows }</tbody></table> }
 }
 
@@ -167,7 +167,7 @@ fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
             checkpoints.apart.to_string(),
         ),
     ];
-    let rows = rows.map(|(class, name, value)| row(class, name, [("", value.into())]));
+    let rows = rows.map(|(class, name, value)| table_row(class, name, [("", value.into())]));
     html! {
         <>
             <table class="numbers" id="memory">

@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::node_faults::node_faults;
 use crate::base::english::counted;
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::{fold, press, small};
+use crate::components::widgets::controls::{folded_section, send_on_click, small};
 use crate::components::widgets::handlers::{
-    on_submit, picked, store, store_typed, use_select, value_of,
+    field_value, on_submit, set_on_input, state_setter, target_selected_index, use_select,
 };
 use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
@@ -73,9 +73,9 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
     html! {
         <>
             if !snapshot.nodes.is_empty() {
-                { fold("One node", html! { <NodeFaultsForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-                { fold("Repeated fault", html! { <RepeatedFaultForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-                { fold("Random crashes", html! { <ChurnForm {dispatch} /> }) }
+                { folded_section("One node", html! { <NodeFaultsForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { folded_section("Repeated fault", html! { <RepeatedFaultForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+                { folded_section("Random crashes", html! { <ChurnForm {dispatch} /> }) }
             }
             if !snapshot.schedules.is_empty() {
                 { small("group", "Scheduled faults") }
@@ -85,7 +85,7 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
                     type="button"
                     class="small"
                     title="This undoes their faults, but not yours"
-                    onclick={press(dispatch, Action::Command("calm".to_owned()))}
+                    onclick={send_on_click(dispatch, Action::Command("calm".to_owned()))}
                 >
                     { "End all schedules" }
                 </button>
@@ -115,7 +115,12 @@ fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
                 <code>{ format!("{number}. {command}") }</code>
                 <span class="state">{ format!("{state}; ran {times}{without_effect}") }</span>
             </span>
-            <button type="button" class="small" aria-label={accessible_name} onclick={press(dispatch, end_schedule)}>
+            <button
+                type="button"
+                class="small"
+                aria-label={accessible_name}
+                onclick={send_on_click(dispatch, end_schedule)}
+            >
                 { "End" }
             </button>
         </>
@@ -150,7 +155,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
         on_submit(&props.dispatch, move || {
             let fault = match target {
                 Target::Node { arguments } => {
-                    format!("{command} {}{arguments}", value_of(&node_select))
+                    format!("{command} {}{arguments}", field_value(&node_select))
                 }
                 Target::Halves => partition_command.clone(),
                 Target::Room => command.to_owned(),
@@ -158,7 +163,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
             Action::Command(format!("every {}s for {}s {fault}", *period_s, *duration_s))
         })
     };
-    let onchange = store(&fault_index).reform(|event: Event| picked(&event));
+    let onchange = state_setter(&fault_index).reform(|event: Event| target_selected_index(&event));
     let faults = FAULTS.iter().enumerate().map(|(index, (_, label, _))| {
         html! { <option key={index} selected={index == *fault_index}>{ *label }</option> }
     });
@@ -174,7 +179,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*period_s).clone()}
-                        oninput={store_typed(&period_s)}
+                        oninput={set_on_input(&period_s)}
                         required=true
                     />
                     { " s" }
@@ -188,7 +193,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*duration_s).clone()}
-                        oninput={store_typed(&duration_s)}
+                        oninput={set_on_input(&duration_s)}
                         required=true
                     />
                     { " s" }
@@ -247,7 +252,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
                         max="1000"
                         step="1"
                         value={(*crashes_per_minute).clone()}
-                        oninput={store_typed(&crashes_per_minute)}
+                        oninput={set_on_input(&crashes_per_minute)}
                         required=true
                     />
                     { " a minute" }
@@ -261,7 +266,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*downtime_s).clone()}
-                        oninput={store_typed(&downtime_s)}
+                        oninput={set_on_input(&downtime_s)}
                         required=true
                     />
                     { " s" }
@@ -280,7 +285,8 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
     let node = nodes.iter().find(|node| Some(node.id) == *selected);
     let node = node.or(nodes.first());
     let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
-    let onchange = store(&selected).reform(move |event: Event| ids.get(picked(&event)).copied());
+    let onchange = state_setter(&selected)
+        .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
     let select = use_select(name, true);
     let Some(node) = node else {
@@ -295,7 +301,7 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
             </div>
             { node_faults(&props.dispatch, "ailing", node) }
             <p class="tools">
-                <button type="button" class="small" onclick={press(&props.dispatch, flap)}>
+                <button type="button" class="small" onclick={send_on_click(&props.dispatch, flap)}>
                     { format!("Make {}'s connection flap", node.name) }
                 </button>
             </p>

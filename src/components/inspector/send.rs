@@ -7,8 +7,10 @@ use yew::prelude::*;
 
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{choice, heads, index_of, press, row, small};
-use crate::components::widgets::handlers::{send_some, typed};
+use crate::components::widgets::controls::{
+    index_of, labelled_select, send_on_click, small, table_head, table_row,
+};
+use crate::components::widgets::handlers::{send_if_some, target_value};
 use crate::display::snapshot::{Preview, seconds};
 use crate::message::HOME;
 use crate::page::action::{Action, DraftAction};
@@ -19,8 +21,8 @@ const UNCHANGED_ROWS_MAX: usize = 7;
 /// The Send tab.
 pub fn send_panel(props: &InspectorProps) -> Html {
     let (dispatch, nodes, draft) = (&props.dispatch, &props.snapshot.nodes, &props.draft);
-    let oninput =
-        dispatch.reform(|event: InputEvent| Action::Draft(DraftAction::Write(typed(&event))));
+    let oninput = dispatch
+        .reform(|event: InputEvent| Action::Draft(DraftAction::Write(target_value(&event))));
     // In both selects, the first option is no node.
     let ids: Vec<_> = once(None)
         .chain(nodes.iter().map(|node| Some(node.id)))
@@ -37,7 +39,7 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     let addresses = once("someone else".into()).chain(addresses).collect();
     let id_at = move |index: usize| ids.get(index).copied().flatten();
     let origin_at = id_at.clone();
-    let on_origin = send_some(dispatch, move |index| {
+    let on_origin = send_if_some(dispatch, move |index| {
         Some(Action::Draft(DraftAction::About(origin_at(index)?)))
     });
     let on_recipient = dispatch.reform(move |index| Action::Draft(DraftAction::To(id_at(index))));
@@ -53,8 +55,8 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     html! {
         <>
             <h2>{ "Write a message" }</h2>
-            { choice("send-node", "field column", "Deliver to", names, recipient_index, on_recipient) }
-            { choice("send-about", "field column", "Origin", addresses, origin_index, on_origin) }
+            { labelled_select("send-node", "field column", "Deliver to", names, recipient_index, on_recipient) }
+            { labelled_select("send-about", "field column", "Origin", addresses, origin_index, on_origin) }
             <label class="field column">
                 <span>{ "The message, as JSON" }</span>
                 <textarea
@@ -71,7 +73,7 @@ pub fn send_panel(props: &InspectorProps) -> Html {
                 <button
                     class="primary"
                     disabled={!matches!(draft.outcome, Some(Ok(_)))}
-                    onclick={press(dispatch, Action::Draft(DraftAction::Deliver))}
+                    onclick={send_on_click(dispatch, Action::Draft(DraftAction::Deliver))}
                 >
                     { deliver_label }
                 </button>
@@ -131,13 +133,13 @@ fn before_and_after(preview: &Preview, caption: String) -> Html {
                 ("", "")
             };
             let cells = [&change.before, &change.after].map(|text| ("", or_nothing(text).into()));
-            row(class, format!("{}{mark}", change.what), cells)
+            table_row(class, format!("{}{mark}", change.what), cells)
         });
     html! {
         <>
             <table class="compare">
                 <caption>{ caption }</caption>
-                { heads("", &["What", "Before", "After"]) }
+                { table_head("", &["What", "Before", "After"]) }
                 <tbody>{ for rows }</tbody>
             </table>
             if unlisted > 0 { { small("more", format!("and {unlisted} more without a change")) } }

@@ -5,7 +5,9 @@ use yew::prelude::*;
 use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{BAR_LEVELS, cell, heads, press, row, small};
+use crate::components::widgets::controls::{
+    BAR_LEVELS, send_on_click, small, table_cell, table_head, table_row,
+};
 use crate::display::snapshot::{
     ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
 };
@@ -55,7 +57,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             ("", amount.messages.to_string().into()),
             ("", bytes(amount.bytes).into()),
         ];
-        row("", name, cells)
+        table_row("", name, cells)
     });
     let mut nodes: Vec<&NodeTraffic> = traffic.nodes.iter().collect();
     let undelivered = |node: &NodeTraffic| node.out.gone().messages + node.into.gone().messages;
@@ -94,7 +96,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             <summary>{ "Traffic: messages and bytes, by node and by link" }</summary>
             <table class="tally">
                 <caption class="unseen">{ "All messages by outcome" }</caption>
-                { heads("", &["Messages that were", "Number", "Bytes"]) }
+                { table_head("", &["Messages that were", "Number", "Bytes"]) }
                 <tbody>{ for outcome_rows }</tbody>
             </table>
             { time_table(traffic) }
@@ -108,7 +110,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             <h3>{ format!("The busiest of {}", counted(traffic.links_total as u64, "link")) }</h3>
             <table class="tally budget-links">
                 <caption class="unseen">{ "The links that carried most bytes" }</caption>
-                { heads("", &["Link", "Sent", "Delivered", "Not delivered", "Waiting"]) }
+                { table_head("", &["Link", "Sent", "Delivered", "Not delivered", "Waiting"]) }
                 <tbody>{ for traffic.links.iter().map(link_row) }</tbody>
             </table>
             if traffic.other_links.messages > 0 {
@@ -130,11 +132,11 @@ fn amount_cell(amount: Amount) -> (&'static str, AttrValue) {
 fn node_row(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     let mut undelivered = node.out.gone();
     undelivered += node.into.gone();
-    let select = press(dispatch, Action::Select(Some(node.id)));
+    let select = send_on_click(dispatch, Action::Select(Some(node.id)));
     html! {
         <tr key={node.id.0}>
             <th scope="row"><button type="button" class="why" onclick={select}>{ &*node.name }</button></th>
-            { for [amount_cell(node.out.sent), amount_cell(node.into.sent), amount_cell(undelivered)].map(cell) }
+            { for [amount_cell(node.out.sent), amount_cell(node.into.sent), amount_cell(undelivered)].map(table_cell) }
         </tr>
     }
 }
@@ -148,7 +150,7 @@ fn link_row(link: &LinkTraffic) -> Html {
         amount_cell(account.gone()),
         ("", link.waiting.to_string().into()),
     ];
-    row("", format!("{} → {}", link.from, link.to), cells)
+    table_row("", format!("{} → {}", link.from, link.to), cells)
 }
 
 /// The table of traffic by period of time.
@@ -158,7 +160,7 @@ fn time_table(traffic: &TrafficView) -> Html {
     let rows = traffic.spans.iter().zip(0_u64..).map(|(span, index)| {
         let from = SimTime::from_micros(traffic.span.as_micros() * index);
         let bar_level = (span.bytes * u64::from(BAR_LEVELS)).div_ceil(bytes_max);
-        let cells = [span.sent, span.delivered, span.gone].map(|count| cell(("", count.to_string().into())));
+        let cells = [span.sent, span.delivered, span.gone].map(|count| table_cell(("", count.to_string().into())));
         html! {
             <tr key={index}>
                 <th scope="row">{ format!("from {}", seconds(from)) }</th>
@@ -172,7 +174,7 @@ fn time_table(traffic: &TrafficView) -> Html {
             <h3>{ format!("Over time, by {}", traffic.span) }</h3>
             <table class="tally budget-time">
                 <caption class="unseen">{ "Messages sent, delivered and not delivered over time" }</caption>
-                { heads("", &["When", "Sent", "Delivered", "Not delivered", "Bytes"]) }
+                { table_head("", &["When", "Sent", "Delivered", "Not delivered", "Bytes"]) }
                 <tbody>{ for rows }</tbody>
             </table>
         </>

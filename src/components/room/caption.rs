@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::node_actions::press_once;
-use crate::components::widgets::controls::press;
+use super::node_actions::send_on_single_click;
+use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
@@ -46,13 +46,20 @@ pub(crate) fn story_caption(
         .strip_prefix(lead)
         .map_or(("", &*words.text), |rest| (lead, rest));
     // A notice has its own button.
-    let task = offer.filter(|_| notice.is_none()).map(|Offer { label, action }| {
-        html! {
-            <button key="task" type="button" class="task inline" onclick={press_once(dispatch, action.clone())}>
-                { label }
-            </button>
-        }
-    });
+    let task = offer
+        .filter(|_| notice.is_none())
+        .map(|Offer { label, action }| {
+            html! {
+                <button
+                    key="task"
+                    type="button"
+                    class="task inline"
+                    onclick={send_on_single_click(dispatch, action.clone())}
+                >
+                    { label }
+                </button>
+            }
+        });
     html! {
         <>
             <div class="caption">
@@ -91,7 +98,7 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored_run_label: Option<&st
     html! {
         <p class="greeting">
             { text }
-            <button type="button" class="inline" onclick={press(dispatch, action)}>
+            <button type="button" class="inline" onclick={send_on_click(dispatch, action)}>
                 { label.to_owned() }
                 { icon(lucide::ARROW_RIGHT) }
             </button>
@@ -131,7 +138,7 @@ fn action_buttons<'a>(
                 type="button"
                 {class}
                 data-place={focus_slot}
-                onclick={press(dispatch, action.clone())}
+                onclick={send_on_click(dispatch, action.clone())}
             >
                 { label }
             </button>

@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_actions::{self, press_once};
+use super::node_actions::{self, send_on_single_click};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{BAR_LEVELS, press, row_with};
+use crate::components::widgets::controls::{BAR_LEVELS, send_on_click, table_row_with};
 use crate::components::widgets::handlers::menu_at_pointer;
-use crate::components::widgets::icons::{status_mark, word};
+use crate::components::widgets::icons::{status_mark, status_word};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
@@ -97,7 +97,7 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
     let class = classes!(
         "card",
         density.name(),
-        word(node.status),
+        status_word(node.status),
         colour_class(props.colour),
         card.is_selected.then_some("selected"),
         card.is_lit.then_some("lit"),
@@ -107,28 +107,30 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         props.shade.class(),
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
-    let select = press(dispatch, Action::Select(Some(id)));
+    let select = send_on_click(dispatch, Action::Select(Some(id)));
     let tabindex = if card.is_stop { "0" } else { "-1" };
-    let action_buttons = node_actions::frequent(node).into_iter().map(|verb| {
-        let label = format!("{} {}", verb.label, node.name);
-        let (class, content) = match density {
-            Density::Full => ("quiet verb", html! { { verb.label } }),
-            Density::Cell | Density::Tile | Density::Compact => ("quiet sign", icon(verb.sign)),
-        };
-        html! {
-            <button
-                key={verb.label}
-                {class}
-                data-place={verb.place}
-                {tabindex}
-                aria-label={label.clone()}
-                title={label}
-                onclick={press_once(dispatch, verb.action)}
-            >
-                { content }
-            </button>
-        }
-    });
+    let action_buttons = node_actions::frequent_actions(node)
+        .into_iter()
+        .map(|verb| {
+            let label = format!("{} {}", verb.label, node.name);
+            let (class, content) = match density {
+                Density::Full => ("quiet verb", html! { { verb.label } }),
+                Density::Cell | Density::Tile | Density::Compact => ("quiet sign", icon(verb.sign)),
+            };
+            html! {
+                <button
+                    key={verb.label}
+                    {class}
+                    data-place={verb.place}
+                    {tabindex}
+                    aria-label={label.clone()}
+                    title={label}
+                    onclick={send_on_single_click(dispatch, verb.action)}
+                >
+                    { content }
+                </button>
+            }
+        });
     let body = match (density, &props.view) {
         (Density::Full, Some(view)) => body::full_body(props, view, state_line(node), is_active),
         (Density::Compact, _) => {
@@ -173,7 +175,7 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
 fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
     let status = match node.status {
         Status::Up => String::new(),
-        Status::Frozen | Status::Dead => format!(" {},", word(node.status)),
+        Status::Frozen | Status::Dead => format!(" {},", status_word(node.status)),
     };
     let faults = node.health.signs.iter();
     let faults: String = faults.map(|fault| format!(" {},", fault.word)).collect();
@@ -217,7 +219,7 @@ fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> 
                     { status_mark(node.status) }
                 }
                 <span class="tile-name">{ &*node.name }</span>
-                if node.status != Status::Up { <span class="unseen">{ word(node.status) }</span> }
+                if node.status != Status::Up { <span class="unseen">{ status_word(node.status) }</span> }
                 { fault_mark(node, FaultStyle::Symbol) }
                 { for side_tag }
             </>
@@ -248,7 +250,7 @@ fn state_line(node: &NodeView) -> Html {
     html! {
         if node.status != Status::Up || !node.health.signs.is_empty() {
             <p class="card-state">
-                if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
+                if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
                 { fault_mark(node, FaultStyle::Words) }
                 { for waiting_text(node) }
             </p>
@@ -300,7 +302,7 @@ fn favourite_line(node: &NodeView) -> Html {
 fn knowledge_line(node: &NodeView) -> Html {
     html! {
         <p class="knows">
-            if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
+            if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
             { fault_mark(node, FaultStyle::Words) }
             <span class="bar" data-level={knowledge_level(node)}><span /></span>
             <span class="count">
@@ -350,11 +352,16 @@ pub fn book_row(
     let title = ("title", book.title.to_string().into());
     let version = ("version", version_label(book).into());
     let cells = second_cell.into_iter().chain([title, version]);
-    row_with(class, who(&book.label, book.has_left), cells, last_cells)
+    table_row_with(
+        class,
+        display_name(&book.label, book.has_left),
+        cells,
+        last_cells,
+    )
 }
 
 /// Returns a node's name, marked if it has left.
-pub fn who(label: &str, has_left: bool) -> String {
+pub fn display_name(label: &str, has_left: bool) -> String {
     let left = if has_left { " (left)" } else { "" };
     format!("{label}{left}")
 }

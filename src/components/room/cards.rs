@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::card::{CardProps, NodeCard};
 use super::context::RoomContext;
-use super::node_actions::press_once;
+use super::node_actions::send_on_single_click;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
-use crate::components::widgets::handlers::{send_some, store};
+use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::pane::{Pane, Sizes};
@@ -111,7 +111,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     };
     let row_height = sizes.tile_height * props.text;
     let onscroll = pane.map(|_| {
-        store(&top_row).reform(move |event: Event| {
+        state_setter(&top_row).reform(move |event: Event| {
             (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / row_height) as usize
         })
     });
@@ -201,7 +201,7 @@ impl CardBuilder<'_> {
             }
         };
         let row_step = i32::try_from(columns).unwrap_or(1);
-        let onkeydown = send_some(&self.props.dispatch, move |event: KeyboardEvent| {
+        let onkeydown = send_if_some(&self.props.dispatch, move |event: KeyboardEvent| {
             let offset = match event.key().as_str() {
                 "ArrowRight" => 1,
                 "ArrowLeft" => -1,
@@ -362,7 +362,10 @@ fn scroll_to_card(pane: &Element, id: NodeId) -> Option<()> {
 fn add_node_cell(dispatch: &Callback<Action>) -> Html {
     html! {
         <li class="free-place">
-            <button type="button" onclick={press_once(dispatch, Action::Command(ADD_NODE_COMMAND.to_owned()))}>
+            <button
+                type="button"
+                onclick={send_on_single_click(dispatch, Action::Command(ADD_NODE_COMMAND.to_owned()))}
+            >
                 { icon(lucide::PLUS) }
                 <strong>{ "Add a node" }</strong>
                 <code>{ format!("watercooler {ADD_NODE_COMMAND}") }</code>

@@ -5,8 +5,8 @@ use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::base::english::capital;
-use crate::components::widgets::controls::press;
-use crate::components::widgets::handlers::{on_submit, send_some, typed};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::{on_submit, send_if_some, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
@@ -95,15 +95,16 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                           action| {
         let class = classes!("quiet", hidden_class, style);
         html! {
-            <button type="button" {class} disabled={!is_enabled} {title} onclick={press(dispatch, action)}>
+            <button type="button" {class} disabled={!is_enabled} {title} onclick={send_on_click(dispatch, action)}>
                 { icon(icon_path) }
                 <span>{ label }</span>
             </button>
         }
     };
-    let oninput = dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(typed(&event))));
+    let oninput =
+        dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(target_value(&event))));
     // An input has a single line, so a paste of several lines is handled as a list of commands.
-    let onpaste = send_some(dispatch, |event: Event| {
+    let onpaste = send_if_some(dispatch, |event: Event| {
         let clipboard = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?;
         let text = clipboard.get_data("text/plain").ok()?;
         text.trim().contains('\n').then(|| {
@@ -113,7 +114,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     });
     let onsubmit = on_submit(dispatch, || Action::Bar(BarAction::Submit));
     let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
-    let onkeydown = send_some(dispatch, move |event: KeyboardEvent| {
+    let onkeydown = send_if_some(dispatch, move |event: KeyboardEvent| {
         let action = match event.key().as_str() {
             "ArrowUp" => BarAction::Recall(true),
             "ArrowDown" => BarAction::Recall(false),
@@ -163,7 +164,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 aria-label="Command"
                 title="Type a command"
                 aria-expanded={props.is_open.to_string()}
-                onclick={press(dispatch, Action::Bar(BarAction::OpenOrClose))}
+                onclick={send_on_click(dispatch, Action::Bar(BarAction::OpenOrClose))}
             >
                 { icon(lucide::TERMINAL) }
             </button>

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::handlers::send_some;
+use crate::components::widgets::handlers::send_if_some;
 use crate::components::widgets::lucide;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, BarAction, Tab};
@@ -22,15 +22,18 @@ pub struct Verb {
 
 /// Returns the click handler of an action's button. The first click of a double click replaces the button by its opposite, so the second
 /// one is ignored.
-pub(crate) fn press_once(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
-    send_some(dispatch, move |event: MouseEvent| {
+pub(crate) fn send_on_single_click(
+    dispatch: &Callback<Action>,
+    action: Action,
+) -> Callback<MouseEvent> {
+    send_if_some(dispatch, move |event: MouseEvent| {
         (event.detail() < 2).then(|| action.clone())
     })
 }
 
 /// Returns the command that freezes a node, or thaws it if it is frozen.
 #[must_use]
-pub fn freeze_or_thaw(node: &NodeView) -> String {
+pub fn freeze_or_thaw_command(node: &NodeView) -> String {
     match node.status {
         Status::Frozen => format!("thaw {}", node.name),
         Status::Up | Status::Dead => format!("freeze {}", node.name),
@@ -39,7 +42,7 @@ pub fn freeze_or_thaw(node: &NodeView) -> String {
 
 /// Returns the command that kills a node, or restarts it if it is dead.
 #[must_use]
-pub fn kill_or_restart(node: &NodeView) -> String {
+pub fn kill_or_restart_command(node: &NodeView) -> String {
     match node.status {
         Status::Dead => format!("restart {}", node.name),
         Status::Up | Status::Frozen => format!("kill {}", node.name),
@@ -62,9 +65,9 @@ fn prefill_command(command: &str) -> Action {
 
 /// Returns the most frequent actions. The opposite of each takes its place.
 #[must_use]
-pub fn frequent(node: &NodeView) -> Vec<Verb> {
-    let freeze = Action::Command(freeze_or_thaw(node));
-    let kill = Action::Command(kill_or_restart(node));
+pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
+    let freeze = Action::Command(freeze_or_thaw_command(node));
+    let kill = Action::Command(kill_or_restart_command(node));
 
     match node.status {
         Status::Up => vec![
@@ -81,10 +84,10 @@ pub fn frequent(node: &NodeView) -> Vec<Verb> {
 
 /// Returns all actions that a node's state allows.
 #[must_use]
-pub fn all(node: &NodeView) -> Vec<Verb> {
+pub fn all_actions(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
     let command = |word| Action::Command(format!("{word} {name}"));
-    let mut verbs = frequent(node);
+    let mut verbs = frequent_actions(node);
     if node.status == Status::Dead {
         let blank = Action::Command(format!("restart {name} blank"));
         verbs.push(verb("blank", "Restart blank", lucide::CIRCLE, blank));
@@ -107,7 +110,7 @@ pub fn all(node: &NodeView) -> Vec<Verb> {
 
 /// Returns the actions that cause a fault in a node, or repair it.
 #[must_use]
-pub fn troubles(node: &NodeView) -> Vec<Verb> {
+pub fn fault_actions(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
     let command = |word, arguments| Action::Command(format!("{word} {name}{arguments}"));
     let drift = prefill_command(&format!("drift {name} +10%"));

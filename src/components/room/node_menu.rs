@@ -7,8 +7,8 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::node_actions;
-use crate::components::widgets::controls::press;
-use crate::components::widgets::handlers::consume;
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::consume_event;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, MenuAt, RoomAction, Tab};
 
@@ -49,10 +49,10 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
             "End" => list.and_then(|list| list.last_element_child()),
             _ => return,
         };
-        consume(&event);
+        consume_event(&event);
         focus(target_item.and_then(|item| item.first_element_child()));
     });
-    let close = press(&props.dispatch, Action::Menu(None));
+    let close = send_on_click(&props.dispatch, Action::Menu(None));
     let close_by_right_click = props.dispatch.reform(|event: MouseEvent| {
         event.prevent_default();
         Action::Menu(None)
@@ -78,11 +78,11 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
 
 /// Returns the label and the action of each item.
 fn menu_items(node: &NodeView) -> Vec<(&'static str, Action)> {
-    let mut actions = node_actions::all(node);
+    let mut actions = node_actions::all_actions(node);
     if node.status != Status::Dead {
         // Sending a message and removing the node stay last.
         let index = actions.len() - 2;
-        actions.splice(index..index, node_actions::troubles(node));
+        actions.splice(index..index, node_actions::fault_actions(node));
     }
     let mut items: Vec<_> = actions
         .into_iter()
@@ -93,7 +93,7 @@ fn menu_items(node: &NodeView) -> Vec<(&'static str, Action)> {
         origin: node.id,
     });
     items.insert(
-        node_actions::frequent(node).len(),
+        node_actions::frequent_actions(node).len(),
         ("Follow its favourite", follow),
     );
     items.insert(0, ("Inspect", Action::Tab(Tab::Node)));

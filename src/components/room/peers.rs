@@ -5,8 +5,8 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::card::who;
-use crate::components::widgets::controls::{button, press};
+use super::card::display_name;
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
@@ -15,7 +15,11 @@ use crate::page::action::Action;
 const CANDIDATES_MAX: usize = 300;
 
 /// The peers of a node, each with buttons that select and remove it, and a select that adds one of `all_nodes`.
-pub fn peers(dispatch: &Callback<Action>, node: &NodeView, all_nodes: &[Rc<NodeView>]) -> Html {
+pub fn peer_editor(
+    dispatch: &Callback<Action>,
+    node: &NodeView,
+    all_nodes: &[Rc<NodeView>],
+) -> Html {
     let is_in_room = |id| all_nodes.iter().any(|other| other.id == id);
     let chips = node.peers.iter().map(|peer| {
         let label = peer.label.to_string();
@@ -25,7 +29,7 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, all_nodes: &[Rc<NodeV
         html! {
             <span class="peer" key={peer.id.0}>
                 if peer.has_left {
-                    <span class="chip">{ who(&label, true) }</span>
+                    <span class="chip">{ display_name(&label, true) }</span>
                 } else {
                     { button(dispatch, "chip", label, Action::Select(Some(peer.id))) }
                 }
@@ -35,7 +39,7 @@ pub fn peers(dispatch: &Callback<Action>, node: &NodeView, all_nodes: &[Rc<NodeV
                         class="quiet forget"
                         aria-label={tooltip.clone()}
                         title={tooltip}
-                        onclick={press(dispatch, unlink)}
+                        onclick={send_on_click(dispatch, unlink)}
                     >
                         { icon(lucide::X) }
                     </button>

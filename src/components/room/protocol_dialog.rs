@@ -8,9 +8,11 @@ use yew::prelude::*;
 use super::context::RoomContext;
 use super::picture::Picture;
 use crate::base::english::capital;
-use crate::components::widgets::controls::{button, choice, fold, press_all, small};
+use crate::components::widgets::controls::{
+    button, folded_section, labelled_select, send_all_on_click, small,
+};
 use crate::components::widgets::dialogs::Window;
-use crate::components::widgets::handlers::{store, store_on_click};
+use crate::components::widgets::handlers::{state_setter, store_on_click};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::highlight::Highlights;
@@ -104,14 +106,14 @@ fn protocol_details(
     let Selection { entry, config } = **selection;
     let (showcase, conflict) = (Showcase::of(&entry), config.conflict());
     let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
-    let use_in_room = press_all(
+    let use_in_room = send_all_on_click(
         dispatch,
         [
             Action::Dialog(None),
             Action::Command(format!("protocol {config}")),
         ],
     );
-    let open_showcase = press_all(
+    let open_showcase = send_all_on_click(
         dispatch,
         [
             Action::Scenario(showcase.index),
@@ -125,7 +127,7 @@ fn protocol_details(
             <ProtocolPreview key={entry.about.name} {entry} />
             { small("note", entry.about.paper) }
             if !entry.about.options.is_empty() {
-                { fold("Options", html! { <div class="options">{ for options }</div> }) }
+                { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
             }
             if let Some(reason) = &conflict {
                 <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
@@ -153,7 +155,7 @@ fn timing_warning(
 ) -> Option<Html> {
     let objection = timing.objection(&config)?;
     let change_both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
-    let onclick = press_all(dispatch, [Action::Dialog(None), Action::Room(change_both)]);
+    let onclick = send_all_on_click(dispatch, [Action::Dialog(None), Action::Room(change_both)]);
     Some(html! {
         <p class="protocol-timing" role="note">
             { objection.sentence }
@@ -174,8 +176,8 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         entry,
         config: config.with(entry.layer, index, word_index, number),
     };
-    let on_word = store(selection).reform(move |word_index| with_option(word_index, number));
-    let on_number = store(selection).reform(move |event: Event| {
+    let on_word = state_setter(selection).reform(move |word_index| with_option(word_index, number));
+    let on_number = state_setter(selection).reform(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let changed = with_option(word_index, input.value().trim().parse().unwrap_or(number));
         // The field shows the number that was accepted.
@@ -191,7 +193,7 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         .collect();
     html! {
         <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>
-            if has_words { { choice(option.words[0], "field column", label, words, word_index, on_word) } }
+            if has_words { { labelled_select(option.words[0], "field column", label, words, word_index, on_word) } }
             if option.number.is_some() {
                 <label class="field column">
                     <span>{ if has_words { "K" } else { label } }</span>

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::handlers::on_submit;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
@@ -71,7 +71,7 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                         data-stays=""
                         aria-label="Random seed"
                         title="Pick a random seed"
-                        onclick={press(dispatch, Action::FreshSeed)}
+                        onclick={send_on_click(dispatch, Action::FreshSeed)}
                     >
                         { icon(lucide::DICES) }
                     </button>
@@ -105,7 +105,7 @@ fn ScenarioList(props: &ScenarioListProps) -> Html {
         .chain(FIRST_SCENARIOS..first_newer);
     let scenarios = order.map(|index| (index, &SCENARIOS[index])).map(|(index, scenario)| {
         let is_selected = (props.selected == Some(index)).to_string();
-        let onclick = press(&props.dispatch, Action::Scenario(index));
+        let onclick = send_on_click(&props.dispatch, Action::Scenario(index));
         html! {
             <button key={index} type="button" class="scenario" aria-pressed={is_selected} {onclick}>
                 <span>{ scenario.title() }</span>

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::components::widgets::handlers::typed;
+use crate::components::widgets::handlers::target_value;
 use crate::page::action::Action;
 use crate::page::sliders::{Slider, sliders};
 use crate::protocol::ProtocolConfig;
@@ -28,7 +28,10 @@ fn slider_field(dispatch: &Callback<Action>, slider: Slider) -> Html {
     let (name, value, commands) = (slider.name, slider.value, slider.commands);
     let last_position = commands.len() - 1;
     let onchange = dispatch.reform(move |event: Event| {
-        let position = typed(&event).parse().unwrap_or(0_usize).min(last_position);
+        let position = target_value(&event)
+            .parse()
+            .unwrap_or(0_usize)
+            .min(last_position);
         Action::Command(commands[position].clone())
     });
     html! {

@@ -8,7 +8,7 @@ use super::scenario_menu::ScenarioMenu;
 use super::sliders::Sliders;
 use crate::base::english::{capital, counted};
 use crate::components::inspector::faults::NetworkFaults;
-use crate::components::widgets::controls::{button, press, small, toggle};
+use crate::components::widgets::controls::{button, send_on_click, small, toggle_button};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
@@ -169,7 +169,7 @@ impl RoomButton {
                 {class}
                 aria-label={accessible_name}
                 disabled={!is_enabled}
-                onclick={press(dispatch, action)}
+                onclick={send_on_click(dispatch, action)}
             >
                 { icon(self.icon_path) }
                 <span class="off-narrow">{ self.label }</span>
@@ -191,7 +191,7 @@ pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
                     type="button"
                     class="protocol off-narrow"
                     title="Choose the protocol"
-                    onclick={press(dispatch, Action::Dialog(Some(Dialog::Protocol)))}
+                    onclick={send_on_click(dispatch, Action::Dialog(Some(Dialog::Protocol)))}
                 >
                     { labelled_value("Protocol", &state.protocol) }
                 </button>
@@ -245,7 +245,7 @@ fn overflow_menu(props: &RoomToolsProps) -> Html {
     let (dispatch, state) = (&props.dispatch, &props.state);
     let split = RoomButton::split_or_heal(state);
     let view_item = |class, view: View| {
-        toggle(
+        toggle_button(
             dispatch,
             class,
             view.label(),
@@ -310,7 +310,7 @@ fn view_toolbar(props: &RoomToolsProps) -> Html {
                 class="segment"
                 title={kind.meaning()}
                 aria-pressed={(kind == props.view.kind()).to_string()}
-                onclick={press(dispatch, Action::View(view))}
+                onclick={send_on_click(dispatch, Action::View(view))}
             >
                 { kind.kind_label() }
             </button>
@@ -327,7 +327,7 @@ fn view_toolbar(props: &RoomToolsProps) -> Html {
                     aria-label="Inspector"
                     title="Inspector (I)"
                     aria-expanded="true"
-                    onclick={press(dispatch, Action::Inspector)}
+                    onclick={send_on_click(dispatch, Action::Inspector)}
                 >
                     { icon(lucide::PANEL_RIGHT) }
                 </button>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
 use super::worksheet::Printer;
-use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::help::manual_link;
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Dialog, DraftsAction, LessonAction, Place, WriteAction};
@@ -185,7 +185,7 @@ impl Tile {
         );
         html! {
             <li>
-                <button type="button" {class} onclick={press(dispatch, action)}>
+                <button type="button" {class} onclick={send_on_click(dispatch, action)}>
                     if let Some(slug) = self.lesson_slug { <Thumbnail {slug} /> }
                     <span>
                         <strong>

@@ -11,8 +11,8 @@ use super::show_of_hands::{self, HandCounts};
 use super::text::rich_text;
 use super::worksheet::Printer;
 use crate::base::english::{capital, counted, whole};
-use crate::components::widgets::controls::{button, press, toggle};
-use crate::components::widgets::handlers::{send_some, store_on_click};
+use crate::components::widgets::controls::{button, send_on_click, toggle_button};
+use crate::components::widgets::handlers::{send_if_some, store_on_click};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
@@ -41,7 +41,7 @@ pub(crate) fn lesson_tools(
     let lessons = lesson.titles.iter().enumerate().map(|(index, title)| {
         let action = Some(Action::Lesson(LessonAction::Open(index)));
         let label = format!("{}. {title}", index + 1);
-        toggle(dispatch, "scenario", label, index == lesson.at, action)
+        toggle_button(dispatch, "scenario", label, index == lesson.at, action)
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
     let face = html! {
@@ -216,7 +216,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
     let tries = tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
     let can_skip = setting.next_try.is_some() && view.at + 1 < view.titles.len();
     // The first click gives the button another meaning, which the second click of a double click does not mean.
-    let advance = send_some(dispatch, |event: MouseEvent| {
+    let advance = send_if_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
     });
     let (step_index, step_count) = setting.progress;
@@ -246,7 +246,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                 <button
                     type="button"
                     class={classes!("quiet", (!view.can_go_back).then_some("away"))}
-                    onclick={press(dispatch, Action::Lesson(LessonAction::Back))}
+                    onclick={send_on_click(dispatch, Action::Lesson(LessonAction::Back))}
                 >
                     { "Back" }
                 </button>

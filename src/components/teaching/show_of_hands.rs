@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::handlers::typed;
+use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::lucide::{self, icon};
 
 /// The most hands for a guess.
@@ -25,7 +25,7 @@ pub(super) fn count_fields(
             .map(|count| count.to_string());
         let oninput = on_change.reform(move |event: InputEvent| {
             let mut counts = counts.clone();
-            let count = typed(&event).parse::<f64>().unwrap_or_default();
+            let count = target_value(&event).parse::<f64>().unwrap_or_default();
             counts[index] = (count as u32).min(HANDS_MAX);
             counts
         });

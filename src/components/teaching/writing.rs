@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::analysis::why::Answer;
-use crate::components::widgets::controls::{button, press};
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::NodeView;
@@ -78,7 +78,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let (report, drafts) = (&context.report, &context.drafts);
     let editor = use_node_ref();
     let shows_reference = use_state_eq(|| false);
-    let on_click = |action| press(dispatch, Action::Write(action));
+    let on_click = |action| send_on_click(dispatch, Action::Write(action));
     let problem_button = report.problem.map(|Problem { is_mistake, line }| {
         let severity = if is_mistake { "Mistake" } else { "Warning" };
         let editor = editor.clone();

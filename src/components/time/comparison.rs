@@ -10,8 +10,8 @@ use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
 use crate::components::room::picture::Picture;
-use crate::components::widgets::controls::{button, choice, small};
-use crate::components::widgets::handlers::{on_submit, value_of};
+use crate::components::widgets::controls::{button, labelled_select, small};
+use crate::components::widgets::handlers::{field_value, on_submit};
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
@@ -174,7 +174,7 @@ fn side_header(
     html! {
         <div class="compare-head">
             if let Some(selected_index) = selected_index {
-                { choice(id, "field", label, labels, selected_index, on_choice) }
+                { labelled_select(id, "field", label, labels, selected_index, on_choice) }
             }
             if side == Side::Current && selected_index.is_none() {
                 <p class="compare-alone">{ "This run" }</p>
@@ -207,7 +207,7 @@ fn SettingField(props: &SettingFieldProps) -> Html {
     });
     let input = field.clone();
     let onsubmit = on_submit(&props.dispatch, move || {
-        Action::Runs(RunAction::Vary(side, value_of(&input)))
+        Action::Runs(RunAction::Vary(side, field_value(&input)))
     });
     let (id, example, tooltip) = match side {
         Side::Current => (

@@ -9,8 +9,8 @@ use crate::base::english::grouped;
 use crate::base::time::{SimTime, tenths};
 use crate::components::question::QuestionMeterOr;
 use crate::components::room::meter::Meter;
-use crate::components::widgets::controls::press;
-use crate::components::widgets::handlers::{store_on_click, typed};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::{store_on_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
@@ -129,7 +129,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     aria-label="Begin again"
                     disabled={is_strip_empty && !strip.can_undo}
                     title="Start this run again. Undo brings it back"
-                    onclick={press(dispatch, Action::Reset)}
+                    onclick={send_on_click(dispatch, Action::Reset)}
                 >
                     { icon(lucide::ROTATE_CCW) }
                 </button>
@@ -139,7 +139,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     aria-label={back.label}
                     title={back.tooltip}
                     disabled={is_strip_empty}
-                    onclick={press(dispatch, Action::Time(back.action))}
+                    onclick={send_on_click(dispatch, Action::Time(back.action))}
                 >
                     { icon(lucide::STEP_BACK) }
                 </button>
@@ -149,7 +149,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     data-place="play"
                     aria-label={play_label}
                     title="Start or pause (space)"
-                    onclick={press(dispatch, Action::Time(TimeAction::Toggle))}
+                    onclick={send_on_click(dispatch, Action::Time(TimeAction::Toggle))}
                 >
                     { icon(if is_paused { lucide::PLAY } else { lucide::PAUSE }) }
                     <span>{ play_label }</span>
@@ -159,7 +159,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     class="step quiet wordless"
                     aria-label={forward.label}
                     title={forward.tooltip}
-                    onclick={press(dispatch, Action::Time(forward.action))}
+                    onclick={send_on_click(dispatch, Action::Time(forward.action))}
                 >
                     { icon(lucide::STEP_FORWARD) }
                 </button>
@@ -189,7 +189,7 @@ fn speed_menu(
     let speed = SPEEDS[speed_index];
     let oninput = dispatch.reform(|event: InputEvent| {
         Action::Time(TimeAction::Speed(
-            typed(&event).parse().unwrap_or(REAL_TIME),
+            target_value(&event).parse().unwrap_or(REAL_TIME),
         ))
     });
     let unit_button = |unit: StepUnit| {
@@ -219,7 +219,7 @@ fn speed_menu(
                 value={speed_index.to_string()}
                 aria-valuetext={speed.spoken}
                 {oninput}
-                ondblclick={press(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))}
+                ondblclick={send_on_click(dispatch, Action::Time(TimeAction::Speed(REAL_TIME)))}
                 title="[ slower, ] faster, double-click for real time"
             />
             <p class="group">{ "Step by" }</p>

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::press;
-use crate::components::widgets::handlers::typed;
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -54,13 +54,14 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             end_us / SCRUBBER_STEPS * step + end_us % SCRUBBER_STEPS * step / SCRUBBER_STEPS,
         )
     };
-    let oninput = dispatch.reform(
-        move |event: InputEvent| match typed(&event).parse::<u64>() {
-            Ok(step) if step < SCRUBBER_STEPS => Action::Time(TimeAction::Seek(time_at(step))),
-            _ if end > live_at => Action::Time(TimeAction::Seek(end)),
-            _ => Action::Time(TimeAction::SeekLive),
-        },
-    );
+    let oninput =
+        dispatch.reform(
+            move |event: InputEvent| match target_value(&event).parse::<u64>() {
+                Ok(step) if step < SCRUBBER_STEPS => Action::Time(TimeAction::Seek(time_at(step))),
+                _ if end > live_at => Action::Time(TimeAction::Seek(end)),
+                _ => Action::Time(TimeAction::SeekLive),
+            },
+        );
     let spoken_time = if strip.is_live && end > now {
         format!("{} of {}, live", tenths(now), tenths(end))
     } else if strip.is_live {
@@ -127,7 +128,7 @@ fn Stops(props: &StopsProps) -> Html {
                 style={format!("--at: {:.4}", fraction_of(stop.ats[0]))}
                 title={stop.what.clone()}
                 aria-label={stop.what.clone()}
-                onclick={press(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
+                onclick={send_on_click(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
             >
                 { icon(mark_icon(stop.kind)) }
                 if stop.ats.len() > 1 { <span class="how-many" aria-hidden="true">{ stop.ats.len() }</span> }

@@ -3,7 +3,7 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::handlers::{picked, store_on_click, typed};
+use super::handlers::{store_on_click, target_selected_index, target_value};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
 /// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
@@ -16,12 +16,12 @@ pub(crate) fn tab_index(is_tab_stop: bool) -> &'static str {
 
 /// Returns a click handler that sends `action`.
 #[must_use]
-pub fn press(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
+pub fn send_on_click(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
     dispatch.reform(move |_: MouseEvent| action.clone())
 }
 
 /// Returns a click handler that sends several actions, in order.
-pub(crate) fn press_all(
+pub(crate) fn send_all_on_click(
     dispatch: &Callback<Action>,
     actions: impl Into<Vec<Action>>,
 ) -> Callback<MouseEvent> {
@@ -41,11 +41,11 @@ pub fn button(
     action: Action,
 ) -> Html {
     let label = label.into();
-    html! { <button key={&*label} type="button" {class} onclick={press(dispatch, action)}>{ label }</button> }
+    html! { <button key={&*label} type="button" {class} onclick={send_on_click(dispatch, action)}>{ label }</button> }
 }
 
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
-pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
+pub fn unfold_button(is_unfolded: &UseStateHandle<bool>) -> Html {
     let is_expanded = **is_unfolded;
     let onclick = store_on_click(is_unfolded, !is_expanded);
     html! {
@@ -57,17 +57,17 @@ pub fn unfold(is_unfolded: &UseStateHandle<bool>) -> Html {
 
 /// Returns the CSS classes of a view whose tools can be hidden.
 #[must_use]
-pub fn foldable(class: &'static str, is_unfolded: bool) -> Classes {
+pub fn foldable_classes(class: &'static str, is_unfolded: bool) -> Classes {
     classes!(class, "foldable", is_unfolded.then_some("unfolded"))
 }
 
 /// A section that is closed until its title is clicked.
-pub(crate) fn fold(title: &'static str, content: Html) -> Html {
+pub(crate) fn folded_section(title: &'static str, content: Html) -> Html {
     html! { <details class="fold"><summary>{ title }</summary>{ content }</details> }
 }
 
 /// The buttons that save a picture as a file.
-pub fn save_picture(dispatch: &Callback<Action>, figure: Figure) -> Html {
+pub fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html {
     let save_button = |label, format| {
         let kind = FileKind::Picture(figure, format);
         button(dispatch, "small", label, Action::Download(kind))
@@ -81,7 +81,7 @@ pub fn save_picture(dispatch: &Callback<Action>, figure: Figure) -> Html {
 }
 
 /// A button that is on or off; without an action it is disabled.
-pub fn toggle(
+pub fn toggle_button(
     dispatch: &Callback<Action>,
     class: &'static str,
     label: impl Into<AttrValue>,
@@ -90,7 +90,7 @@ pub fn toggle(
 ) -> Html {
     let label = label.into();
     let disabled = action.is_none();
-    let onclick = action.map(|action| press(dispatch, action));
+    let onclick = action.map(|action| send_on_click(dispatch, action));
     html! {
         <button key={&*label} type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>
             { label }
@@ -99,7 +99,7 @@ pub fn toggle(
 }
 
 /// A select with a label. `selected_index` is the index of the selected option, and `on_choice` gets that of a new one.
-pub fn choice(
+pub fn labelled_select(
     id: &'static str,
     class: &'static str,
     label: &'static str,
@@ -110,7 +110,7 @@ pub fn choice(
     html! { <Select {id} {class} {label} {options} {selected_index} {on_choice} /> }
 }
 
-/// Returns the index of a value among the options of a [`choice`]; 0 if it is none of them.
+/// Returns the index of a value among the options of a [`labelled_select`]; 0 if it is none of them.
 pub(crate) fn index_of<T: PartialEq>(options: impl IntoIterator<Item = T>, value: T) -> usize {
     options
         .into_iter()
@@ -150,7 +150,9 @@ fn Select(props: &SelectProps) -> Html {
             }
         },
     );
-    let onchange = props.on_choice.reform(|event: Event| picked(&event));
+    let onchange = props
+        .on_choice
+        .reform(|event: Event| target_selected_index(&event));
     let options = props.options.iter().enumerate().map(|(index, option)| {
         html! { <option key={index} selected={index == props.selected_index}>{ option }</option> }
     });
@@ -163,7 +165,7 @@ fn Select(props: &SelectProps) -> Html {
 }
 
 /// A checkbox with a label.
-pub fn check(
+pub fn checkbox(
     id: &'static str,
     label: &'static str,
     is_checked: bool,
@@ -179,14 +181,14 @@ pub fn check(
 }
 
 /// The search field that filters the log and the messages in flight.
-pub fn filter(
+pub fn filter_field(
     dispatch: &Callback<Action>,
     id: &'static str,
     label: &'static str,
     text: &str,
 ) -> Html {
     let oninput =
-        dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(typed(&event))));
+        dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(target_value(&event))));
     html! {
         <input
             {id}
@@ -201,7 +203,7 @@ pub fn filter(
 }
 
 /// The column headers of a table.
-pub fn heads(class: &'static str, labels: &[&'static str]) -> Html {
+pub fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
     let labels = labels.iter().map(|label| {
         html! { <th scope="col">{ *label }</th> }
     });
@@ -209,12 +211,12 @@ pub fn heads(class: &'static str, labels: &[&'static str]) -> Html {
 }
 
 /// A table row: its header, then its cells, each with its CSS class.
-pub fn row(
+pub fn table_row(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
 ) -> Html {
-    row_with(class, header, cells, Html::default())
+    table_row_with(class, header, cells, Html::default())
 }
 
 /// A table row of numbers, after its header.
@@ -222,15 +224,15 @@ pub(crate) fn number_row(
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = String>,
 ) -> Html {
-    row(
+    table_row(
         "",
         header,
         cells.into_iter().map(|text| ("number", text.into())),
     )
 }
 
-/// A table row as in [`row`], with further cells at its end.
-pub fn row_with(
+/// A table row as in [`table_row`], with further cells at its end.
+pub fn table_row_with(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
@@ -238,12 +240,16 @@ pub fn row_with(
 ) -> Html {
     let header = header.into();
     html! {
-        <tr key={&*header} {class}><th scope="row">{ header }</th>{ for cells.into_iter().map(cell) }{ last_cells }</tr>
+        <tr key={&*header} {class}>
+            <th scope="row">{ header }</th>
+            { for cells.into_iter().map(table_cell) }
+            { last_cells }
+        </tr>
     }
 }
 
 /// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.
-pub fn cell((class, text): (&'static str, AttrValue)) -> Html {
+pub fn table_cell((class, text): (&'static str, AttrValue)) -> Html {
     html! { <td {class} title={text.clone()}>{ text }</td> }
 }
 

@@ -3,7 +3,7 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::controls::{button, check, choice, index_of};
+use super::controls::{button, checkbox, index_of, labelled_select};
 use crate::display::geometry::Density;
 use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
 
@@ -96,11 +96,11 @@ pub(crate) fn display_window(
     let density_index = density.map_or(0, |density| index_of(Density::ALL, density) + 1);
     html! {
         <Window {dispatch} title="Display">
-            { choice("theme", "field column", "Colours", themes, theme_index, on_theme) }
-            { choice("text-size", "field column", "Size of text", sizes, size_index, on_text_size) }
-            { choice("density", "field column", "Cards", densities, density_index, on_density) }
-            { check("still", "No moving dots: draw arrows instead", display.still, on_still) }
-            { check("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
+            { labelled_select("theme", "field column", "Colours", themes, theme_index, on_theme) }
+            { labelled_select("text-size", "field column", "Size of text", sizes, size_index, on_text_size) }
+            { labelled_select("density", "field column", "Cards", densities, density_index, on_density) }
+            { checkbox("still", "No moving dots: draw arrows instead", display.still, on_still) }
+            { checkbox("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
         </Window>
     }
 }

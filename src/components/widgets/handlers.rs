@@ -8,7 +8,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt};
 
 /// Returns a callback that stores its argument in a state.
-pub(crate) fn store<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
+pub(crate) fn state_setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     let state = state.clone();
     Callback::from(move |value| state.set(value))
 }
@@ -18,16 +18,16 @@ pub(crate) fn store_on_click<T: Copy + 'static>(
     state: &UseStateHandle<T>,
     value: T,
 ) -> Callback<MouseEvent> {
-    store(state).reform(move |_| value)
+    state_setter(state).reform(move |_| value)
 }
 
 /// Returns an input handler that stores the field's text in a state.
-pub(crate) fn store_typed(text: &UseStateHandle<String>) -> Callback<InputEvent> {
-    store(text).reform(|event: InputEvent| typed(&event))
+pub(crate) fn set_on_input(text: &UseStateHandle<String>) -> Callback<InputEvent> {
+    state_setter(text).reform(|event: InputEvent| target_value(&event))
 }
 
 /// Returns a handler that sends the action that `action_for` returns for an event, if there is one.
-pub(crate) fn send_some<E: 'static>(
+pub(crate) fn send_if_some<E: 'static>(
     dispatch: &Callback<Action>,
     action_for: impl Fn(E) -> Option<Action> + 'static,
 ) -> Callback<E> {
@@ -55,8 +55,8 @@ pub(crate) fn on_key(
     dispatch: &Callback<Action>,
     action_for: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,
 ) -> Callback<KeyboardEvent> {
-    send_some(dispatch, move |event| {
-        action_for(&event).inspect(|_| consume(&event))
+    send_if_some(dispatch, move |event| {
+        action_for(&event).inspect(|_| consume_event(&event))
     })
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn select_by_key(dispatch: &Callback<Action>, node: NodeId) -> Callba
 }
 
 /// Keeps an event from the browser and from the page's shortcuts.
-pub(crate) fn consume(event: &Event) {
+pub(crate) fn consume_event(event: &Event) {
     event.prevent_default();
     event.stop_propagation();
 }
@@ -86,12 +86,12 @@ pub(crate) fn menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
 }
 
 /// Returns the value of the input, text area or select that an event comes from.
-pub(crate) fn typed(event: &Event) -> String {
+pub(crate) fn target_value(event: &Event) -> String {
     value_property(&event.target().into())
 }
 
 /// Returns the value of an input or a select; empty if it is not on the page.
-pub(crate) fn value_of(field: &NodeRef) -> String {
+pub(crate) fn field_value(field: &NodeRef) -> String {
     value_property(&field.get().into())
 }
 
@@ -104,7 +104,7 @@ fn value_property(field: &JsValue) -> String {
 }
 
 /// Returns the index of the chosen option of the select that an event comes from.
-pub(crate) fn picked(event: &Event) -> usize {
+pub(crate) fn target_selected_index(event: &Event) -> usize {
     let select: HtmlSelectElement = event.target_unchecked_into();
     usize::try_from(select.selected_index()).unwrap_or(0)
 }

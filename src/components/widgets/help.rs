@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::controls::{button, heads};
+use super::controls::{button, table_head};
 use super::dialogs::Window;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
@@ -95,7 +95,7 @@ fn help_table(
     html! {
         <table {class}>
             <caption><h3>{ title }</h3></caption>
-            { heads("unseen", &[first_header, "Meaning"]) }
+            { table_head("unseen", &[first_header, "Meaning"]) }
             <tbody>{ for rows }</tbody>
         </table>
     }

@@ -6,7 +6,7 @@ use crate::display::snapshot::Status;
 
 /// Returns the word for a state.
 #[must_use]
-pub fn word(status: Status) -> &'static str {
+pub fn status_word(status: Status) -> &'static str {
     match status {
         Status::Up => "up",
         Status::Frozen => "frozen",
@@ -24,7 +24,7 @@ pub fn status_mark(status: Status) -> Html {
         }
     };
     html! {
-        <svg class={classes!("mark", word(status))} viewBox="0 0 16 16" aria-hidden="true" focusable="false">
+        <svg class={classes!("mark", status_word(status))} viewBox="0 0 16 16" aria-hidden="true" focusable="false">
             { shape }
         </svg>
     }

@@ -3,6 +3,6 @@
 use yew::prelude::*;
 
 /// The live region. The log is not live: its messages would drown out everything else.
-pub fn live(announcement: &AttrValue) -> Html {
+pub fn live_region(announcement: &AttrValue) -> Html {
     html! { <div class="unseen" role="status" aria-live="polite">{ announcement }</div> }
 }

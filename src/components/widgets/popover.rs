@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlElement, Node, SubmitEvent};
 use yew::prelude::*;
 
 use super::disclosure::use_disclosure;
-use super::handlers::consume;
+use super::handlers::consume_event;
 
 /// Properties of [`Popover`].
 #[derive(PartialEq, Properties)]
@@ -52,7 +52,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
         let (root, close_and_refocus) = (root.clone(), close_and_refocus.clone());
         Callback::from(move |event: KeyboardEvent| {
             if is_open && move_focus(&root, &event).is_some() {
-                consume(&event);
+                consume_event(&event);
             }
             if event.key() == "Escape" && is_open {
                 event.stop_propagation();

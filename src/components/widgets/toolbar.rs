@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::handlers::{consume, has_modifier};
+use super::handlers::{consume_event, has_modifier};
 use super::size::use_size;
 
 /// Properties of [`Toolbar`].
@@ -63,7 +63,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             } else {
                 (index + 1) % buttons.len()
             };
-            consume(&event);
+            consume_event(&event);
             // An enabled button can take the focus.
             let _ = buttons[target_index].focus();
         })

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, small};
-use crate::components::widgets::handlers::{send_some, store};
+use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
 use crate::display::matrix::{Cell, Matrix};
@@ -47,7 +47,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
             let _ = paint_cells(&canvas, matrix);
         }
     });
-    let on_move = store(&cursor);
+    let on_move = state_setter(&cursor);
     let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move.clone());
     let cell_at_pointer = {
         let last = matrix.rows.len().saturating_sub(1);
@@ -63,7 +63,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let onclick = {
         // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
         let ask = cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
-        send_some(dispatch, move |_: MouseEvent| ask.clone())
+        send_if_some(dispatch, move |_: MouseEvent| ask.clone())
     };
     let onpointermove = {
         let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));

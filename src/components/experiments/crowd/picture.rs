@@ -7,7 +7,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
 use crate::base::english::grouped;
-use crate::components::widgets::handlers::{consume, store};
+use crate::components::widgets::handlers::{consume_event, state_setter};
 use crate::display::crowd::Crowd;
 use crate::display::crowd::rings::{Rings, SIDE};
 use crate::display::geometry::{px, segment};
@@ -78,9 +78,9 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
     };
     let onpointermove = {
         let node_at_pointer = node_at_pointer.clone();
-        store(&hovered).reform(move |event: PointerEvent| node_at_pointer(&event))
+        state_setter(&hovered).reform(move |event: PointerEvent| node_at_pointer(&event))
     };
-    let onpointerleave = store(&hovered).reform(|_: PointerEvent| None);
+    let onpointerleave = state_setter(&hovered).reform(|_: PointerEvent| None);
     let onclick = {
         let (on_select, hovered) = (props.on_select.clone(), *hovered);
         move |event: MouseEvent| {
@@ -103,7 +103,7 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
                 "Enter" | " " => current,
                 _ => return,
             };
-            consume(&event);
+            consume_event(&event);
             hovered.set(None);
             on_select.emit(target);
         }

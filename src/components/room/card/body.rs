@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::table::BooksTable;
-use super::{NodeCardProps, who};
+use super::{NodeCardProps, display_name};
 use crate::components::question::{RequestButton, card_answer};
-use crate::components::widgets::controls::{press, tab_index};
+use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::handlers::store_on_click;
 use crate::display::excerpt::Excerpt;
 use crate::display::highlight::Pointed;
@@ -76,7 +76,7 @@ pub(super) fn full_body(
                     class="card-log scrolls"
                     aria-label={format!("Log of {name}, latest first")}
                     tabindex={tab_index(is_active)}
-                    onclick={press(dispatch, Action::Room(RoomAction::FollowPointed))}
+                    onclick={send_on_click(dispatch, Action::Room(RoomAction::FollowPointed))}
                     {onkeydown}
                 >
                     { for lines }
@@ -191,7 +191,7 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
     let peer_name = |person: &Person| {
         html! {
             <span class={classes!("who", person.colour.map(colour_class))}>
-                { who(&person.name, person.has_left) }
+                { display_name(&person.name, person.has_left) }
                 if let Some(port) = person.port { <span class="port">{ format!(" :{port}") }</span> }
             </span>
         }

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::who;
+use super::display_name;
 use crate::components::question::opinion_cell;
-use crate::components::room::node_actions::press_once;
-use crate::components::widgets::controls::{heads, press};
+use crate::components::room::node_actions::send_on_single_click;
+use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::display::people::colour_class;
 use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
@@ -44,7 +44,7 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
             class={classes!("books", props.has_why_buttons.then_some("node-books"), props.has_failure_detector.then_some("watching"))}
         >
             <caption class="unseen">{ format!("Books that {} knows", props.name) }</caption>
-            { heads("", &headings) }
+            { table_head("", &headings) }
             <tbody>{ for props.rows.iter().map(|row| table_row(props, row)) }</tbody>
         </table>
     }
@@ -64,7 +64,7 @@ fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
         None => ("not heard yet".to_owned(), String::new()),
     };
     let (person, holder) = (&row.person, props.holder);
-    let name = who(&person.name, person.has_left);
+    let name = display_name(&person.name, person.has_left);
     let (click_class, hint, action) = if person.id == holder {
         (
             Some("changes"),
@@ -83,7 +83,7 @@ fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
     } else {
         (None, "", None)
     };
-    let onclick = action.map(|action| press_once(&props.dispatch, Action::Room(action)));
+    let onclick = action.map(|action| send_on_single_click(&props.dispatch, Action::Room(action)));
     html! {
         <tr class={classes!(class, person.colour.map(colour_class))}>
             <th scope="row" class="who" title={name.clone()}>{ name }</th>
@@ -111,7 +111,7 @@ fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
             type="button"
             class="inline"
             aria-label={format!("{question} {} about {}", props.name, row.person.name)}
-            onclick={press(&props.dispatch, Action::Ask(props.holder, row.person.id))}
+            onclick={send_on_click(&props.dispatch, Action::Ask(props.holder, row.person.id))}
         >
             { question }
         </button>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::names::short_name;
-use crate::components::widgets::controls::{button, small, toggle};
+use crate::components::widgets::controls::{button, small, toggle_button};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::{Choice, Followed, UNFOLLOWED_MAX};
@@ -46,7 +46,7 @@ pub(super) fn follow_menu(
         </>
     };
     let menu_item = |label: String, is_current: bool, action| {
-        toggle(dispatch, "", label, is_current, Some(Action::Room(action)))
+        toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };
     let favourites = snapshot.nodes.iter().take(FAVOURITES_MAX).enumerate().map(|(index, node)| {
         let is_current = matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));

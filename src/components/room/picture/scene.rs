@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::PictureProps;
-use crate::components::widgets::icons::word;
+use crate::components::widgets::icons::status_word;
 use crate::display::following::Followed;
 use crate::display::geometry::{
     FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
@@ -362,7 +362,7 @@ pub(super) fn node_label(node: &NodeView) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => {
-            format!(", {}", word(node.status))
+            format!(", {}", status_word(node.status))
         }
     };
     let faults = node.health.signs.iter();

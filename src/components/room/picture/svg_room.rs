@@ -9,7 +9,7 @@ use super::scene::{mark_of, node_label};
 use crate::components::room::card::side_class;
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_by_key;
-use crate::components::widgets::icons::word;
+use crate::components::widgets::icons::status_word;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::geometry::{
@@ -352,7 +352,7 @@ fn Disc(props: &DiscProps) -> Html {
     let onkeydown = select_by_key(&props.dispatch, id);
     let class = classes!(
         "node",
-        word(node.status),
+        status_word(node.status),
         props.colours.get(props.index).copied().map(colour_class),
         is_selected.then_some("selected"),
         props.is_highlighted.then_some("lit"),

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{choice, index_of};
+use crate::components::widgets::controls::{index_of, labelled_select};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::{Viewport, ZOOM_MAX};
@@ -109,7 +109,7 @@ pub(super) fn tools_menu(
             {face}
         >
             <div class="tool-list" role="group" aria-label="Tool">{ for buttons }</div>
-            { choice("layout", "field layout-choice", "Layout", options, selected_index, on_choice) }
+            { labelled_select("layout", "field layout-choice", "Layout", options, selected_index, on_choice) }
             <div class="tool-row" role="group" aria-label="Zoom">
                 { zoom_button("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, Zoom::Out, !is_unzoomed) }
                 { zoom_button("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, Zoom::Fit, !is_unzoomed) }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::case::CaseDiagram;
 use super::task::{task_text, with_code_spans};
 use crate::base::english::{capital, counted};
-use crate::components::widgets::controls::{button, choice, press, small};
+use crate::components::widgets::controls::{button, labelled_select, send_on_click, small};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::bugs::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
@@ -73,7 +73,7 @@ pub(super) fn script_hunt(
                         class="primary"
                         data-place="search"
                         title="The same case, with the code that is now in the editor"
-                        onclick={press(dispatch, bug_action(BugAction::Again))}
+                        onclick={send_on_click(dispatch, bug_action(BugAction::Again))}
                     >
                         { "Run the case again" }
                     </button>
@@ -95,7 +95,7 @@ pub(crate) fn built_in_hunt(
         <div class="built-in-hunt">
             { small("about", DESCRIPTION) }
             <div class="hunt-form">
-                { choice("hunted", "field", "Protocol", protocols, selected_index, on_choice) }
+                { labelled_select("hunted", "field", "Protocol", protocols, selected_index, on_choice) }
                 { fault_checkboxes(dispatch, view) }
                 { search_button(dispatch, view, "Find a bug", true) }
             </div>
@@ -135,7 +135,7 @@ fn search_button(
     };
     let class = (is_primary && view.progress.is_none()).then_some("primary");
     html! {
-        <button type="button" {class} data-place="search" onclick={press(dispatch, bug_action(action))}>
+        <button type="button" {class} data-place="search" onclick={send_on_click(dispatch, bug_action(action))}>
             { label }
         </button>
     }
@@ -194,7 +194,7 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
                     type="button"
                     class="quiet"
                     aria-current={aria_current}
-                    onclick={press(dispatch, bug_action(BugAction::Sentence(index)))}
+                    onclick={send_on_click(dispatch, bug_action(BugAction::Sentence(index)))}
                 >
                     <span class="order">{ index + 1 }</span>
                     { " " }

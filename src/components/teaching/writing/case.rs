@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::press;
+use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::shapes::shapes;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::px;
@@ -51,7 +51,7 @@ fn lane_names(props: &CaseDiagramProps, lane_height: f64) -> Html {
                         type="button"
                         class="quiet small"
                         aria-pressed={(lane.id == props.selected).to_string()}
-                        onclick={press(&props.dispatch, Action::Select(lane.id))}
+                        onclick={send_on_click(&props.dispatch, Action::Select(lane.id))}
                     >
                         { name }
                     </button>
@@ -99,7 +99,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         .zip(number_xs)
         .enumerate()
         .map(|(index, (time, number_x))| {
-            let onclick = press(
+            let onclick = send_on_click(
                 dispatch,
                 Action::Write(WriteAction::Bugs(BugAction::Sentence(index))),
             );

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, choice, press, small};
+use crate::components::widgets::controls::{button, labelled_select, send_on_click, small};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, DraftsAction, WriteAction};
@@ -24,7 +24,7 @@ pub(super) fn assignment_menu(dispatch: &Callback<Action>, current: &Assignment)
         .map(|entry| entry.label().into())
         .collect();
     let on_choice = dispatch.reform(|index| drafts_action(DraftsAction::Assignment(index)));
-    choice(
+    labelled_select(
         "assignment",
         "field assignments",
         "What to write",
@@ -36,7 +36,7 @@ pub(super) fn assignment_menu(dispatch: &Callback<Action>, current: &Assignment)
 
 /// The list of drafts, and the menu of files and examples.
 pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
-    let on_click = |action| press(dispatch, drafts_action(action));
+    let on_click = |action| send_on_click(dispatch, drafts_action(action));
     let on_choice = dispatch.reform(|index| drafts_action(DraftsAction::Choose(index)));
     let names = view.names.iter().cloned().map(AttrValue::from).collect();
     let examples = EXAMPLES.iter().enumerate().map(|(index, (name, _))| {
@@ -49,7 +49,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
     });
     html! {
         <>
-            { choice("draft", "field drafts", "Draft", names, view.at, on_choice) }
+            { labelled_select("draft", "field drafts", "Draft", names, view.at, on_choice) }
             <Popover
                 class="quiet wordless drafts-menu"
                 label="Files and examples"

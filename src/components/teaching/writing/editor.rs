@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, Element};
 use yew::prelude::*;
 
-use crate::components::widgets::handlers::typed;
+use crate::components::widgets::handlers::target_value;
 use crate::page::action::{Action, WriteAction};
 use crate::page::writing::report::ScrollRequest;
 
@@ -64,7 +64,8 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
         });
         move || drop(listener)
     });
-    let oninput = (props.dispatch).reform(move |event: InputEvent| edit_action(typed(&event)));
+    let oninput =
+        (props.dispatch).reform(move |event: InputEvent| edit_action(target_value(&event)));
     html! {
         <code-editor ref={element} marks={props.marks.clone()} label="Your protocol">
             <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.code.clone()} {oninput} />

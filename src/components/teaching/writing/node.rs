@@ -7,13 +7,13 @@ use yew::prelude::*;
 
 use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
-use crate::components::inspector::why::answer;
+use crate::components::inspector::why::answer_section;
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::room::card::menu_below;
 use crate::components::room::card::table::BooksTable;
-use crate::components::widgets::controls::{row, small};
+use crate::components::widgets::controls::{small, table_row};
 use crate::components::widgets::handlers::store_on_click;
-use crate::components::widgets::icons::word;
+use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::Pointed;
@@ -87,7 +87,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     <span class="avatar" aria-hidden="true" data-initial={initial(&node.name)} />
                     <span class="name">{ &*node.name }</span>
                     <span class="port">{ format!(":{}", node.port) }</span>
-                    if node.status != Status::Up { <span class="status-word">{ word(node.status) }</span> }
+                    if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
                 </h2>
                 <div class="views">{ tab_button("Memory", Tab::Memory) }{ tab_button("Log", Tab::Log) }</div>
                 <button
@@ -116,7 +116,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
                 } else {
                     if !node.variables.is_empty() { { variables_table(node, card.has_books, &is_unfolded) } }
-                    if let Some(why_answer) = &props.answer { { answer(dispatch, why_answer) } }
+                    if let Some(why_answer) = &props.answer { { answer_section(dispatch, why_answer) } }
                     if card.has_books {
                         <div class="node-table">
                             <div>
@@ -145,7 +145,7 @@ fn variables_table(node: &NodeView, has_books: bool, is_unfolded: &UseStateHandl
         .iter()
         .filter(|(name, _)| name != "port" && (has_books || name != "books" && name != "seen"));
     let rows = variables.map(|(name, value)| {
-        row(
+        table_row(
             "",
             format!("this.{name}"),
             [("value", value.clone().into())],

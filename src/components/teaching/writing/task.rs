@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::cost_chart::cost_chart;
 use crate::base::english::counted;
-use crate::components::widgets::controls::{button, press, small};
+use crate::components::widgets::controls::{button, send_on_click, small};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
@@ -62,7 +62,7 @@ pub(super) fn exercise_step(
     report: &Report,
     has_puzzle: bool,
 ) -> Html {
-    let on_click = |action| press(dispatch, Action::Write(action));
+    let on_click = |action| send_on_click(dispatch, Action::Write(action));
     // Steps are numbered from 1, and `WriteAction::Step` takes an index.
     let (step_number, step_count) = view.at;
     let (title, text) = &view.task;
@@ -147,7 +147,7 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
         </>
     };
     let show_button = row.room.map(|room| {
-        let onclick = press(dispatch, Action::Write(WriteAction::Show(room)));
+        let onclick = send_on_click(dispatch, Action::Write(WriteAction::Show(room)));
         html! {
             <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>
                 { "Show me" }

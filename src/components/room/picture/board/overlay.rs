@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{Board, BoardMsg, Gesture, NODE_TARGET_MIN_PX};
-use crate::components::room::node_actions::{frequent, press_once};
+use crate::components::room::node_actions::{frequent_actions, send_on_single_click};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::{NamePlacement, short_name};
 use crate::components::room::picture::scene::node_label;
@@ -99,8 +99,8 @@ impl Board {
             &props.snapshot.nodes[index],
             self.seating.seats.get(index)?.place,
         );
-        let buttons = frequent(node).into_iter().map(|verb| {
-            let send_action = press_once(&props.dispatch, verb.action);
+        let buttons = frequent_actions(node).into_iter().map(|verb| {
+            let send_action = send_on_single_click(&props.dispatch, verb.action);
             // The picture would take it for a click on what is below.
             let onclick = send_action.reform(|event: MouseEvent| {
                 event.stop_propagation();
