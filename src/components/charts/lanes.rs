@@ -201,8 +201,8 @@ fn event_tools(props: &LanesViewProps) -> Html {
 /// The tools that order the lanes, and move that of the selected node.
 fn lane_tools(props: &LanesViewProps) -> Html {
     let (dispatch, arrangement) = (&props.dispatch, &props.aspect.arrangement);
-    let orders = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
-    let order = index_of(LaneOrder::ALL, arrangement.order);
+    let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
+    let order_index = index_of(LaneOrder::ALL, arrangement.order);
     let on_order =
         dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
     let seats = [
@@ -234,7 +234,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
     };
     html! {
         <>
-            { labelled_select("lane-order", "field", "Order", orders, order, on_order) }
+            { labelled_select("lane-order", "field", "Order", order_labels, order_index, on_order) }
             <div class="field" role="group" aria-label="Lanes">
                 <span>{ "Lane" }</span>
                 if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }

@@ -16,7 +16,7 @@ use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
 use crate::page::action::{Action, CrowdAction};
-use picture::{CrowdPicture, colours};
+use picture::{CrowdPicture, colour_scale_for};
 
 mod picture;
 
@@ -208,7 +208,9 @@ fn Experiment(props: &ExperimentProps) -> Html {
             </button>
         }
     });
-    let legend = colours(&room.spread, round, &[], is_dark).key().into_iter();
+    let legend = colour_scale_for(&room.spread, round, &[], is_dark)
+        .key()
+        .into_iter();
     let legend = legend.map(|(colour, meaning)| {
         html! { <span><i style={format!("background: {colour}")} />{ meaning }</span> }
     });

@@ -113,21 +113,25 @@ fn SweepForm(props: &SweepFormProps) -> Html {
 }
 
 /// The progress of a sweep, its conclusion, its curve and its table.
-fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<SweepJob>) -> Html {
-    let job = &sweep.work;
+fn sweep_results(
+    dispatch: &Callback<Action>,
+    window: &SweepWindow,
+    scheduled: &Job<SweepJob>,
+) -> Html {
+    let job = &scheduled.work;
     let (done, total) = job.progress();
     let gauges = job.gauges();
     let names = gauges.iter().map(|gauge| gauge_name(*gauge).into());
     let names: Vec<AttrValue> = names.collect();
     let selected_index = gauges.iter().position(|gauge| *gauge == window.outcome);
-    let gauge = selected_index.map_or(Gauge::Share, |selected_index| gauges[selected_index]);
+    let gauge = selected_index.map_or(Gauge::Share, |index| gauges[index]);
     let on_gauge =
         dispatch.reform(move |index: usize| Action::Sweep(SweepAction::Show(gauges[index])));
     let status = match &job.trouble {
         Some(error) => format!("{}.", capital(error)),
         None if done == total => format!("All {} are done.", counted(total, "run")),
         None => {
-            let estimate = time_left_clause(sweep.is_running, sweep.spent_ms, done, total);
+            let estimate = time_left_clause(scheduled.is_running, scheduled.spent_ms, done, total);
             format!("{done} of {} are done{estimate}.", counted(total, "run"))
         }
     };
@@ -136,7 +140,7 @@ fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<
         <>
             <p class="option">
                 if done < total && job.trouble.is_none() {
-                    { stop_or_continue(dispatch, sweep.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
+                    { stop_or_continue(dispatch, scheduled.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -168,7 +172,7 @@ fn sweep_results(dispatch: &Callback<Action>, window: &SweepWindow, sweep: &Job<
                 </button>
                 if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
             </p>
-            <p class="note">{ how_to_read(gauge) }</p>
+            <p class="note">{ cell_explanation(gauge) }</p>
         </>
     }
 }
@@ -208,7 +212,7 @@ fn gauge_name(gauge: Gauge) -> &'static str {
 }
 
 /// Returns the explanation of the numbers in a cell.
-fn how_to_read(gauge: Gauge) -> String {
+fn cell_explanation(gauge: Gauge) -> String {
     let cell_legend = match gauge {
         Gauge::Share => "The smaller numbers are the 95% confidence interval.",
         Gauge::Measure(_) => {
@@ -228,11 +232,11 @@ fn sweep_curve(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html
     let points = job.points().iter().zip(0..);
     let results_by_value =
         points.map(|(point, index)| (value_at(index).to_owned(), gauge.drawn(point)));
-    html! { <Curve {setting_name} {gauge} results_by_value={results_by_value.collect::<Vec<_>>()} /> }
+    html! { <ResultsPlot {setting_name} {gauge} results_by_value={results_by_value.collect::<Vec<_>>()} /> }
 }
 
 #[derive(PartialEq, Properties)]
-struct CurveProps {
+struct ResultsPlotProps {
     /// The name of the varied setting.
     setting_name: &'static str,
     gauge: Gauge,
@@ -242,7 +246,7 @@ struct CurveProps {
 
 /// The plot of the results against the varied setting.
 #[component]
-fn Curve(props: &CurveProps) -> Html {
+fn ResultsPlot(props: &ResultsPlotProps) -> Html {
     let (setting_name, gauge, figure) = (props.setting_name, props.gauge, use_node_ref());
     let width = match use_size(&figure) {
         (0.0, _) => PLOT_WIDTH_MAX,
@@ -339,13 +343,21 @@ fn heat_cell(
         };
         return html! { <td class="early">{ placeholder }</td> };
     };
-    let [first, second, third] = numbers.map(|number| gauge.write(number));
-    let (main_text, detail_text, heat) = match gauge {
-        Gauge::Share => (second, format!("{first} to {third}"), numbers[1]),
-        Gauge::Measure(_) => (
-            first,
-            format!("{second}, {third}"),
-            numbers[0] / largest_value.max(1e-9),
+    let format_value = |number| gauge.write(number);
+    let (main_text, detail_text, heat) = match (gauge, numbers) {
+        (Gauge::Share, [low, share, high]) => (
+            format_value(share),
+            format!("{} to {}", format_value(low), format_value(high)),
+            share,
+        ),
+        (Gauge::Measure(_), [median, percentile_90, percentile_99]) => (
+            format_value(median),
+            format!(
+                "{}, {}",
+                format_value(percentile_90),
+                format_value(percentile_99)
+            ),
+            median / largest_value.max(1e-9),
         ),
     };
     let convergence = format!("{} of {} runs converged", point.agreed(), point.runs);

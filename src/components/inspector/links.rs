@@ -71,6 +71,36 @@ enum LinkScope {
     To,
 }
 
+impl LinkScope {
+    /// Returns the end of a command that names these links, given the ports of the two chosen nodes.
+    fn command_suffix(self, from: u16, to: u16) -> String {
+        match self {
+            Self::Everywhere => String::new(),
+            Self::OneWay => format!(" {from} -> {to}"),
+            Self::BothWays => format!(" {from} <-> {to}"),
+            Self::From => format!(" from {from}"),
+            Self::To => format!(" to {to}"),
+        }
+    }
+
+    fn has_sender(self) -> bool {
+        matches!(self, Self::OneWay | Self::BothWays | Self::From)
+    }
+
+    fn has_recipient(self) -> bool {
+        matches!(self, Self::OneWay | Self::BothWays | Self::To)
+    }
+
+    /// Returns the sign between the selects for the two nodes.
+    fn arrow(self) -> &'static str {
+        match self {
+            Self::OneWay => " → ",
+            Self::BothWays => " ↔ ",
+            Self::Everywhere | Self::From | Self::To => "",
+        }
+    }
+}
+
 /// The scopes in the select, with their labels.
 const SCOPES: [(LinkScope, &str); 5] = [
     (LinkScope::Everywhere, "everywhere"),
@@ -106,13 +136,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     } else {
         LinkScope::Everywhere
     };
-    let scope_suffix = match scope {
-        LinkScope::Everywhere => String::new(),
-        LinkScope::OneWay => format!(" {} -> {}", port(from), port(to)),
-        LinkScope::BothWays => format!(" {} <-> {}", port(from), port(to)),
-        LinkScope::From => format!(" from {}", port(from)),
-        LinkScope::To => format!(" to {}", port(to)),
-    };
+    let scope_suffix = scope.command_suffix(port(from), port(to));
     let on_scope = state_setter(&chosen_scope).reform(|event: Event| {
         let (scope, _) = SCOPES[target_selected_index(&event)];
         scope
@@ -135,19 +159,8 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let scope_options = SCOPES.map(|(option, label)| {
         html! { <option key={label} selected={option == scope}>{ label }</option> }
     });
-    let has_from = matches!(
-        scope,
-        LinkScope::OneWay | LinkScope::BothWays | LinkScope::From
-    );
-    let has_to = matches!(
-        scope,
-        LinkScope::OneWay | LinkScope::BothWays | LinkScope::To
-    );
-    let arrow = match scope {
-        LinkScope::OneWay => " → ",
-        LinkScope::BothWays => " ↔ ",
-        LinkScope::Everywhere | LinkScope::From | LinkScope::To => "",
-    };
+
+    // Only the values for all links are known here.
     let global_value = |name: &str| {
         let setting = props.settings.iter().find(|(setting, _)| *setting == name);
         let value = setting.map(|(_, value)| value.clone());
@@ -161,9 +174,9 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
             </button>
         }
     });
-    let is_between_two = matches!(scope, LinkScope::OneWay | LinkScope::BothWays);
+
     let dispatch = &props.dispatch;
-    // Other links get fresh fields.
+    // With another key, other links get fresh fields.
     let key = scope_suffix.clone();
     let global_value_or =
         |name, value: &str| global_value(name).unwrap_or_else(|| value.to_owned());
@@ -181,11 +194,11 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                         { for scope_options }
                     </select>
                 </label>
-                if has_from { { node_select("way-from", "From", &from_index) } }
-                { arrow }
-                if has_to { { node_select("way-to", "To", &to_index) } }
+                if scope.has_sender() { { node_select("way-from", "From", &from_index) } }
+                { scope.arrow() }
+                if scope.has_recipient() { { node_select("way-to", "To", &to_index) } }
             </p>
-            if is_between_two { <p class="variations">{ for action_buttons }</p> }
+            if scope.has_sender() && scope.has_recipient() { <p class="variations">{ for action_buttons }</p> }
             <div {key}>
                 <LossFields {dispatch} scope_suffix={scope_suffix.clone()} value={global_value_or("loss", "0%")} />
                 <DuplicateSlider
@@ -258,6 +271,12 @@ fn share_in(value: &str) -> &str {
         .unwrap_or("0%")
 }
 
+/// Returns the length of the bursts in a value such as `burst 10% 5`; empty without bursts.
+fn burst_length_in(value: &str) -> &str {
+    let mut words = value.split(' ').skip_while(|word| *word != "burst");
+    words.nth(2).unwrap_or_default()
+}
+
 /// A slider from 0% to 100% for a setting that has this `value`.
 fn percent_slider(
     setting: &'static str,
@@ -307,19 +326,18 @@ fn LossFields(props: &FieldProps) -> Html {
             } else {
                 field_value(&share_input)
             };
-            let length = Some(field_value(&burst_select))
-                .filter(|length| !length.is_empty() && percent != "100");
-            Action::Command(match length {
+            let burst_length = Some(field_value(&burst_select))
+                .filter(|burst_length| !burst_length.is_empty() && percent != "100");
+            Action::Command(match burst_length {
                 None => format!("loss {percent}%{scope_suffix}"),
-                Some(length) => format!("loss burst {percent}% {length}{scope_suffix}"),
+                Some(burst_length) => format!("loss burst {percent}% {burst_length}{scope_suffix}"),
             })
         })
     };
-    let mut words = props.value.split(' ').skip_while(|word| *word != "burst");
-    let length = words.nth(2).unwrap_or_default();
-    let is_listed = BURSTS.iter().any(|(value, _)| *value == length);
+    let burst_length = burst_length_in(&props.value);
+    let is_listed = BURSTS.iter().any(|(value, _)| *value == burst_length);
     let options = BURSTS.map(|(value, label)| {
-        html! { <option key={value} {value} selected={value == length}>{ label }</option> }
+        html! { <option key={value} {value} selected={value == burst_length}>{ label }</option> }
     });
     html! {
         <>
@@ -335,7 +353,9 @@ fn LossFields(props: &FieldProps) -> Html {
                 <select id="bursts" ref={burst_select} {onchange}>
                     { for options }
                     if !is_listed {
-                        <option value={length.to_owned()} selected=true>{ format!("in bursts of {length}") }</option>
+                        <option value={burst_length.to_owned()} selected=true>
+                            { format!("in bursts of {burst_length}") }
+                        </option>
                     }
                 </select>
             </div>

@@ -111,21 +111,23 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
     let tabindex = if card.is_stop { "0" } else { "-1" };
     let action_buttons = node_actions::frequent_actions(node)
         .into_iter()
-        .map(|verb| {
-            let label = format!("{} {}", verb.label, node.name);
+        .map(|action| {
+            let label = format!("{} {}", action.label, node.name);
             let (class, content) = match density {
-                Density::Full => ("quiet verb", html! { { verb.label } }),
-                Density::Cell | Density::Tile | Density::Compact => ("quiet sign", icon(verb.sign)),
+                Density::Full => ("quiet verb", html! { { action.label } }),
+                Density::Cell | Density::Tile | Density::Compact => {
+                    ("quiet sign", icon(action.sign))
+                }
             };
             html! {
                 <button
-                    key={verb.label}
+                    key={action.label}
                     {class}
-                    data-place={verb.place}
+                    data-place={action.place}
                     {tabindex}
                     aria-label={label.clone()}
                     title={label}
-                    onclick={send_on_single_click(dispatch, verb.action)}
+                    onclick={send_on_single_click(dispatch, action.action)}
                 >
                     { content }
                 </button>

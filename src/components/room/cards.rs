@@ -88,8 +88,8 @@ pub fn Cards(props: &CardsProps) -> Html {
         Sizes::DESK
     };
     let (width, pane_height) = (width / props.text, height / props.text);
-    let is_mixed = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
-    let pane = is_mixed.then(|| Pane::of(nodes.len(), width, pane_height, sizes));
+    let has_tiles = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
+    let pane = has_tiles.then(|| Pane::of(nodes.len(), width, pane_height, sizes));
     let top_row = use_state_eq(|| 0);
     let listed = match pane {
         Some(pane) => {
@@ -125,7 +125,7 @@ pub fn Cards(props: &CardsProps) -> Html {
         },
     );
     use_newcomer_in_view(&container, &props.snapshot);
-    let density = props.density.unwrap_or(if is_mixed {
+    let density = props.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
         Density::Full
@@ -146,13 +146,13 @@ pub fn Cards(props: &CardsProps) -> Html {
     );
     html! {
         <div
-            class={classes!("cards-room", is_mixed.then_some("mixed"), builder.part_classes())}
+            class={classes!("cards-room", has_tiles.then_some("mixed"), builder.part_classes())}
             {style}
             ref={container}
         >
             if width > 0.0 {
                 if density == Density::Cell { { cells_legend() } }
-                if let Some(pane) = pane { { builder.open_cards(pane) } }
+                if let Some(pane) = pane { { builder.full_cards(pane) } }
                 { builder.list(density, columns, onscroll) }
             }
         </div>
@@ -237,13 +237,13 @@ impl CardBuilder<'_> {
 
     /// The full cards of a large room.
     #[inline(never)]
-    fn open_cards(&self, pane: Pane) -> Html {
+    fn full_cards(&self, pane: Pane) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let open = self.context.open.iter().take(pane.open);
-        let open = open.filter_map(|id| nodes.iter().position(|node| node.id == *id));
+        let open_nodes = self.context.open.iter().take(pane.open);
+        let open_nodes = open_nodes.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul class="open-cards full" style={format!("--columns: {}", pane.card_columns)} aria-label="Open cards">
-                { for open.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
+                { for open_nodes.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
             </ul>
         }
     }

@@ -49,7 +49,12 @@ pub fn kill_or_restart_command(node: &NodeView) -> String {
     }
 }
 
-fn verb(slot: &'static str, label: &'static str, icon_path: &'static str, action: Action) -> Verb {
+fn node_action(
+    slot: &'static str,
+    label: &'static str,
+    icon_path: &'static str,
+    action: Action,
+) -> Verb {
     Verb {
         place: slot,
         label,
@@ -71,14 +76,14 @@ pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
 
     match node.status {
         Status::Up => vec![
-            verb("freeze", "Freeze", lucide::SNOWFLAKE, freeze),
-            verb("kill", "Kill", lucide::POWER, kill),
+            node_action("freeze", "Freeze", lucide::SNOWFLAKE, freeze),
+            node_action("kill", "Kill", lucide::POWER, kill),
         ],
         Status::Frozen => vec![
-            verb("freeze", "Thaw", lucide::FLAME, freeze),
-            verb("kill", "Kill", lucide::POWER, kill),
+            node_action("freeze", "Thaw", lucide::FLAME, freeze),
+            node_action("kill", "Kill", lucide::POWER, kill),
         ],
-        Status::Dead => vec![verb("kill", "Restart", lucide::POWER, kill)],
+        Status::Dead => vec![node_action("kill", "Restart", lucide::POWER, kill)],
     }
 }
 
@@ -87,25 +92,25 @@ pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
 pub fn all_actions(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
     let command = |word| Action::Command(format!("{word} {name}"));
-    let mut verbs = frequent_actions(node);
+    let mut actions = frequent_actions(node);
     if node.status == Status::Dead {
         let blank = Action::Command(format!("restart {name} blank"));
-        verbs.push(verb("blank", "Restart blank", lucide::CIRCLE, blank));
+        actions.push(node_action("blank", "Restart blank", lucide::CIRCLE, blank));
     } else {
         let book = prefill_command(&format!("book {name} \""));
         let link = prefill_command(&format!("link {name} "));
         let send = Action::Tab(Tab::Send);
-        verbs.extend([
-            verb("book", "New favourite…", lucide::BOOK, book),
-            verb("delete", "Delete favourite", lucide::X, command("delete")),
-            verb("link", "Link to…", lucide::LINK, link),
-            verb("isolate", "Isolate", lucide::SCISSORS, command("isolate")),
-            verb("send", "Send a message…", lucide::MAIL, send),
+        actions.extend([
+            node_action("book", "New favourite…", lucide::BOOK, book),
+            node_action("delete", "Delete favourite", lucide::X, command("delete")),
+            node_action("link", "Link to…", lucide::LINK, link),
+            node_action("isolate", "Isolate", lucide::SCISSORS, command("isolate")),
+            node_action("send", "Send a message…", lucide::MAIL, send),
         ]);
     }
-    let remove = verb("remove", "Remove for good", lucide::X, command("remove"));
-    verbs.push(remove);
-    verbs
+    let remove = node_action("remove", "Remove for good", lucide::X, command("remove"));
+    actions.push(remove);
+    actions
 }
 
 /// Returns the actions that cause a fault in a node, or repair it.
@@ -117,13 +122,13 @@ pub fn fault_actions(node: &NodeView) -> Vec<Verb> {
     let flap = prefill_command(&format!("flap {name} up 4s down 1s"));
     vec![
         match &*node.health.slow {
-            "off" => verb(
+            "off" => node_action(
                 "slow",
                 "Slow down",
                 lucide::PAUSE,
                 command("slow", " 300ms"),
             ),
-            _ => verb(
+            _ => node_action(
                 "slow",
                 "No longer slow",
                 lucide::PLAY,
@@ -131,20 +136,20 @@ pub fn fault_actions(node: &NodeView) -> Vec<Verb> {
             ),
         },
         match node.health.lie {
-            "" => verb(
+            "" => node_action(
                 "lie",
                 "Make it lie",
                 lucide::TRIANGLE_ALERT,
                 command("lie", " version"),
             ),
-            _ => verb(
+            _ => node_action(
                 "lie",
                 "Make it honest",
                 lucide::CHECK,
                 command("honest", ""),
             ),
         },
-        verb("drift", "Wrong clock…", lucide::ROTATE_CCW, drift),
-        verb("flap", "Make its connection flap…", lucide::SCISSORS, flap),
+        node_action("drift", "Wrong clock…", lucide::ROTATE_CCW, drift),
+        node_action("flap", "Make its connection flap…", lucide::SCISSORS, flap),
     ]
 }

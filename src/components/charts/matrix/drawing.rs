@@ -20,7 +20,7 @@ use crate::page::action::Action;
 const RANKED_MAX: usize = 12;
 /// The number of rows and columns in the lens.
 const LENS_CELLS: usize = 9;
-/// The smallest mark on the drawing, in CSS pixels: smaller ones are invisible.
+/// The smallest frame around a cell, in CSS pixels: smaller ones are invisible.
 const FRAME_MIN_PX: f64 = 7.0;
 /// The space for numbers at the left and upper edge of the drawing, in CSS pixels, as in the style sheet.
 const GUTTER_LEFT_PX: f64 = 34.0;
@@ -50,10 +50,10 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let on_move = state_setter(&cursor);
     let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move.clone());
     let cell_at_pointer = {
-        let last = matrix.rows.len().saturating_sub(1);
+        let last_index = matrix.rows.len().saturating_sub(1);
         move |event: &MouseEvent| {
             let index_at =
-                |offset: i32| ((f64::from(offset).max(0.0) / cell_px) as usize).min(last);
+                |offset: i32| ((f64::from(offset).max(0.0) / cell_px) as usize).min(last_index);
             CellIndex {
                 row: index_at(event.offset_y()),
                 column: index_at(event.offset_x()),
@@ -62,8 +62,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     };
     let onclick = {
         // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
-        let ask = cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
-        send_if_some(dispatch, move |_: MouseEvent| ask.clone())
+        let ask_why = cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
+        send_if_some(dispatch, move |_: MouseEvent| ask_why.clone())
     };
     let onpointermove = {
         let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
@@ -76,8 +76,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
         })
     };
     let node_count = matrix.rows.len();
-    let last = node_count.saturating_sub(1);
-    let (row, column) = (cursor.row.min(last), cursor.column.min(last));
+    let last_index = node_count.saturating_sub(1);
+    let (row, column) = (cursor.row.min(last_index), cursor.column.min(last_index));
     let cell_description = matrix.said(row, column).unwrap_or_default();
     let cell_of = |node: NodeId, origin: NodeId| {
         let row = matrix.rows.iter().position(|row| row.id == node)?;
@@ -87,9 +87,9 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
             .position(|column| column.id == origin)?;
         Some(CellIndex { row, column })
     };
-    let marked = props.asked.iter().map(|cell| ("asked", *cell));
-    let marked = marked.chain(highlights.cells.iter().map(|cell| ("lit", *cell)));
-    let marks = marked.filter_map(|(class, (node, origin))| {
+    let marked_cells = props.asked.iter().map(|cell| ("asked", *cell));
+    let marked_cells = marked_cells.chain(highlights.cells.iter().map(|cell| ("lit", *cell)));
+    let frames = marked_cells.filter_map(|(class, (node, origin))| {
         Some(cell_frame(class, cell_of(node, origin)?, cell_px))
     });
     let selected_row = matrix
@@ -106,7 +106,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let drawing_px = cell_px * node_count as f64;
     let style = format!("width: {drawing_px:.2}px; height: {drawing_px:.2}px");
     // A new element for each cell, so that screen readers announce it.
-    let id = format!("matrix-{row}-{column}");
+    let cursor_id = format!("matrix-{row}-{column}");
     html! {
         <div class="matrix-large">
             <div class="matrix-canvas" ref={container}>
@@ -125,7 +125,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                         class="matrix-grid"
                         role="grid"
                         tabindex="0"
-                        aria-activedescendant={id.clone()}
+                        aria-activedescendant={cursor_id.clone()}
                         {onkeydown}
                         aria-rowcount={node_count.to_string()}
                         aria-colcount={matrix.columns.len().to_string()}
@@ -133,8 +133,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
                             <span
-                                key={id.clone()}
-                                {id}
+                                key={cursor_id.clone()}
+                                id={cursor_id}
                                 class="unseen"
                                 role="gridcell"
                                 aria-colindex={(column + 1).to_string()}
@@ -143,7 +143,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                             </span>
                         </div>
                         { for selected_row.map(|row| row_band("selected", row)) }
-                        { for marks }
+                        { for frames }
                         { cell_frame("cursor", CellIndex { row, column }, cell_px) }
                     </div>
                     { ticks(node_count, cell_px) }
@@ -183,17 +183,17 @@ fn ranking(matrix: &Matrix) -> Html {
 }
 
 /// Returns the number of rows between two numbers on the edge of the drawing.
-fn label_interval(node_count: usize, cell_px: f64) -> Option<usize> {
+fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
     let steps = [10, 20, 50, 100, 200, 500, 1_000];
-    let mut fitting = steps
+    let smallest_fitting = steps
         .into_iter()
-        .filter(|step| *step as f64 * cell_px >= TICK_SPACING_PX);
-    fitting.next().filter(|step| *step <= node_count)
+        .find(|step| *step as f64 * cell_px >= TICK_SPACING_PX);
+    smallest_fitting.filter(|step| *step <= node_count)
 }
 
 /// The row and column numbers on the left and upper edge.
 fn ticks(node_count: usize, cell_px: f64) -> Html {
-    let step = label_interval(node_count, cell_px).unwrap_or(node_count.max(1));
+    let step = tick_interval(node_count, cell_px).unwrap_or(node_count.max(1));
     let numbers = (step..=node_count).step_by(step).map(|number| {
         let offset = format!("{:.1}px", (number as f64 - 0.5) * cell_px);
         html! {

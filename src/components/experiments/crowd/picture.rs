@@ -1,4 +1,4 @@
-//! The picture of a crowd: every person as a dot, and the way of the news to a chosen one.
+//! The picture of a crowd: every person as a dot, and the route of the news to the selected one.
 
 use std::rc::Rc;
 
@@ -29,6 +29,7 @@ pub(super) struct CrowdPictureProps {
     /// The number of nodes that had heard after each round.
     pub(super) heard_by_round: Vec<u32>,
     pub(super) is_dark: bool,
+    /// The index of the selected person.
     pub(super) selected: Option<usize>,
     pub(super) on_select: Callback<usize>,
 }
@@ -36,12 +37,8 @@ pub(super) struct CrowdPictureProps {
 /// The picture. A click or the arrow keys select a person.
 #[component]
 pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
-    let (spread, selected, current_round, heard_by_round) = (
-        &props.spread,
-        props.selected,
-        props.round,
-        &props.heard_by_round,
-    );
+    let (spread, heard_by_round) = (&props.spread, &props.heard_by_round);
+    let (selected, current_round) = (props.selected, props.round);
     let canvas = use_node_ref();
     let hovered = use_state_eq(|| None);
     let last_round = heard_by_round.len() - 1;
@@ -54,11 +51,13 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         use_effect_with(
             (Rc::clone(spread), current_round, props.is_dark),
             move |(spread, current_round, is_dark)| {
-                let crowd = colours(spread, *current_round, &heard_by_round, *is_dark);
-                let colour_of_round: Vec<_> =
-                    (0..=u8::MAX).map(|round| crowd.colour(round)).collect();
+                let colour_scale =
+                    colour_scale_for(spread, *current_round, &heard_by_round, *is_dark);
+                let colour_of_round: Vec<_> = (0..=u8::MAX)
+                    .map(|round| colour_scale.colour(round))
+                    .collect();
                 // Without a canvas, the page still has all numbers as text.
-                let _ = paint(
+                let _ = put_pixels(
                     &canvas,
                     &rings.picture(|node| colour_of_round[usize::from(spread.rounds[node])]),
                 );
@@ -94,7 +93,7 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         let (on_select, hovered) = (props.on_select.clone(), hovered.clone());
         let (spread, rings) = (Rc::clone(spread), Rc::clone(&rings));
         move |event: KeyboardEvent| {
-            let current = selected.unwrap_or_else(|| origin(&spread));
+            let current = selected.unwrap_or_else(|| origin_index(&spread));
             let target = match &*event.key() {
                 "ArrowRight" => rings.beside(current, true),
                 "ArrowLeft" => rings.beside(current, false),
@@ -109,26 +108,27 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         }
     };
     let position_of = |node: usize| (rings.dots[node].x, rings.dots[node].y);
-    let lines = use_memo(
+    let sender_lines = use_memo(
         (Rc::clone(spread), current_round),
         |(spread, current_round)| {
-            let rounds = heard_by_round
+            let rounds_with_lines = heard_by_round
                 .iter()
                 .take(current_round + 1)
                 .take_while(|count| **count <= LINES_HEARD_MAX)
                 .count();
-            let informed = (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds);
-            let lines = informed
+            let informed =
+                (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds_with_lines);
+            let sender_lines = informed
                 .map(|node| segment(position_of(spread.from[node] as usize), position_of(node)));
-            AttrValue::from(lines.collect::<String>())
+            AttrValue::from(sender_lines.collect::<String>())
         },
     );
     // The pointer may still be on a node of the room that was shown before.
-    let marked = hovered.filter(|node| *node < rings.dots.len()).or(selected);
-    let route = marked.map(|node| spread.way(node)).unwrap_or_default();
+    let highlighted = hovered.filter(|node| *node < rings.dots.len()).or(selected);
+    let route = highlighted.map(|node| spread.way(node)).unwrap_or_default();
     let route_path: String = route
         .windows(2)
-        .map(|step| segment(position_of(step[1]), position_of(step[0])))
+        .map(|hop| segment(position_of(hop[1]), position_of(hop[0])))
         .collect();
     let route_markers = route.iter().map(|node| {
         let dot = rings.dots[*node];
@@ -137,15 +137,13 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
 
     let centre = SIDE as f64 / 2.0;
     // Few people do not make a ring by themselves.
-    let guides = (1..=current_round.min(last_round))
+    let ring_guides = (1..=current_round.min(last_round))
         .filter(|round| heard_by_round[*round] <= LINES_HEARD_MAX);
-    let guides = guides.map(
+    let ring_guides = ring_guides.map(
         |round| html! { <circle cx={px(centre)} cy={px(centre)} r={px(rings.radii[round])} /> },
     );
-    let (population, view_box) = (
-        grouped(rings.dots.len() as u64),
-        format!("0 0 {SIDE} {SIDE}"),
-    );
+    let population = grouped(rings.dots.len() as u64);
+    let view_box = format!("0 0 {SIDE} {SIDE}");
     html! {
         <div
             class="crowd-picture"
@@ -156,8 +154,8 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
             {onkeydown}
         >
             <svg class="crowd-lines" viewBox={view_box.clone()} aria-hidden="true">
-                { for guides }
-                <path d={&*lines} />
+                { for ring_guides }
+                <path d={&*sender_lines} />
             </svg>
             <canvas
                 ref={canvas}
@@ -176,7 +174,7 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
             </svg>
             <div aria-hidden="true">
                 { round_labels(&rings, current_round, last_round) }
-                { name_labels(spread, &rings, marked) }
+                { name_labels(spread, &rings, highlighted) }
             </div>
         </div>
     }
@@ -190,14 +188,14 @@ fn label_at(class: &'static str, (x, y): (f64, f64), text: String) -> Html {
     html! { <span {class} style={format!("left: {left:.1}%; top: {top:.1}%; --aside: -{left:.0}%")}>{ text }</span> }
 }
 
-/// The names of all people in a small room; in a large one those of the origin and of the `marked` person.
-fn name_labels(spread: &CrowdSpread, rings: &Rings, marked: Option<usize>) -> Html {
+/// The names of all people in a small room; in a large one those of the origin and of the `highlighted` person.
+fn name_labels(spread: &CrowdSpread, rings: &Rings, highlighted: Option<usize>) -> Html {
     let mut nodes = if rings.dots.len() <= NAMED_MAX {
         (0..rings.dots.len()).collect()
     } else {
-        vec![origin(spread)]
+        vec![origin_index(spread)]
     };
-    nodes.extend(marked.filter(|node| !nodes.contains(node)));
+    nodes.extend(highlighted.filter(|node| !nodes.contains(node)));
     let labels = nodes.into_iter().map(|node| {
         // The people have no names before the first run.
         let name = spread
@@ -234,13 +232,13 @@ fn round_labels(rings: &Rings, current_round: usize, last_round: usize) -> Html 
 }
 
 /// Returns the node that had the news first.
-fn origin(spread: &CrowdSpread) -> usize {
+fn origin_index(spread: &CrowdSpread) -> usize {
     let first = spread.rounds.iter().position(|round| *round == 0);
     first.unwrap_or_default()
 }
 
 /// Returns the colours of a room in a round.
-pub(super) fn colours<'a>(
+pub(super) fn colour_scale_for<'a>(
     spread: &'a CrowdSpread,
     current_round: usize,
     heard_by_round: &'a [u32],
@@ -256,7 +254,7 @@ pub(super) fn colours<'a>(
 }
 
 /// Copies RGBA pixels onto the canvas.
-fn paint(canvas: &NodeRef, pixels: &[u8]) -> Option<()> {
+fn put_pixels(canvas: &NodeRef, pixels: &[u8]) -> Option<()> {
     let context = canvas
         .cast::<HtmlCanvasElement>()?
         .get_context("2d")

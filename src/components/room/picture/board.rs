@@ -169,7 +169,7 @@ impl Component for Board {
         if props.picture.moving != old.picture.moving {
             self._frame_subscription = Some(self.layers.subscribe(&props.picture.moving));
         }
-        // The lens holds positions, which change with the picture's size.
+        // The viewport holds positions, which change with the picture's size.
         if props.size != old.size || props.picture.layout != old.picture.layout {
             self.viewport = Viewport::default();
         }
@@ -200,7 +200,7 @@ impl Component for Board {
             }
             BoardMsg::Settle => {
                 self.settle_timer = None;
-                self.positions.settle();
+                self.positions.advance_force_layout();
                 self.update_screen_positions(ctx);
                 self.schedule_settling(ctx);
                 true
@@ -232,7 +232,7 @@ impl Component for Board {
         let (props, size) = (&ctx.props().picture, ctx.props().size);
         let (width, height) = size;
         let link = ctx.link();
-        let is_large = self.is_large(ctx);
+        let is_large = self.uses_canvases(ctx);
         let followed = ctx.props().room.followed.as_ref();
         let has_rings = !self.positions.ring_radii.is_empty();
         let is_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
@@ -332,7 +332,7 @@ impl Component for Board {
             has_titles: wants_titles(picture),
             is_still: picture.is_still,
             is_dark: picture.is_dark,
-            is_large: self.is_large(ctx),
+            is_large: self.uses_canvases(ctx),
             followed: ctx.props().room.followed.clone(),
             verdicts: Rc::clone(&ctx.props().room.verdicts),
             has_rings: !self.positions.ring_radii.is_empty(),
@@ -349,7 +349,7 @@ impl Component for Board {
 
 impl Board {
     /// Returns whether nodes and links are drawn on canvases instead of being elements.
-    fn is_large(&self, ctx: &Context<Self>) -> bool {
+    fn uses_canvases(&self, ctx: &Context<Self>) -> bool {
         ctx.props().picture.snapshot.nodes.len() > ELEMENTS_MAX
     }
 

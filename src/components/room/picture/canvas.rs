@@ -37,7 +37,7 @@ pub(super) struct Palette {
 }
 
 impl Palette {
-    /// Reads them from an element's style.
+    /// Reads the palette from an element's computed style.
     pub(super) fn of(element: &web_sys::Element) -> Option<Self> {
         let style = web_sys::window()?.get_computed_style(element).ok()??;
         let property = |name: &str| style.get_property_value(name).unwrap_or_default();
@@ -104,7 +104,7 @@ impl SpriteSheet {
     /// Copies the sprite at an index to a position, which is its centre, enlarged by `scale`.
     pub(super) fn draw(&self, context: &Context, index: usize, x: f64, y: f64, scale: f64) {
         let side_px = self.side_px * scale;
-        let half = side_px / 2.0;
+        let half_side = side_px / 2.0;
         let source_x = index as f64 * self.side_device_px;
         // This fails only for a sheet without a size.
         let _ = context
@@ -114,8 +114,8 @@ impl SpriteSheet {
                 0.0,
                 self.side_device_px,
                 self.side_device_px,
-                x - half,
-                y - half,
+                x - half_side,
+                y - half_side,
                 side_px,
                 side_px,
             );

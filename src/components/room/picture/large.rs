@@ -17,6 +17,8 @@ use crate::display::snapshot::{LinkMark, NodeView, Status};
 pub(super) const LINKS_MAX: usize = 6_000;
 /// The number of steps in which a disc fills as its node learns more.
 const FILL_LEVELS: usize = 16;
+/// The number of sprites for a disc or a square: one for each level, from empty to full.
+const SPRITES_PER_SHAPE: usize = FILL_LEVELS + 1;
 /// The size of the ring around a disc, relative to the disc.
 const RING_SCALE: f64 = 1.25;
 /// The smallest and the largest radius of a warning sign, in CSS pixels.
@@ -36,7 +38,7 @@ pub(super) struct LinkLayer {
     palette: Palette,
     size: Size,
     /// The scene on the canvas; while its links are unchanged, nothing is redrawn.
-    drawn: Option<PictureScene>,
+    drawn_scene: Option<PictureScene>,
 }
 
 /// The style of the links that have a mark.
@@ -53,72 +55,80 @@ impl LinkLayer {
             context: scaled_context(canvas, size)?,
             palette: Palette::of(canvas)?,
             size,
-            drawn: None,
+            drawn_scene: None,
         })
     }
 
     /// Redraws the links if anything about them has changed.
     pub(super) fn draw(&mut self, scene: &PictureScene) {
-        let (snapshot, seating, highlights) = (&scene.snapshot, &scene.seating, &scene.highlights);
-        let selected = scene.selected;
         // Replaced in any case, so that no old snapshot is kept.
-        let is_up_to_date = self.drawn.replace(scene.clone()).is_some_and(|drawn| {
-            Rc::ptr_eq(&drawn.snapshot.links, &snapshot.links)
-                && Rc::ptr_eq(&drawn.snapshot.marks, &snapshot.marks)
-                && Rc::ptr_eq(&drawn.seating, seating)
-                && drawn.selected == selected
-                && drawn.highlights.links == highlights.links
-                && drawn.followed == scene.followed
-        });
-        if is_up_to_date {
+        let previous = self.drawn_scene.replace(scene.clone());
+        if previous.is_some_and(|previous| links_look_same(&previous, scene)) {
             return;
         }
         let (width, height) = self.size;
         self.context.clear_rect(0.0, 0.0, width, height);
-        let stride = link_stride(snapshot.links.len());
-        let id_at = |index: usize| snapshot.nodes.get(index).map(|node| node.id);
-        let is_plain = |index: &usize| {
-            index.is_multiple_of(stride) && mark_of(&snapshot.marks, *index).is_none()
-        };
-        let indexes = 0..snapshot.links.len();
-        // The more links there are, the fainter each is, so that their density shows.
-        let opacity = (900.0 / snapshot.links.len().max(1) as f64).clamp(0.16, 0.6);
-        self.context.set_global_alpha(opacity);
-        // Between rings they would hide the ways of the news.
-        let plain = indexes
-            .clone()
-            .filter(|index| !scene.has_rings && is_plain(index));
-        self.draw_links(scene, plain, &self.palette.border, 1.0);
+        // Between rings they would hide the routes of the news.
+        if !scene.has_rings {
+            self.draw_plain_links(scene);
+        }
         self.draw_routes(scene);
         self.context.set_global_alpha(1.0);
-        // Rings leave out the links with a role too.
+        self.draw_marked_links(scene);
+        self.draw_emphasised_links(scene);
+    }
+
+    /// Draws the links without a mark, or a sample of them.
+    fn draw_plain_links(&self, scene: &PictureScene) {
+        let (link_count, marks) = (scene.snapshot.links.len(), &scene.snapshot.marks);
+        // The more links there are, the fainter each is, so that their density shows.
+        let opacity = (900.0 / link_count.max(1) as f64).clamp(0.16, 0.6);
+        self.context.set_global_alpha(opacity);
+        let sample = (0..link_count).step_by(link_stride(link_count));
+        self.draw_links(
+            scene,
+            sample.filter(|index| mark_of(marks, *index).is_none()),
+            &self.palette.border,
+            1.0,
+        );
+    }
+
+    /// Draws the links with a fault, and those with a role unless the nodes sit in rings.
+    fn draw_marked_links(&self, scene: &PictureScene) {
         let role_style = (!scene.has_rings).then(|| self.role_style());
         for style in role_style.into_iter().chain(self.fault_styles()) {
-            let marked = snapshot
+            let marks = scene
+                .snapshot
                 .marks
                 .iter()
                 .filter(|mark| (style.applies_to)(mark));
             self.set_dash(style.dash);
             self.draw_links(
                 scene,
-                marked.map(|mark| mark.link),
+                marks.map(|mark| mark.link),
                 style.colour,
                 style.width,
             );
         }
         self.set_dash(&[]);
-        if let Some(selected) = selected {
-            let links_of_selected = indexes.clone().filter(|index| {
-                let (a, b, _) = snapshot.links[*index];
-                id_at(a) == Some(selected) || id_at(b) == Some(selected)
-            });
+    }
+
+    /// Draws the links of the selected node, and the highlighted ones.
+    fn draw_emphasised_links(&self, scene: &PictureScene) {
+        let (snapshot, highlights) = (&scene.snapshot, &scene.highlights);
+        let ends_of = |link: usize| {
+            let (from, to, _) = snapshot.links[link];
+            [from, to].map(|index| snapshot.nodes.get(index).map(|node| node.id))
+        };
+        let links = 0..snapshot.links.len();
+        if scene.selected.is_some() {
+            let links_of_selected = links
+                .clone()
+                .filter(|link| ends_of(*link).contains(&scene.selected));
             self.draw_links(scene, links_of_selected, &self.palette.accent, 1.8);
         }
         if !highlights.links.is_empty() {
-            let highlighted = indexes.filter(|index| {
-                let (a, b, _) = snapshot.links[*index];
-                matches!((id_at(a), id_at(b)), (Some(a), Some(b)) if highlights.has_link(a, b))
-            });
+            let highlighted = links.filter(|link| matches!(ends_of(*link), [Some(from), Some(to)] if highlights.has_link(from, to)));
             self.draw_links(scene, highlighted, &self.palette.text, 3.0);
         }
     }
@@ -129,6 +139,7 @@ impl LinkLayer {
             return;
         };
         let (context, seats) = (&self.context, &scene.seating.seats);
+        // The more routes there are, the fainter each is.
         context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
         begin_line(context, &self.palette.people[followed.colour], 1.2);
         for (from, to) in followed
@@ -197,8 +208,8 @@ impl LinkLayer {
         let (context, seats) = (&self.context, &scene.seating.seats);
         begin_line(context, colour, line_width);
         for index in link_indexes {
-            let (a, b, _) = scene.snapshot.links[index];
-            let (Some(from), Some(to)) = (seats.get(a), seats.get(b)) else {
+            let (from, to, _) = scene.snapshot.links[index];
+            let (Some(from), Some(to)) = (seats.get(from), seats.get(to)) else {
                 continue;
             };
             if may_be_visible(from.place, to.place, self.size) {
@@ -210,9 +221,22 @@ impl LinkLayer {
     }
 }
 
+/// Returns whether the links look the same in two scenes.
+fn links_look_same(old: &PictureScene, new: &PictureScene) -> bool {
+    Rc::ptr_eq(&old.snapshot.links, &new.snapshot.links)
+        && Rc::ptr_eq(&old.snapshot.marks, &new.snapshot.marks)
+        && Rc::ptr_eq(&old.seating, &new.seating)
+        && old.selected == new.selected
+        && old.highlights.links == new.highlights.links
+        && old.followed == new.followed
+}
+
 /// Returns whether part of a line may be inside the picture.
-fn may_be_visible(a: Spot, b: Spot, (width, height): Size) -> bool {
-    a.x.max(b.x) >= 0.0 && a.x.min(b.x) <= width && a.y.max(b.y) >= 0.0 && a.y.min(b.y) <= height
+fn may_be_visible(from: Spot, to: Spot, (width, height): Size) -> bool {
+    from.x.max(to.x) >= 0.0
+        && from.x.min(to.x) <= width
+        && from.y.max(to.y) >= 0.0
+        && from.y.min(to.y) <= height
 }
 
 /// The canvas of the nodes.
@@ -222,7 +246,7 @@ pub(super) struct NodeLayer {
     size: Size,
     sprites: Option<NodeSprites>,
     /// The scene on the canvas, and the appearance of each node in it.
-    drawn: Option<(PictureScene, Vec<NodeLook>)>,
+    last_drawn: Option<(PictureScene, Vec<NodeAppearance>)>,
 }
 
 /// The sprites for one size and colour of disc.
@@ -237,9 +261,11 @@ struct NodeSprites {
 /// What the filled part of a disc stands for.
 #[derive(Clone, Copy, PartialEq)]
 enum Fill {
+    /// The share of all favourites that the node knows.
     Knowledge,
-    /// The colour of the followed news.
+    /// The followed news, with the index of its colour.
     Rumor(usize),
+    /// That the node's answer is right.
     RightAnswer,
 }
 
@@ -271,7 +297,8 @@ impl Fill {
 
 /// A node's appearance.
 #[derive(Clone, Copy, PartialEq)]
-struct NodeLook {
+struct NodeAppearance {
+    /// The index of its sprite.
     sprite: usize,
     /// Its side of the partition.
     side: Option<u32>,
@@ -283,15 +310,15 @@ struct NodeLook {
 /// last the cross of dead ones.
 fn sprite_index(node: &NodeView, shade: Shade) -> usize {
     // Rounded down, so that a disc is full only if the node knows everything.
-    let share = node.knows as usize * FILL_LEVELS / node.of.max(1) as usize;
+    let knowledge_level = node.knows as usize * FILL_LEVELS / node.of.max(1) as usize;
     let level = shade.is_filled().map_or(
-        share.clamp(usize::from(node.knows > 0), FILL_LEVELS),
+        knowledge_level.clamp(usize::from(node.knows > 0), FILL_LEVELS),
         |is_filled| usize::from(is_filled) * FILL_LEVELS,
     );
     match node.status {
         Status::Up => level,
-        Status::Frozen => FILL_LEVELS + 1 + level,
-        Status::Dead => 2 * (FILL_LEVELS + 1),
+        Status::Frozen => SPRITES_PER_SHAPE + level,
+        Status::Dead => 2 * SPRITES_PER_SHAPE,
     }
 }
 
@@ -302,7 +329,7 @@ impl NodeLayer {
             palette: Palette::of(canvas)?,
             size,
             sprites: None,
-            drawn: None,
+            last_drawn: None,
         })
     }
 
@@ -311,7 +338,7 @@ impl NodeLayer {
         let (snapshot, seating, highlights) = (&scene.snapshot, &scene.seating, &scene.highlights);
         let selected = scene.selected;
         let nodes = &snapshot.nodes;
-        let look = |(index, node): (usize, &Rc<NodeView>)| NodeLook {
+        let appearance_of = |(index, node): (usize, &Rc<NodeView>)| NodeAppearance {
             sprite: sprite_index(
                 node,
                 Shade::of(scene.followed.as_deref(), &scene.verdicts, index),
@@ -319,14 +346,17 @@ impl NodeLayer {
             side: snapshot.sides.get(index).copied(),
             has_fault: !node.health.signs.is_empty(),
         };
-        let looks: Vec<NodeLook> = nodes.iter().enumerate().map(look).collect();
-        let previous = self.drawn.replace((scene.clone(), looks.clone()));
-        let is_up_to_date = previous.is_some_and(|(drawn, previous_looks)| {
-            previous_looks == looks
-                && Fill::of(&drawn) == Fill::of(scene)
-                && Rc::ptr_eq(&drawn.seating, seating)
-                && drawn.selected == selected
-                && drawn.highlights.nodes == highlights.nodes
+        let appearances: Vec<NodeAppearance> =
+            nodes.iter().enumerate().map(appearance_of).collect();
+        let previous = self
+            .last_drawn
+            .replace((scene.clone(), appearances.clone()));
+        let is_up_to_date = previous.is_some_and(|(previous_scene, previous_appearances)| {
+            previous_appearances == appearances
+                && Fill::of(&previous_scene) == Fill::of(scene)
+                && Rc::ptr_eq(&previous_scene.seating, seating)
+                && previous_scene.selected == selected
+                && previous_scene.highlights.nodes == highlights.nodes
         });
         if is_up_to_date {
             return;
@@ -341,18 +371,26 @@ impl NodeLayer {
             ..
         }) = &self.sprites
         {
-            let placed_looks = || looks.iter().zip(&seating.seats);
-            for (look, Seat { place, .. }) in placed_looks() {
-                discs.draw(&self.context, look.sprite, place.x, place.y, 1.0);
+            let placed = || appearances.iter().zip(&seating.seats);
+            for (appearance, Seat { place, .. }) in placed() {
+                discs.draw(&self.context, appearance.sprite, place.x, place.y, 1.0);
             }
             // After all discs, so that none covers a sign.
-            for (_, Seat { place, .. }) in placed_looks().filter(|(look, _)| look.has_fault) {
+            for (_, Seat { place, .. }) in placed().filter(|(appearance, _)| appearance.has_fault) {
                 let offset = radius * 0.95;
                 warning_sign.draw(&self.context, 0, place.x - offset, place.y - offset, 1.0);
             }
         }
-        for (look, seat) in looks.iter().zip(&seating.seats) {
-            if let Some(side) = look.side {
+        self.draw_rings(scene, &appearances);
+    }
+
+    /// Draws the rings that mark the sides of a partition, highlighted nodes and the selected one.
+    fn draw_rings(&self, scene: &PictureScene, appearances: &[NodeAppearance]) {
+        let (nodes, seating, highlights) =
+            (&scene.snapshot.nodes, &scene.seating, &scene.highlights);
+        let (radius, selected) = (seating.disc(), scene.selected);
+        for (appearance, seat) in appearances.iter().zip(&seating.seats) {
+            if let Some(side) = appearance.side {
                 let colour = &self.palette.people[side as usize % COLOURS];
                 self.draw_ring(seat.place, radius * RING_SCALE + 1.0, colour, 2.0);
             }
@@ -397,11 +435,11 @@ impl NodeLayer {
             return;
         }
         let palette = &self.palette;
-        let (count, sprite_radius) = (2 * (FILL_LEVELS + 1) + 1, radius * RING_SCALE + 1.0);
+        let (count, sprite_radius) = (2 * SPRITES_PER_SHAPE + 1, radius * RING_SCALE + 1.0);
         let line_width = (radius * 0.5).clamp(1.4, 4.0);
         let discs = SpriteSheet::new(count, sprite_radius, |context, index| {
-            let level = index % (FILL_LEVELS + 1);
-            match index / (FILL_LEVELS + 1) {
+            let level = index % SPRITES_PER_SHAPE;
+            match index / SPRITES_PER_SHAPE {
                 0 => draw_disc(context, palette, fill, radius, level),
                 1 => draw_square(context, palette, radius, level),
                 _ => draw_cross(

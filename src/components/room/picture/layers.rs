@@ -15,7 +15,9 @@ use crate::display::snapshot::Frame;
 
 /// The layers of a picture. Clones share their state.
 #[derive(Clone, Default)]
-pub(super) struct Layers(Rc<RefCell<LayerState>>);
+pub(super) struct Layers {
+    state: Rc<RefCell<LayerState>>,
+}
 
 #[derive(Default)]
 struct LayerState {
@@ -55,14 +57,14 @@ impl Layers {
     /// Draws the messages of every frame until the returned value is dropped.
     #[must_use]
     pub(super) fn subscribe(&self, animation: &Animation) -> Subscription {
-        self.0.borrow_mut().animation = animation.clone();
+        self.state.borrow_mut().animation = animation.clone();
         let layers = self.clone();
-        animation.watch(move |frame| layers.0.borrow_mut().draw_messages(frame))
+        animation.watch(move |frame| layers.state.borrow_mut().draw_messages(frame))
     }
 
     /// Switches to another scene: its canvases, links, nodes and messages.
     pub(super) fn set_scene(&self, scene: PictureScene, frame: &Rc<Frame>, canvases: Canvases) {
-        let mut state = self.0.borrow_mut();
+        let mut state = self.state.borrow_mut();
         let has_new_layers = state.renew_layers(&scene, canvases);
         let old = state.scene.replace(scene);
         let scene = state.scene.as_ref();
@@ -74,14 +76,14 @@ impl Layers {
         }
         state.draw_messages(frame);
         if has_new_layers || have_nodes_moved {
-            state.draw_room();
+            state.draw_links_and_nodes();
         } else if state.scheduled_redraw.is_none() {
             // Updating the nodes took enough time in this frame; they are drawn in the next.
             let layers = self.clone();
             state.scheduled_redraw = Some(request_animation_frame(move |_| {
-                let mut state = layers.0.borrow_mut();
+                let mut state = layers.state.borrow_mut();
                 state.scheduled_redraw = None;
-                state.draw_room();
+                state.draw_links_and_nodes();
             }));
         }
     }
@@ -128,7 +130,7 @@ impl LayerState {
     }
 
     /// Draws links and nodes, if they belong on canvases and have changed.
-    fn draw_room(&mut self) {
+    fn draw_links_and_nodes(&mut self) {
         let Some(scene) = self.scene.as_ref().filter(|scene| scene.is_large) else {
             return;
         };

@@ -4,7 +4,7 @@ use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
 use super::canvas::{Palette, SpriteSheet, add_circle, draw_cross, draw_ring, scaled_context};
-use super::scene::{Journey, PictureScene, colours_by_origin};
+use super::scene::{Journey, PictureScene, uses_origin_colours};
 use super::titles::{Label, titles_fit};
 use crate::display::geometry::{Size, Spot};
 use crate::display::people::COLOURS;
@@ -129,7 +129,7 @@ impl<'a> PlacedMessage<'a> {
             Some(colour) if dot.origin.is_some() => (colour, 1.0),
             Some(_) => (NEUTRAL_COLOUR, UNFOLLOWED_SCALE),
             None => {
-                let origin = dot.origin.filter(|_| colours_by_origin(&scene.snapshot));
+                let origin = dot.origin.filter(|_| uses_origin_colours(&scene.snapshot));
                 let colour = origin.and_then(|origin| scene.colours.get(origin).copied());
                 let is_enlarged = selected_origin.is_some() && dot.origin == selected_origin;
                 (

@@ -23,6 +23,8 @@ use crate::message::NodeId;
 pub(super) const ELEMENTS_MAX: usize = 100;
 /// The distance at which a pointer hits a message, in CSS pixels.
 const MESSAGE_HIT_DISTANCE_PX: f64 = 14.0;
+/// The distance at which a pointer hits even the smallest disc, in CSS pixels.
+const NODE_HIT_RADIUS_MIN_PX: f64 = 6.0;
 /// The distance at which a pointer hits a link, in CSS pixels.
 const LINK_HIT_DISTANCE_PX: f64 = 5.0;
 
@@ -68,7 +70,7 @@ impl PictureScene {
         self.followed.as_ref().map(|followed| followed.colour)
     }
 
-    /// Returns the index of the node whose news is drawn larger.
+    /// Returns the index of the selected node.
     pub(super) fn selected_index(&self) -> Option<usize> {
         let selected = self.selected?;
         let mut nodes = self.snapshot.nodes.iter();
@@ -77,7 +79,7 @@ impl PictureScene {
 }
 
 /// Returns whether rumors have the colours of their origins. In larger rooms too many nodes share a colour.
-pub(super) fn colours_by_origin(snapshot: &Snapshot) -> bool {
+pub(super) fn uses_origin_colours(snapshot: &Snapshot) -> bool {
     snapshot.nodes.len() <= FULL_CARDS_MAX
 }
 
@@ -97,9 +99,10 @@ pub(super) struct NodePositions {
     /// The radii of the rings around the origin of followed news; empty in other layouts.
     pub ring_radii: Vec<Size>,
     /// The positions in which the force layout has left each node.
-    at_rest: BTreeMap<NodeId, Spot>,
+    resting_positions: BTreeMap<NodeId, Spot>,
     /// The running force layout, and its nodes.
-    force: Option<(Vec<NodeId>, Force)>,
+    force_layout: Option<(Vec<NodeId>, Force)>,
+    /// The inputs from which the positions were computed.
     key: Option<SeatingKey>,
 }
 
@@ -177,12 +180,12 @@ impl NodePositions {
             // Choosing the force layout again restarts it.
             let was_force = self.key.as_ref().is_some_and(|key| key.layout == layout);
             if !was_force {
-                self.at_rest.clear();
-                self.force = None;
+                self.resting_positions.clear();
+                self.force_layout = None;
             }
             self.start_force_layout(&key.nodes, snapshot);
         } else {
-            self.force = None;
+            self.force_layout = None;
         }
         self.key = Some(key);
         self.compute_seating();
@@ -190,12 +193,12 @@ impl NodePositions {
 
     /// Starts the force layout from the nodes' last positions, unless all have one or it runs already.
     fn start_force_layout(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
-        let resting_position = |id| self.at_rest.get(id).copied();
+        let resting_position = |id| self.resting_positions.get(id).copied();
         let start_positions: Vec<Option<Spot>> = nodes.iter().map(resting_position).collect();
         let placed_count = start_positions.iter().flatten().count();
         if placed_count == nodes.len()
             || self
-                .force
+                .force_layout
                 .as_ref()
                 .is_some_and(|(force_nodes, _)| force_nodes == nodes)
         {
@@ -208,7 +211,7 @@ impl NodePositions {
             start_positions
         };
         let links = snapshot.links.iter().map(|&(a, b, _)| (a, b));
-        self.force = Some((
+        self.force_layout = Some((
             nodes.to_vec(),
             Force::new(nodes.len(), links, &start_positions),
         ));
@@ -216,18 +219,18 @@ impl NodePositions {
 
     /// Returns whether the force layout is still running.
     pub(super) fn is_settling(&self) -> bool {
-        self.force.is_some()
+        self.force_layout.is_some()
     }
 
-    /// Runs the force layout for a while.
-    pub(super) fn settle(&mut self) {
-        let Some((nodes, force)) = &mut self.force else {
+    /// Runs the force layout for one slice of time, and takes over its positions once it has finished.
+    pub(super) fn advance_force_layout(&mut self) {
+        let Some((nodes, force)) = &mut self.force_layout else {
             return;
         };
         if force.work(layout::SLICE) {
             let positions = force.places().iter().copied();
-            self.at_rest = nodes.iter().copied().zip(positions).collect();
-            self.force = None;
+            self.resting_positions = nodes.iter().copied().zip(positions).collect();
+            self.force_layout = None;
             self.compute_seating();
         }
     }
@@ -244,15 +247,17 @@ impl NodePositions {
             return;
         }
         let node_count = key.nodes.len();
-        let resting_position = |id| self.at_rest.get(id).copied();
-        let at_rest: Vec<Spot> = key.nodes.iter().filter_map(resting_position).collect();
+        let resting_position = |id| self.resting_positions.get(id).copied();
+        let resting_positions: Vec<Spot> = key.nodes.iter().filter_map(resting_position).collect();
         self.unzoomed = Rc::new(match key.layout {
             Layout::Groups => layout::groups(&key.groups.of_node, &key.groups.names, key.size),
             _ if !key.groups.of_node.is_empty() => {
                 apart(&key.groups.of_node, key.size, key.text_scale)
             }
             Layout::Circle => layout::circular(node_count, key.size, key.text_scale),
-            Layout::Force if at_rest.len() == node_count => layout::settled(&at_rest, key.size),
+            Layout::Force if resting_positions.len() == node_count => {
+                layout::settled(&resting_positions, key.size)
+            }
             // Until the force layout has finished.
             Layout::Force | Layout::Grid => layout::grid(node_count, key.size, key.columns),
         });
@@ -301,8 +306,8 @@ fn groups_of(snapshot: &Snapshot) -> Groups {
     }
     let is_open = |(index, (_, _, is_mutual)): &(usize, &(usize, usize, bool))| {
         mark_of(&snapshot.marks, *index).is_none_or(|mark| {
-            let [there, back] = &mark.ways;
-            !there.is_cut || (*is_mutual && !back.is_cut)
+            let [forward, backward] = &mark.ways;
+            !forward.is_cut || (*is_mutual && !backward.is_cut)
         })
     };
     let links = snapshot.links.iter().enumerate().filter(is_open);
@@ -347,10 +352,13 @@ impl Hit {
             Self::Message(dot) => {
                 let name_at =
                     |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
-                let copy = if dot.is_copy { ", a second copy" } else { "" };
-                let held = if dot.is_held { ", held" } else { "" };
+                let copy_note = if dot.is_copy { ", a second copy" } else { "" };
+                let held_note = if dot.is_held { ", held" } else { "" };
                 let (from, to) = (name_at(dot.from), name_at(dot.to));
-                format!("message {}, {from} → {to}{copy}{held}", dot.number)
+                format!(
+                    "message {}, {from} → {to}{copy_note}{held_note}",
+                    dot.number
+                )
             }
             Self::Link(index) => link_label(snapshot, index),
         }
@@ -413,7 +421,7 @@ pub(super) fn hit_test(
     position: Spot,
 ) -> Option<Hit> {
     let radius = seating.disc();
-    if let Some(node) = seating.nearest(position, radius.max(6.0)) {
+    if let Some(node) = seating.nearest(position, radius.max(NODE_HIT_RADIUS_MIN_PX)) {
         return Some(Hit::Node(node));
     }
     if let Some(dot) = nearest_dot(dots, seating, position) {

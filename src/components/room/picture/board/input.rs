@@ -20,6 +20,11 @@ const DRAG_THRESHOLD_PX: f64 = 4.0;
 /// The distance that a key moves the picture, in CSS pixels.
 const KEY_PAN_PX: f64 = 60.0;
 
+/// The distance that one notch of a mouse wheel scrolls, in CSS pixels.
+const WHEEL_NOTCH_PX: f64 = 100.0;
+/// The share by which one notch enlarges the picture.
+const ZOOM_PER_NOTCH: f64 = 0.25;
+
 impl Board {
     /// Returns the index of the node at a position, with some tolerance.
     pub(super) fn node_index_at(&self, position: Spot) -> Option<usize> {
@@ -42,7 +47,12 @@ impl Board {
             self.gesture = Gesture::Idle;
             return true;
         }
-        let node = self.node_index_at(position);
+        let node_index = self.node_index_at(position);
+        let link_from = |from| Gesture::Linking {
+            from,
+            pointer: position,
+            is_pressed: true,
+        };
         self.gesture = match (self.tool, self.gesture) {
             (Tool::Select, _) => Gesture::Pressing(position),
             (Tool::Cut, _) => Gesture::Cutting((position, position)),
@@ -54,28 +64,17 @@ impl Board {
                     is_pressed: false,
                     ..
                 },
-            ) => Gesture::Linking {
-                from,
-                pointer: position,
-                is_pressed: true,
-            },
-            (Tool::Link, _) => match node {
-                Some(from) => Gesture::Linking {
-                    from,
-                    pointer: position,
-                    is_pressed: true,
-                },
-                None => Gesture::Idle,
-            },
+            ) => link_from(from),
+            (Tool::Link, _) => node_index.map_or(Gesture::Idle, link_from),
             (Tool::Sides, _) => {
-                let id = node_id_at(ctx, node);
+                let id = node_id_at(ctx, node_index);
                 let is_painted = id.is_some_and(|id| self.painted.contains(&id));
                 let mode = if is_painted {
                     PaintMode::Remove
                 } else {
                     PaintMode::Add
                 };
-                self.paint(ctx, node, mode);
+                self.paint_node(ctx, node_index, mode);
                 Gesture::Painting(mode)
             }
         };
@@ -126,8 +125,8 @@ impl Board {
                 true
             }
             Gesture::Painting(mode) => {
-                let node = self.node_index_at(position);
-                self.paint(ctx, node, mode)
+                let node_index = self.node_index_at(position);
+                self.paint_node(ctx, node_index, mode)
             }
         }
     }
@@ -179,7 +178,7 @@ impl Board {
         let gesture = std::mem::replace(&mut self.gesture, Gesture::Idle);
         self.ignores_next_click |= !matches!(gesture, Gesture::Idle | Gesture::Pressing(_));
         match gesture {
-            Gesture::Cutting((from, _)) => self.cut(ctx, (from, position)),
+            Gesture::Cutting((from, _)) => self.cut_links(ctx, (from, position)),
             Gesture::Linking {
                 from,
                 is_pressed: true,
@@ -193,7 +192,7 @@ impl Board {
                         is_pressed: false,
                     }
                 }
-                Some(to) => self.link(ctx, from, to),
+                Some(to) => self.link_nodes(ctx, from, to),
                 None => {}
             },
             Gesture::Linking {
@@ -245,7 +244,7 @@ impl Board {
         // Messages start and end within the ring around a disc; there they take precedence.
         let is_on_rim = closest(event, ".halo, .ring-part, .track, .arc").is_some();
         let frame = picture.moving.frame();
-        let action = if self.is_large(ctx) {
+        let action = if self.uses_canvases(ctx) {
             match hit_test(&picture.snapshot, &frame.dots, &self.seating, position) {
                 Some(Hit::Node(index)) => Some(Action::Select(node_id_at(ctx, Some(index)))),
                 Some(Hit::Message(dot)) => Some(Action::Catch(Some(dot.number))),
@@ -288,13 +287,13 @@ impl Board {
         let size = ctx.props().size;
         match (Direction::of_key(&key), key.as_str()) {
             (Some(direction), _) if event.shift_key() => {
-                let (x, y) = match direction {
+                let (dx, dy) = match direction {
                     Direction::Left => (KEY_PAN_PX, 0.0),
                     Direction::Right => (-KEY_PAN_PX, 0.0),
                     Direction::Up => (0.0, KEY_PAN_PX),
                     Direction::Down => (0.0, -KEY_PAN_PX),
                 };
-                self.viewport = self.viewport.moved(x, y, size);
+                self.viewport = self.viewport.moved(dx, dy, size);
             }
             (Some(direction), _) => self.move_focus(ctx, direction),
             (None, "+" | "=") => self.zoom(ctx, Zoom::In),
@@ -311,10 +310,12 @@ impl Board {
         let picture = &ctx.props().picture;
         let nodes = &picture.snapshot.nodes;
         let from = Self::selected_index(picture).unwrap_or(0);
-        let other_end = |&(a, b, _): &(usize, usize, bool)| match from {
-            index if index == a => Some(b),
-            index if index == b => Some(a),
-            _ => None,
+        let other_end = |&(a, b, _): &(usize, usize, bool)| {
+            if from == a {
+                Some(b)
+            } else {
+                (from == b).then_some(a)
+            }
         };
         let peers: Vec<usize> = picture
             .snapshot
@@ -339,7 +340,8 @@ impl Board {
     /// Zooms around the pointer.
     pub(super) fn on_wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) -> bool {
         // Covers both a wheel's large steps and a touchpad's small ones.
-        let step = (event.delta_y().abs() / 100.0).clamp(0.02, 1.0) * 0.25;
+        let notches = (event.delta_y().abs() / WHEEL_NOTCH_PX).clamp(0.02, 1.0);
+        let step = notches * ZOOM_PER_NOTCH;
         let factor = if event.delta_y() < 0.0 {
             1.0 + step
         } else {
@@ -378,14 +380,14 @@ impl Board {
         ))
     }
 
-    /// Calls `action` with the picture as a [`DrawingArea`], which turns strokes into commands.
+    /// Calls `use_area` with the picture as a [`DrawingArea`], which turns strokes into commands.
     pub(super) fn with_drawing_area<T>(
         &self,
         snapshot: &Snapshot,
-        action: impl FnOnce(&DrawingArea<'_>) -> T,
+        use_area: impl FnOnce(&DrawingArea<'_>) -> T,
     ) -> T {
         let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-        action(&DrawingArea {
+        use_area(&DrawingArea {
             seating: &self.seating,
             ports: &ports,
             links: &snapshot.links,
@@ -407,7 +409,7 @@ impl Board {
     }
 
     /// Cuts the links that a stroke crosses.
-    fn cut(&self, ctx: &Context<Self>, stroke @ (from, to): Stroke) {
+    fn cut_links(&self, ctx: &Context<Self>, stroke @ (from, to): Stroke) {
         if distance(from, to) < DRAG_THRESHOLD_PX {
             return;
         }
@@ -417,15 +419,20 @@ impl Board {
     }
 
     /// Links the nodes at two indexes.
-    fn link(&self, ctx: &Context<Self>, from: usize, to: usize) {
+    fn link_nodes(&self, ctx: &Context<Self>, from: usize, to: usize) {
         let command =
             self.with_drawing_area(&ctx.props().picture.snapshot, |area| area.link(from, to));
         self.send_commands(ctx, Ok(command.into_iter().collect()));
     }
 
     /// Paints the node at an index, or removes its paint; returns whether that has changed anything.
-    fn paint(&mut self, ctx: &Context<Self>, node: Option<usize>, mode: PaintMode) -> bool {
-        let Some(id) = node_id_at(ctx, node) else {
+    fn paint_node(
+        &mut self,
+        ctx: &Context<Self>,
+        node_index: Option<usize>,
+        mode: PaintMode,
+    ) -> bool {
+        let Some(id) = node_id_at(ctx, node_index) else {
             return false;
         };
         match mode {

@@ -99,23 +99,23 @@ impl Board {
             &props.snapshot.nodes[index],
             self.seating.seats.get(index)?.place,
         );
-        let buttons = frequent_actions(node).into_iter().map(|verb| {
-            let send_action = send_on_single_click(&props.dispatch, verb.action);
+        let buttons = frequent_actions(node).into_iter().map(|action| {
+            let send_action = send_on_single_click(&props.dispatch, action.action);
             // The picture would take it for a click on what is below.
             let onclick = send_action.reform(|event: MouseEvent| {
                 event.stop_propagation();
                 event
             });
-            html! { <button key={verb.place} type="button" class="quiet" {onclick}>{ verb.label }</button> }
+            html! { <button key={action.place} type="button" class="quiet" {onclick}>{ action.label }</button> }
         });
         // Towards the middle, where there is room.
         let offset = self.seating.disc() * HALO + 2.0;
-        let vertical = if position.y > height / 2.0 {
+        let vertical_style = if position.y > height / 2.0 {
             format!("bottom: {}px", px(height - position.y + offset))
         } else {
             format!("top: {}px", px(position.y + offset))
         };
-        let style = format!("{vertical}; --x: {}px", px(position.x));
+        let style = format!("{vertical_style}; --x: {}px", px(position.x));
         Some(html! {
             <div class="node-actions" role="group" aria-label={node.name.to_string()} {style}>{ for buttons }</div>
         })
@@ -153,13 +153,13 @@ impl Board {
         if stroke == Html::default() && self.painted.is_empty() {
             return Html::default();
         }
-        let radius = (self.seating.disc() * 1.7).max(7.0);
+        let paint_radius = (self.seating.disc() * HALO).max(7.0);
         let nodes = props.snapshot.nodes.iter().zip(seats);
         let painted = nodes.filter(|(node, _)| self.painted.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
             html! {
                 <g key={node.id.0} class="painted">
-                    <circle cx={px(seat.place.x)} cy={px(seat.place.y)} r={px(radius)} />
+                    <circle cx={px(seat.place.x)} cy={px(seat.place.y)} r={px(paint_radius)} />
                 </g>
             }
         });
@@ -172,7 +172,7 @@ impl Board {
             return Html::default();
         };
         let text = hit.tooltip(&props.snapshot);
-        let horizontal = if pointer.x > width / 2.0 {
+        let horizontal_style = if pointer.x > width / 2.0 {
             format!(
                 "inset-inline-end: {}px",
                 px(width - pointer.x + TOOLTIP_GAP_PX)
@@ -180,7 +180,7 @@ impl Board {
         } else {
             format!("inset-inline-start: {}px", px(pointer.x + TOOLTIP_GAP_PX))
         };
-        let vertical = if pointer.y > height / 2.0 {
+        let vertical_style = if pointer.y > height / 2.0 {
             format!(
                 "inset-block-end: {}px",
                 px(height - pointer.y + TOOLTIP_GAP_PX)
@@ -188,7 +188,7 @@ impl Board {
         } else {
             format!("inset-block-start: {}px", px(pointer.y + TOOLTIP_GAP_PX))
         };
-        html! { <p class="tip" aria-hidden="true" style={format!("{horizontal}; {vertical}")}>{ text }</p> }
+        html! { <p class="tip" aria-hidden="true" style={format!("{horizontal_style}; {vertical_style}")}>{ text }</p> }
     }
 
     /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
