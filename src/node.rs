@@ -396,7 +396,7 @@ impl Node {
         if let Some(believed) = self.me.believed.take() {
             for (origin, _) in believed.iter().chain(self.me.books().iter()) {
                 out.findings()
-                    .changed(origin, believed.get(origin).copied());
+                    .note_row_change(origin, believed.get(origin).copied());
             }
         }
         let (dissemination, membership) = around.choice.numbers();

@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use rhai::{Dynamic, Map};
+use uuid::Uuid;
 
 use super::{
     Arrival, Context, CustomProtocol, DrawKey, Forwarding, Host, KnownBook, Report, Verdict,
@@ -14,7 +15,7 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::Answers;
-use books::{BooksChange, read_row, row_of};
+use books::{BooksChange, new_row, read_row};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
@@ -22,7 +23,7 @@ pub(crate) use engine::{Condition, Token, Tokens, Trace};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
 use memory::{GrowthWatch, SizeLimit, Timers};
-use messages::{Content, lost_field, of_message, prepared};
+use messages::{Content, extra_field_warning, prepare_message, rumor_to_map};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod answers;
@@ -31,26 +32,28 @@ mod budget;
 mod engine;
 mod findings;
 mod json;
-mod marked;
+mod line_reports;
 mod memory;
 mod messages;
 pub mod values;
 
-/// The purposes of random draws: choosing peers for a rumor, as built-in protocols do, and everything else.
-const ABOUT_NEWS: u8 = 1;
-const ANY: u8 = 2;
+/// The purpose of the random draws that choose peers for a rumor, as in the built-in protocols.
+const PURPOSE_RUMOR_PEERS: u8 = 1;
+/// The purpose of all other random draws.
+const PURPOSE_OTHER: u8 = 2;
 
 /// The work of writing or reading a byte of a message.
 const BYTE_WORK: u64 = 10;
 
-/// The work of the network and the log for a rumor, and for any other message.
+/// The work of the network and the log for a rumor.
 const RUMOR_WORK: u64 = 1_000;
+/// The same for any other message.
 const DATA_WORK: u64 = 4_000;
 /// The most IDs that are kept in `this.seen`.
-const SEEN_MAX: usize = 600;
+const SEEN_IDS_MAX: usize = 600;
 
 /// The length of a value on a node's card, in characters.
-const FACT_CHARS: usize = 24;
+const FACT_CHARS_MAX: usize = 24;
 
 /// Built-in protocols as scripts, to read and to change: their names and texts.
 pub const EXAMPLES: [(&str, &str); 3] = [
@@ -71,16 +74,17 @@ pub struct Script {
     program: Rc<Program>,
     /// The map `this`.
     state: Dynamic,
-    /// The nodes in `this.peers`; with the node itself if it can contact everybody.
+    /// The nodes that random draws choose from: those in `this.peers`, and the node itself if it can contact everybody.
     pool: Rc<[NodeId]>,
-    /// The number of calls, which makes the random draws of each different.
-    calls: u64,
+    /// The number of calls so far. It gives each call different random draws.
+    call_count: u64,
     /// Whether all of `this.books` may differ from the stored table, not only the row that a rumor is about.
     may_all_rows_differ: bool,
-    /// The favourite and the version that its own row of `this.books` is known to have.
-    own_row: Option<(BookId, u64)>,
+    /// What the node's own row of `this.books` is known to contain; `None` if the script may have changed it.
+    own_row: Option<Favourite>,
     /// The latest message that has arrived.
     latest_arrival: Option<Arrival>,
+    /// The writes to `this.books` during the current event.
     books_change: Option<BooksChange>,
     timers: Timers,
     size_limit: SizeLimit,
@@ -88,20 +92,27 @@ pub struct Script {
     answers: Answers,
 }
 
+/// A version of a node's favourite book.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Favourite {
+    book: BookId,
+    version: u64,
+}
+
 /// The messages of a call that can be sent, each with its receiver.
 type Messages = Vec<(NodeId, Content)>;
 
 /// A limit of the room that a call has exceeded.
-struct Exceeded {
-    why: String,
+struct LimitExceeded {
+    reason: String,
     /// The place of the message or the timer that is to blame.
     place: Option<Place>,
 }
 
-impl Exceeded {
-    /// Returns a function that blames a place for a reason.
+impl LimitExceeded {
+    /// Returns a function that turns a reason into an exceeded limit at `place`.
     fn at(place: Option<Place>) -> impl Fn(String) -> Self + Copy {
-        move |why| Self { why, place }
+        move |reason| Self { reason, place }
     }
 }
 
@@ -114,48 +125,48 @@ impl CustomProtocol for Script {
         let cx = &mut *node.cx;
 
         let mut books = Map::new();
-        let known = cx.me.books().iter();
-        for (origin, row) in known.filter(|(_, row)| row.book != BookId::GONE) {
+        let stored_rows = cx.me.books().iter();
+        for (origin, row) in stored_rows.filter(|(_, row)| row.book != BookId::GONE) {
             let title = cx.around.directory.title(row.book);
             let port = port_text(origin).to_string();
-            books.insert(port.into(), row_of(title, row.version));
+            books.insert(port.into(), new_row(title, row.version));
         }
-        let seen = Dynamic::from_array(Vec::new());
+        let seen_ids = Dynamic::from_array(Vec::new());
         self.state = map_of([
             ("port", port_text(cx.me.id())),
             ("books", books.into()),
-            ("seen", seen),
+            ("seen", seen_ids),
         ]);
         self.own_row = None;
         self.update_favourite(cx);
         let book = cx.around.directory.title(cx.me.favourite()).to_string();
-        self.books_change = Some(BooksChange::of(self.program.place_of("on_start"), None));
-        warn(self.program.warnings().to_vec(), cx);
-        self.handle("on_start", vec![book.into()], node);
-        self.begin_answers(node.cx);
+        self.books_change = Some(BooksChange::new(self.program.place_of("on_start"), None));
+        add_warnings(self.program.warnings().to_vec(), cx);
+        self.handle_event("on_start", vec![book.into()], node);
+        self.init_answers(node.cx);
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
         self.update_favourite(node.cx);
-        self.handle("on_news", Vec::new(), node);
+        self.handle_event("on_news", Vec::new(), node);
     }
 
     fn round(&mut self, node: &mut Host<'_, '_>) {
-        self.handle("on_timer", Vec::new(), node);
+        self.handle_event("on_timer", Vec::new(), node);
     }
 
-    fn timer(&mut self, number: u32, node: &mut Host<'_, '_>) {
+    fn timer(&mut self, timer_id: u32, node: &mut Host<'_, '_>) {
         if let Some(value) = node.request.take() {
             node.cx.out.findings().request = Some(value);
             let request = map_of([("value", i64::from(value).into())]);
-            return self.handle(ON_REQUEST, vec![request], node);
+            return self.handle_event(ON_REQUEST, vec![request], node);
         }
-        let what = self.timers.take(number);
-        self.handle("on_wake", vec![what], node);
+        let value = self.timers.take(timer_id);
+        self.handle_event("on_wake", vec![value], node);
     }
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
-        self.handle("on_peer", vec![port_text(peer), is_peer.into()], node);
+        self.handle_event("on_peer", vec![port_text(peer), is_peer.into()], node);
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
@@ -173,8 +184,8 @@ impl CustomProtocol for Script {
                     None,
                     node.cx,
                 );
-                learn_all(self.unstored_rows(None, node.cx), node.cx);
-                send(sent, None, node);
+                store_rows(self.unstored_rows(None, node.cx), node.cx);
+                send_all(sent, None, node);
             }
         }
         self.end_event(node.cx);
@@ -185,13 +196,13 @@ impl CustomProtocol for Script {
             return Vec::new();
         };
         let is_shown = |key: &str| !["port", "peers", "books"].contains(&key);
-        let fact = |value: &Dynamic| match (value.as_array_ref(), value.as_map_ref()) {
+        let summarize = |value: &Dynamic| match (value.as_array_ref(), value.as_map_ref()) {
             (Ok(list), _) => list.len().to_string(),
             (_, Ok(map)) => map.len().to_string(),
-            _ => brief(&to_json(value), FACT_CHARS),
+            _ => brief(&to_json(value), FACT_CHARS_MAX),
         };
-        let shown = state.iter().filter(|(key, _)| is_shown(key));
-        let facts = shown.map(|(key, value)| format!("{key}: {}", fact(value)));
+        let shown_fields = state.iter().filter(|(key, _)| is_shown(key));
+        let facts = shown_fields.map(|(key, value)| format!("{key}: {}", summarize(value)));
         vec![("remembers", facts.collect::<Vec<_>>().join(", "))]
     }
 
@@ -212,7 +223,7 @@ impl Script {
             program,
             state: Map::new().into(),
             pool: Rc::default(),
-            calls: 0,
+            call_count: 0,
             may_all_rows_differ: false,
             own_row: None,
             latest_arrival: None,
@@ -226,35 +237,39 @@ impl Script {
 
     /// Updates `this.peers` if the node's peers have changed.
     fn update_peers(&mut self, cx: &Context<'_>) {
-        let is_changed = *self.pool != *cx.pool();
-        if is_changed {
+        let have_peers_changed = *self.pool != *cx.pool();
+        if have_peers_changed {
             self.pool = cx.pool().into();
         }
-        put_peers(&mut self.state, is_changed, cx);
+        write_peers(&mut self.state, have_peers_changed, cx);
     }
 
     /// Updates the node's own row in `this.books` if it has a new favourite.
     fn update_favourite(&mut self, cx: &Context<'_>) {
         let version = cx.me.version();
-        let own_row = (cx.me.favourite(), version);
+        let own_row = Favourite {
+            book: cx.me.favourite(),
+            version,
+        };
         if self.own_row.replace(own_row) == Some(own_row) {
             return;
         }
         let title = cx.around.directory.title(cx.me.favourite());
         let port = port_text(cx.me.id()).to_string();
-        let is_current =
-            |row: &Dynamic| read_row(row).is_some_and(|row| row.0 == version && *row.1 == **title);
+        let is_current = |row: &Dynamic| {
+            read_row(row).is_some_and(|row| row.version == version && *row.title == **title)
+        };
         if let Ok(mut state) = self.state.as_map_mut()
             && let Some(books) = state.get_mut("books")
             && let Ok(mut books) = books.as_map_mut()
             && !books.get(port.as_str()).is_some_and(is_current)
         {
-            books.insert(port.into(), row_of(title, version));
+            books.insert(port.into(), new_row(title, version));
         }
     }
 
-    /// Calls a function of the script, if it has one with that name, and returns the messages that it sent. `peers_key` is the key of its
-    /// first choice of peers.
+    /// Calls a function of the script, if it is defined, and returns the messages that it sent. `peers_key` keys the call's first random
+    /// choice of peers.
     fn call(
         &mut self,
         function: &str,
@@ -270,16 +285,16 @@ impl Script {
         let (mut turn, result) = self
             .program
             .call(function, arguments, &mut self.state, turn);
-        self.take_effects(&mut turn, cx);
+        self.apply_effects(&mut turn, cx);
         let mut mistakes = Vec::new();
-        let sent = self.carry_out(&mut turn, &mut mistakes, cx);
+        let sent = self.apply_limited_effects(&mut turn, &mut mistakes, cx);
         mistakes.extend(result.err());
-        let sent = sent.unwrap_or_else(|Exceeded { why, place }| {
+        let sent = sent.unwrap_or_else(|LimitExceeded { reason, place }| {
             cx.out.budget.is_stopped = true;
             let place = place.unwrap_or_else(|| self.program.place_of(function));
             mistakes.push(Mistake::new(
                 place,
-                &format!("the script was stopped at all nodes: {why}"),
+                &format!("the script was stopped at all nodes: {reason}"),
             ));
             Vec::new()
         });
@@ -292,18 +307,18 @@ impl Script {
         sent
     }
 
-    /// Returns what the next call can use.
+    /// Returns the environment of the next call: its random draws, peers, message IDs and time.
     fn next_turn(&mut self, peers_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
-        self.calls += 1;
+        self.call_count += 1;
         Turn {
-            draws: Some(cx.draws(self.program.built_in_twin().unwrap_or(cx.protocol))),
+            draws: Some(cx.draws(self.program.reference_protocol().unwrap_or(cx.protocol))),
             peers_key,
             next_key: Some(DrawKey {
-                nth: self.calls,
-                ..cx.round_key(ANY)
+                nth: self.call_count,
+                ..cx.round_key(PURPOSE_OTHER)
             }),
             pool: Rc::clone(&self.pool),
-            ids: Some(IdSource {
+            id_source: Some(IdSource {
                 seed: cx.around.seed,
                 node: cx.me.id(),
                 next: cx.me.uuids_drawn,
@@ -313,17 +328,20 @@ impl Script {
         }
     }
 
-    /// Takes over what a call has done that cannot exceed a limit of the room.
-    fn take_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
+    /// Applies those effects of a call that cannot exceed a limit of the room: changed books, warnings, used IDs and printed lines.
+    fn apply_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
         if let Some(change) = turn.books_change.take() {
-            change.add_to(&mut self.books_change);
+            change.merge_into(&mut self.books_change);
             self.own_row = None;
         }
         turn.warnings
-            .extend(self.growth_watch.look(&self.state, &self.program, cx.now));
-        warn(std::mem::take(&mut turn.warnings), cx);
+            .extend(self.growth_watch.check(&self.state, &self.program, cx.now));
+        add_warnings(std::mem::take(&mut turn.warnings), cx);
         cx.out.budget.has_forgotten |= self.forget_old_ids(cx.around.rules.cache() as usize);
-        while turn.ids.is_some_and(|ids| cx.me.uuids_drawn < ids.next) {
+        while turn
+            .id_source
+            .is_some_and(|id_source| cx.me.uuids_drawn < id_source.next)
+        {
             cx.mint();
         }
         for text in &turn.printed {
@@ -332,23 +350,23 @@ impl Script {
         }
     }
 
-    /// Sets the timers of a call, and returns its messages. Those that cannot be sent are added to the `mistakes`.
-    fn carry_out(
+    /// Charges a call to the room's budget, sets its timers and returns its messages. Invalid messages are added to `mistakes`.
+    fn apply_limited_effects(
         &mut self,
         turn: &mut Turn,
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<Messages, Exceeded> {
-        let last_timer = turn.timers.last().map(|timer| timer.place);
-        let cause = turn
+    ) -> Result<Messages, LimitExceeded> {
+        let last_timer_place = turn.timers.last().map(|timer| timer.place);
+        let last_effect_place = turn
             .sent
             .last()
             .map(|outgoing| outgoing.place)
-            .or(last_timer);
+            .or(last_timer_place);
         cx.out
             .budget
-            .spend(turn.work, cx.now)
-            .map_err(Exceeded::at(cause))?;
+            .add_work(turn.work, cx.now)
+            .map_err(LimitExceeded::at(last_effect_place))?;
         let mut timers = Vec::new();
         for TimerRequest {
             after,
@@ -359,22 +377,26 @@ impl Script {
             let bytes = self
                 .program
                 .bytes_of(&value)
-                .map_err(Exceeded::at(Some(place)))?;
+                .map_err(LimitExceeded::at(Some(place)))?;
             timers.push((after, self.timers.add(value, bytes)));
         }
-        self.size_limit.add_call(turn.work, turn.growth);
-        if let Err(why) = self
+        self.size_limit.add_call(turn.work, turn.growth_bytes);
+        if let Err(reason) = self
             .size_limit
             .check(&self.state, &self.timers, &self.program, cx)
         {
             // Nothing else should have to go through a state that is too large.
             (self.state, self.timers) = (Map::new().into(), Timers::default());
-            return Err(Exceeded { why, place: None });
+            return Err(LimitExceeded {
+                reason,
+                place: None,
+            });
         }
-        Budget::check_timers(self.timers.len()).map_err(Exceeded::at(last_timer))?;
+        Budget::check_timer_count(self.timers.len())
+            .map_err(LimitExceeded::at(last_timer_place))?;
         let sent = self.prepare_messages(&turn.sent, mistakes, cx)?;
-        for (after, number) in timers {
-            cx.wake(after, 0, cx.me.id(), number);
+        for (after, timer_id) in timers {
+            cx.wake(after, 0, cx.me.id(), timer_id);
         }
         Ok(sent)
     }
@@ -382,67 +404,70 @@ impl Script {
     /// Returns messages ready for the network, and counts their cost. Those that cannot be sent are added to the `mistakes`.
     fn prepare_messages(
         &self,
-        all: &[Outgoing],
+        outgoing_messages: &[Outgoing],
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<Messages, Exceeded> {
-        let (mut sent, mut latest_rumor) = (Vec::with_capacity(all.len()), None);
-        for outgoing in all {
-            let blame = Exceeded::at(Some(outgoing.place));
-            let message = prepared(outgoing, &mut latest_rumor, cx);
-            if sent.is_empty() && matches!(message, Ok((_, Content::Rumor(_)))) {
-                warn(Vec::from_iter(lost_field(outgoing)), cx);
+    ) -> Result<Messages, LimitExceeded> {
+        let (mut ready, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
+        for outgoing in outgoing_messages {
+            let exceeded_here = LimitExceeded::at(Some(outgoing.place));
+            let message = prepare_message(outgoing, &mut latest_rumor, cx);
+            if ready.is_empty() && matches!(message, Ok((_, Content::Rumor(_)))) {
+                add_warnings(Vec::from_iter(extra_field_warning(outgoing)), cx);
             }
             let (work, bytes) = match &message {
                 Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
                 Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
                 Err(_) => (
                     DATA_WORK,
-                    self.program.bytes_of(&outgoing.message).map_err(blame)?,
+                    self.program
+                        .bytes_of(&outgoing.message)
+                        .map_err(exceeded_here)?,
                 ),
             };
             cx.out
                 .budget
-                .spend(work + BYTE_WORK * bytes, cx.now)
-                .map_err(blame)?;
+                .add_work(work + BYTE_WORK * bytes, cx.now)
+                .map_err(exceeded_here)?;
             match message {
                 Ok(message) => {
-                    cx.out.budget.send(bytes).map_err(blame)?;
-                    sent.push(message);
+                    cx.out.budget.add_in_flight(bytes).map_err(exceeded_here)?;
+                    ready.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),
             }
         }
-        Ok(sent)
+        Ok(ready)
     }
 
     /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Returns whether there were any.
-    fn forget_old_ids(&mut self, cache: usize) -> bool {
+    fn forget_old_ids(&mut self, cache_size: usize) -> bool {
         if let Ok(mut state) = self.state.as_map_mut()
-            && let Some(Ok(mut seen)) = state.get_mut("seen").map(Dynamic::as_array_mut)
+            && let Some(Ok(mut seen_ids)) = state.get_mut("seen").map(Dynamic::as_array_mut)
         {
-            let old = seen.len().saturating_sub(cache.min(SEEN_MAX));
-            return seen.drain(..old).count() > 0;
+            let excess = seen_ids.len().saturating_sub(cache_size.min(SEEN_IDS_MAX));
+            return seen_ids.drain(..excess).count() > 0;
         }
         false
     }
 
-    /// Handles an event that is not a message.
-    fn handle(&mut self, function: &str, arguments: Vec<Dynamic>, node: &mut Host<'_, '_>) {
+    /// Calls the hook for an event that is not a message, and sends what it has sent.
+    fn handle_event(&mut self, function: &str, arguments: Vec<Dynamic>, node: &mut Host<'_, '_>) {
         self.may_all_rows_differ = true;
         let peers_key = (function == "on_timer").then(|| node.cx.round_key(0));
         let sent = self.call(function, arguments, peers_key, node.cx);
-        send(sent, None, node);
+        send_all(sent, None, node);
         self.end_event(node.cx);
     }
 
-    /// Lets the believed table follow `this.books`, and checks the invariant. Neither has an effect on the run.
+    /// Updates the believed table from `this.books`, and checks the invariant. Neither has an effect on the run.
     fn end_event(&mut self, cx: &mut Context<'_>) {
-        self.forget_answer(cx);
+        self.invalidate_answer(cx);
         if let Some(change) = self.books_change.take()
-            && let Some(why) = books::follow(&self.state, &change, self.latest_arrival, cx)
+            && let Some(reason) =
+                books::update_believed_table(&self.state, &change, self.latest_arrival, cx)
         {
-            warn(vec![Mistake::new(change.place, &why)], cx);
+            add_warnings(vec![Mistake::new(change.place, &reason)], cx);
         }
         let budget = &cx.out.budget;
         if self.program.has_invariant()
@@ -453,16 +478,18 @@ impl Script {
         }
     }
 
+    /// Calls the script's `fn invariant()`, and adds the result to the findings.
     fn check_invariant(&self, cx: &mut Context<'_>) {
         let mut state = self.state.clone();
-        put_peers(&mut state, *self.pool != *cx.pool(), cx);
+        let have_peers_changed = *self.pool != *cx.pool();
+        write_peers(&mut state, have_peers_changed, cx);
         let turn = Turn {
             now: cx.now,
             ..Turn::default()
         };
-        let (turn, broken) = self.program.check_invariant(state, turn);
-        let is_first = cx.out.budget.invariant == InvariantState::Untried;
-        cx.out.budget.invariant = if broken.is_some() {
+        let (turn, violation) = self.program.check_invariant(state, turn);
+        let is_first_check = cx.out.budget.invariant == InvariantState::Untried;
+        cx.out.budget.invariant = if violation.is_some() {
             InvariantState::Failed
         } else {
             InvariantState::Holds
@@ -470,81 +497,85 @@ impl Script {
         let findings = cx.out.findings();
         findings.work += turn.work;
         // A script may be older than invariants, and have a helper of that name.
-        let helper = broken
+        let helper_warning = violation
             .as_ref()
-            .filter(|_| is_first)
-            .and_then(|_| self.program.invariant_as_helper());
-        if let Some(warning) = helper {
+            .filter(|_| is_first_check)
+            .and_then(|_| self.program.helper_invariant_warning());
+        if let Some(warning) = helper_warning {
             findings.warnings.push(warning);
         } else {
             findings.warnings.extend(turn.warnings);
-            findings.broken = broken;
+            findings.broken = violation;
         }
     }
 
-    /// Handles a rumor.
+    /// Calls `on_message` with a rumor, stores the rows that the script has changed, and logs what the node has made of the rumor.
     fn handle_rumor(&mut self, rumor: Message, sender: Dynamic, node: &mut Host<'_, '_>) {
         let cx = &mut *node.cx;
-        let is_first = cx.see(rumor.uuid);
-        let is_own = rumor.origin == cx.me.id();
-        let forged = (is_own && is_first).then(|| cx.take(&rumor));
-        let is_new_peer =
-            self.program.learns_peers() && is_first && !is_own && cx.meet(rumor.origin);
-        let value = of_message(&rumor, cx.around.directory, &self.program);
+        let is_first_copy = cx.see(rumor.uuid);
+        let is_about_itself = rumor.origin == cx.me.id();
+        let verdict_about_itself = (is_about_itself && is_first_copy).then(|| cx.take(&rumor));
+        let is_new_peer = self.program.learns_peers()
+            && is_first_copy
+            && !is_about_itself
+            && cx.meet(rumor.origin);
+        let value = rumor_to_map(&rumor, cx.around.directory, &self.program);
         let sent = self.call("on_message", vec![value, sender], None, cx);
-        let onward = forwarding(&rumor, &sent, is_first && !is_own);
+        let forwarding = forwarding_of(&rumor, &sent, is_first_copy && !is_about_itself);
         let mut rows = self.unstored_rows(Some(rumor.origin), cx);
-        let place = rows.iter().position(|(origin, _)| *origin == rumor.origin);
-        match place.map(|place| rows.remove(place)) {
+        let origin_index = rows.iter().position(|(origin, _)| *origin == rumor.origin);
+        match origin_index.map(|index| rows.remove(index)) {
             Some((_, row)) => {
                 let message = Message {
                     version: row.version,
                     book: row.book,
                     ..rumor
                 };
-                learn(message, row, onward, is_new_peer, cx);
+                store_row(message, row, forwarding, is_new_peer, cx);
             }
             None => {
-                let known = cx.me.known_version(rumor.origin).unwrap_or_default();
-                let verdict = if is_first {
-                    forged.unwrap_or(Verdict::Stale { known })
+                let known_version = cx.me.known_version(rumor.origin).unwrap_or_default();
+                let verdict = if is_first_copy {
+                    verdict_about_itself.unwrap_or(Verdict::Stale {
+                        known: known_version,
+                    })
                 } else {
                     Verdict::Duplicate
                 };
                 cx.report(Report::Heard {
                     message: rumor,
                     verdict,
-                    onward,
+                    onward: forwarding,
                     learned: is_new_peer,
                 });
             }
         }
-        learn_all(rows, cx);
+        store_rows(rows, cx);
         // A rumor cannot change a node's own favourite, whatever the script makes of it.
         self.update_favourite(cx);
-        node.has_news |= matches!(forged, Some(Verdict::Forged { .. }));
-        send(sent, Some(rumor), node);
+        node.has_news |= matches!(verdict_about_itself, Some(Verdict::Forged { .. }));
+        send_all(sent, Some(rumor), node);
     }
 
-    /// Returns the rows of `this.books` that differ from the stored table, after a message that may be a rumor `about` a node. Changes
-    /// of other rows during a rumor are found after the next round.
+    /// Returns the rows of `this.books` that differ from the stored table after a message. After a rumor only the row of `rumor_origin` is
+    /// compared; changes of other rows are found after the next round.
     fn unstored_rows(
         &mut self,
-        about: Option<NodeId>,
+        rumor_origin: Option<NodeId>,
         cx: &mut Context<'_>,
     ) -> Vec<(NodeId, KnownBook)> {
         if cx.out.budget.is_stopped {
             return Vec::new();
         }
         let may_all_differ = std::mem::take(&mut self.may_all_rows_differ);
-        books::unstored_rows(&self.state, about.filter(|_| !may_all_differ), cx)
+        books::unstored_rows(&self.state, rumor_origin.filter(|_| !may_all_differ), cx)
     }
 }
 
 /// Sets `this.peers` in a state, if it is missing or the peers have changed.
-fn put_peers(state: &mut Dynamic, is_changed: bool, cx: &Context<'_>) {
+fn write_peers(state: &mut Dynamic, have_peers_changed: bool, cx: &Context<'_>) {
     if let Ok(mut state) = state.as_map_mut()
-        && (is_changed || !state.contains_key("peers"))
+        && (have_peers_changed || !state.contains_key("peers"))
     {
         let peers = cx.peers_but(None);
         let peers: Vec<Dynamic> = peers.iter().copied().map(port_text).collect();
@@ -552,8 +583,8 @@ fn put_peers(state: &mut Dynamic, is_changed: bool, cx: &Context<'_>) {
     }
 }
 
-/// Returns what a node has done with a rumor, which may be news to it, by the messages that it sent.
-fn forwarding(rumor: &Message, sent: &Messages, is_news: bool) -> Forwarding {
+/// Returns whether a node has forwarded a rumor, judging by the messages that it sent.
+fn forwarding_of(rumor: &Message, sent: &Messages, is_news: bool) -> Forwarding {
     let receivers = sent.iter().filter_map(|(to, content)| match content {
         Content::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
         _ => None,
@@ -568,41 +599,22 @@ fn forwarding(rumor: &Message, sent: &Messages, is_news: bool) -> Forwarding {
     }
 }
 
-fn warn(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
+/// Adds warnings to the findings of the current event.
+fn add_warnings(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
     if !warnings.is_empty() {
         cx.out.findings().warnings.extend(warnings);
     }
 }
 
-/// Sends messages. `arrived` is the rumor that caused them.
-fn send(sent: Messages, arrived: Option<Message>, node: &mut Host<'_, '_>) {
-    let (sender, arrived) = (node.cx.me.id(), arrived.map(|rumor| rumor.uuid));
-    let mut told: Vec<(Message, Vec<NodeId>)> = Vec::new();
-    for (to, content) in &sent {
-        if let Content::Rumor(message) = content
-            && message.origin == sender
-            && Some(message.uuid) != arrived
-        {
-            match told
-                .iter_mut()
-                .find(|(other, _)| other.uuid == message.uuid)
-            {
-                Some((_, receivers)) => receivers.push(*to),
-                None => told.push((*message, vec![*to])),
-            }
-        }
-    }
-    for (message, to) in told {
-        node.cx.report(Report::Gossiped {
-            message,
-            to: to.into(),
-        });
-    }
-    for (to, content) in sent {
+/// Hands a call's messages to the network. `trigger` is the rumor whose arrival caused the call.
+fn send_all(messages: Messages, trigger: Option<Message>, node: &mut Host<'_, '_>) {
+    let trigger_id = trigger.map(|rumor| rumor.uuid);
+    report_started_rumors(&messages, trigger_id, node.cx);
+    for (to, content) in messages {
         match content {
             Content::Rumor(message) => {
                 let row = node.cx.me.row(message.origin);
-                let hops = if Some(message.uuid) == arrived {
+                let hops = if Some(message.uuid) == trigger_id {
                     node.cx.hops()
                 } else {
                     row.map_or(0, |row| row.hops)
@@ -614,29 +626,63 @@ fn send(sent: Messages, arrived: Option<Message>, node: &mut Host<'_, '_>) {
     }
 }
 
+/// Logs each rumor that the node starts about itself, with all its receivers. The one with `trigger_id` is only forwarded.
+fn report_started_rumors(messages: &Messages, trigger_id: Option<Uuid>, cx: &mut Context<'_>) {
+    let mut started: Vec<(Message, Vec<NodeId>)> = Vec::new();
+    for (to, content) in messages {
+        if let Content::Rumor(message) = content
+            && message.origin == cx.me.id()
+            && Some(message.uuid) != trigger_id
+        {
+            match started
+                .iter_mut()
+                .find(|(rumor, _)| rumor.uuid == message.uuid)
+            {
+                Some((_, receivers)) => receivers.push(*to),
+                None => started.push((*message, vec![*to])),
+            }
+        }
+    }
+    for (message, receivers) in started {
+        cx.report(Report::Gossiped {
+            message,
+            to: receivers.into(),
+        });
+    }
+}
+
 /// Puts a row of `this.books` into the stored table, and reports the message that it came with.
-fn learn(
+fn store_row(
     message: Message,
     row: KnownBook,
-    onward: Forwarding,
+    forwarding: Forwarding,
     is_new_peer: bool,
     cx: &mut Context<'_>,
 ) {
-    let before = cx.me.known_version(message.origin);
+    let previous_version = cx.me.known_version(message.origin);
     cx.me.put(cx.round_began(), message.origin, row);
-    let verdict = Verdict::New { before };
+    let verdict = Verdict::New {
+        before: previous_version,
+    };
     cx.report(Report::Heard {
         message,
         verdict,
-        onward,
+        onward: forwarding,
         learned: is_new_peer,
     });
 }
 
-/// Stores rows that no rumor was about.
-fn learn_all(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
+/// Stores rows that have changed without a rumor about their origins.
+fn store_rows(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
     for (origin, row) in rows {
-        learn(cx.rumor(origin, row), row, Forwarding::Kept, false, cx);
+        let is_new_peer = false;
+        store_row(
+            cx.rumor(origin, row),
+            row,
+            Forwarding::Kept,
+            is_new_peer,
+            cx,
+        );
     }
 }
 

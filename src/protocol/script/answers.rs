@@ -7,15 +7,16 @@ use super::{Mistake, Script};
 use crate::base::time::SimTime;
 use crate::protocol::{Answer, Context, Question};
 
-/// What a node keeps of its answers.
+/// The cached answer of a node, and what its answers have cost.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Answers {
+    /// The node's own port, which every answer about the members implies.
     port: u16,
     /// The latest call since the node's last event.
-    latest: RefCell<Option<AnswerCall>>,
+    latest_call: RefCell<Option<AnswerCall>>,
     /// The work of the calls that the run has not counted yet.
-    work: Cell<u64>,
-    /// The answer after `on_start`, if the question is whether all give the same.
+    uncounted_work: Cell<u64>,
+    /// The answer after `on_start`, if the question is whether all nodes give the same.
     initial: Option<Answer>,
 }
 
@@ -27,24 +28,27 @@ impl Script {
     /// Returns the node's answer; `None` if the script has no question.
     pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
         let Answers {
-            port, latest, work, ..
+            port,
+            latest_call,
+            uncounted_work,
+            ..
         } = &self.answers;
-        let mut latest = latest.borrow_mut();
-        if latest
+        let mut latest_call = latest_call.borrow_mut();
+        if latest_call
             .as_ref()
-            .is_none_or(|call| call.read_at.is_some_and(|at| at != now))
+            .is_none_or(|call| call.read_at.is_some_and(|read_time| read_time != now))
         {
             let call = self.program.call_answer(&self.state, *port, now)?;
-            work.set(work.get() + call.work);
-            *latest = Some(call);
+            uncounted_work.set(uncounted_work.get() + call.work);
+            *latest_call = Some(call);
         }
-        latest.as_ref().map(|call| call.result.clone())
+        latest_call.as_ref().map(|call| call.result.clone())
     }
 
-    /// Returns whether its latest answer can change without an event.
+    /// Returns whether the latest answer has read the clock, so that it can change without an event.
     pub(crate) fn answers_by_the_clock(&self) -> bool {
         self.answers
-            .latest
+            .latest_call
             .borrow()
             .as_ref()
             .is_some_and(|call| call.read_at.is_some())
@@ -52,7 +56,7 @@ impl Script {
 
     /// Returns the work of its answers since the last call of this function.
     pub(crate) fn take_answer_work(&self) -> u64 {
-        self.answers.work.take()
+        self.answers.uncounted_work.take()
     }
 
     /// Returns its answer at the start, if the question is whether all give the same.
@@ -61,18 +65,18 @@ impl Script {
     }
 
     /// Prepares the answers of a node that has just started.
-    pub(super) fn begin_answers(&mut self, cx: &Context<'_>) {
+    pub(super) fn init_answers(&mut self, cx: &Context<'_>) {
         self.answers.port = cx.me.id().port().unwrap_or_default();
         if self.program.question() == Some(Question::Same) {
             self.answers.initial = self.answer(cx.now).and_then(Result::ok);
         }
     }
 
-    /// Forgets the latest answer after an event, and gives the next one the node's present peers.
-    pub(super) fn forget_answer(&mut self, cx: &Context<'_>) {
+    /// Drops the cached answer after an event, and updates `this.peers` for the next one.
+    pub(super) fn invalidate_answer(&mut self, cx: &Context<'_>) {
         if self.program.question().is_some() {
             self.update_peers(cx);
-            self.answers.latest.take();
+            self.answers.latest_call.take();
         }
     }
 }

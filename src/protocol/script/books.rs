@@ -6,43 +6,49 @@
 
 use rhai::{Dynamic, ImmutableString, Map};
 
-use super::values::{described, integer, map_of};
+use super::values::{describe_briefly, integer, map_of};
 use crate::base::sort;
 use crate::base::text::quoted;
 use crate::message::{BookId, NodeId, Place};
 use crate::protocol::{Arrival, Books, Context, KnownBook, Source};
 
-/// A row as a script writes it.
-const ROW_FORM: &str = "#{ book: \"Dune\", version: 3 }";
+/// An example of a row, for error messages.
+const ROW_EXAMPLE: &str = "#{ book: \"Dune\", version: 3 }";
 /// The work of comparing a row of `this.books` with the stored table.
 const ROW_WORK: u64 = 200;
 
 /// The writes to `this.books` that the believed table has not followed yet.
 #[derive(Clone, Debug)]
 pub(super) struct BooksChange {
-    /// The place of the latest.
+    /// The place of the latest write.
     pub(super) place: Place,
     /// The keys of the rows; `None` if any row may have changed.
     keys: Option<Vec<ImmutableString>>,
 }
 
 impl BooksChange {
-    /// Returns a write to the row with that key; to any row without a key.
-    pub(super) fn of(place: Place, key: Option<ImmutableString>) -> Self {
+    /// Returns a write to the row with that key, or to any row if the key is `None`.
+    pub(super) fn new(place: Place, key: Option<ImmutableString>) -> Self {
         let keys = key.map(|key| vec![key]);
         Self { place, keys }
     }
 
-    /// Adds it to earlier writes.
-    pub(super) fn add_to(mut self, earlier: &mut Option<Self>) {
-        if let Some(earlier) = earlier.take() {
-            self.keys = earlier.keys.zip(self.keys).map(|(mut all, more)| {
-                all.extend(more);
-                all
+    /// Merges this write into the `pending` ones.
+    pub(super) fn merge_into(mut self, pending: &mut Option<Self>) {
+        if let Some(earlier) = pending.take() {
+            self.keys = earlier.keys.zip(self.keys).map(|(mut keys, later_keys)| {
+                keys.extend(later_keys);
+                keys
             });
         }
-        *earlier = Some(self);
+        *pending = Some(self);
     }
+}
+
+/// The content of a row of `this.books`.
+pub(super) struct ScriptRow {
+    pub(super) version: u64,
+    pub(super) title: ImmutableString,
 }
 
 /// Calls `read` with `this.books`, if that is a map.
@@ -52,58 +58,62 @@ fn with_books<T>(state: &Dynamic, read: impl FnOnce(&Map) -> T) -> Option<T> {
     Some(read(&books))
 }
 
-/// Returns the version and the title in a row of `this.books`.
-pub(super) fn read_row(row: &Dynamic) -> Option<(u64, ImmutableString)> {
+/// Reads a row of `this.books`; `None` if it has another shape.
+pub(super) fn read_row(row: &Dynamic) -> Option<ScriptRow> {
     let row = row.read_lock::<Map>()?;
     let version = u64::try_from(row.get("version")?.as_int().ok()?).ok()?;
     let title = row.get("book")?.read_lock::<ImmutableString>()?;
-    Some((version, title.clone()))
+    Some(ScriptRow {
+        version,
+        title: title.clone(),
+    })
 }
 
-/// Returns a row of `this.books`.
-pub(super) fn row_of(title: &str, version: u64) -> Dynamic {
+/// Builds a row of `this.books`.
+pub(super) fn new_row(title: &str, version: u64) -> Dynamic {
     map_of([("book", title.into()), ("version", integer(version))])
 }
 
 // -- the believed table --
 
-/// Makes the believed table equal to `this.books`. New rows are credited to the `latest` message. Returns what cannot be read.
-pub(super) fn follow(
+/// Makes the believed table equal to `this.books`, and credits new rows to the latest arrival. Returns a warning if a part of `this.books`
+/// cannot be read.
+pub(super) fn update_believed_table(
     state: &Dynamic,
     change: &BooksChange,
-    latest: Option<Arrival>,
+    latest_arrival: Option<Arrival>,
     cx: &mut Context<'_>,
 ) -> Option<String> {
     let believed = cx.me.believed.take();
     let keys = change.keys.as_ref().filter(|_| believed.is_some());
     let mut believed = believed.unwrap_or_else(|| Box::new(cx.me.books().clone()));
-    let is_done = keys.and_then(|keys| {
+    let is_complete = keys.and_then(|keys| {
         with_books(state, |books| {
-            follow_rows(books, keys, &mut believed, latest, cx)
+            update_believed_rows(books, keys, &mut believed, latest_arrival, cx)
         })
     });
-    let unreadable = match is_done {
+    let warning = match is_complete {
         Some(true) => None,
-        _ => follow_all(state, &mut believed, latest, cx),
+        _ => update_all_believed_rows(state, &mut believed, latest_arrival, cx),
     };
     cx.me.believed = Some(believed);
-    unreadable
+    warning
 }
 
-/// Follows the rows with these keys. Returns whether that is enough: all rows can be read, and none is missing.
-fn follow_rows(
+/// Updates the believed rows with these keys. Returns whether the table is complete then: the rows can be read, and none was removed.
+fn update_believed_rows(
     books: &Map,
     keys: &[ImmutableString],
     believed: &mut Books,
-    latest: Option<Arrival>,
+    latest_arrival: Option<Arrival>,
     cx: &mut Context<'_>,
 ) -> bool {
     for key in keys {
         match books
             .get(key.as_str())
-            .map(|row| believed_row(key, row, believed, latest, cx))
+            .map(|row| read_believed_row(key, row, believed, latest_arrival, cx))
         {
-            Some(Ok(Some((origin, row)))) => believe(origin, row, believed, cx),
+            Some(Ok(Some((origin, row)))) => put_believed_row(origin, row, believed, cx),
             Some(Ok(None)) => {}
             Some(Err(_)) | None => return false,
         }
@@ -112,68 +122,71 @@ fn follow_rows(
     books.len() == believed.len() + 1
 }
 
-/// Follows all rows. Returns the first thing that cannot be read.
-fn follow_all(
+/// Updates all believed rows. Returns a warning about the first part of `this.books` that cannot be read.
+fn update_all_believed_rows(
     state: &Dynamic,
     believed: &mut Books,
-    latest: Option<Arrival>,
+    latest_arrival: Option<Arrival>,
     cx: &mut Context<'_>,
 ) -> Option<String> {
-    let (mut rows, unreadable) =
-        with_books(state, |books| believed_rows(books, believed, latest, cx)).unwrap_or_else(
-            || {
-                let stored = cx.me.books().iter().map(|(origin, row)| (origin, *row));
-                let why = "the card and convergence need this.books, a map from ports to rows like";
-                (stored.collect(), Some(format!("{why} {ROW_FORM}")))
-            },
-        );
+    let (mut rows, warning) = with_books(state, |books| {
+        read_believed_rows(books, believed, latest_arrival, cx)
+    })
+    .unwrap_or_else(|| {
+        let stored = cx.me.books().iter().map(|(origin, row)| (origin, *row));
+        let reason = "the card and convergence need this.books, a map from ports to rows like";
+        (stored.collect(), Some(format!("{reason} {ROW_EXAMPLE}")))
+    });
     sort::sort_by_key(&mut rows, |(origin, _)| *origin);
     // Two keys can mean one port, like "8001" and "08001".
     rows.dedup_by_key(|(origin, _)| *origin);
-    let is_lost = |origin: NodeId| {
-        rows.binary_search_by_key(&origin, |(kept, _)| *kept)
+    let is_removed = |origin: NodeId| {
+        rows.binary_search_by_key(&origin, |(row_origin, _)| *row_origin)
             .is_err()
     };
-    let mut has_lost = false;
-    for (origin, row) in believed.iter().filter(|(origin, _)| is_lost(*origin)) {
-        cx.out.findings().changed(origin, Some(*row));
-        has_lost = true;
+    let mut has_removed_rows = false;
+    for (origin, row) in believed.iter().filter(|(origin, _)| is_removed(*origin)) {
+        cx.out.findings().note_row_change(origin, Some(*row));
+        has_removed_rows = true;
     }
     for (origin, row) in &rows {
-        believe(*origin, *row, believed, cx);
+        put_believed_row(*origin, *row, believed, cx);
     }
-    if has_lost {
+    if has_removed_rows {
         *believed = Books::default();
         for (origin, row) in rows {
             believed.put(origin, row);
         }
     }
-    unreadable
+    warning
 }
 
-/// Puts a row into the believed table, and tells the run if it is new.
-fn believe(origin: NodeId, row: KnownBook, believed: &mut Books, cx: &mut Context<'_>) {
-    let before = believed.get(origin).copied();
-    if before != Some(row) {
-        cx.out.findings().changed(origin, before);
+/// Puts a row into the believed table, and adds it to the findings if it has changed.
+fn put_believed_row(origin: NodeId, row: KnownBook, believed: &mut Books, cx: &mut Context<'_>) {
+    let previous = believed.get(origin).copied();
+    if previous != Some(row) {
+        cx.out.findings().note_row_change(origin, previous);
         believed.put(origin, row);
     }
 }
 
-/// Returns the rows that a script has about other nodes, and the first thing that cannot be read.
-fn believed_rows(
+/// Reads the script's rows about other nodes. Also returns a warning about the first that cannot be read.
+fn read_believed_rows(
     books: &Map,
     believed: &Books,
-    latest: Option<Arrival>,
+    latest_arrival: Option<Arrival>,
     cx: &Context<'_>,
 ) -> (Vec<(NodeId, KnownBook)>, Option<String>) {
-    let (mut rows, mut unreadable) = (Vec::with_capacity(books.len()), None);
+    let (mut rows, mut warning) = (Vec::with_capacity(books.len()), None);
     for (port, row) in books {
-        match believed_row(port, row, believed, latest, cx) {
+        match read_believed_row(port, row, believed, latest_arrival, cx) {
             Ok(row) => rows.extend(row),
-            Err(why) => {
-                unreadable.get_or_insert_with(|| {
-                    format!("the card cannot show this.books[{}]: {why}", quoted(port))
+            Err(reason) => {
+                warning.get_or_insert_with(|| {
+                    format!(
+                        "the card cannot show this.books[{}]: {reason}",
+                        quoted(port)
+                    )
                 });
             }
         }
@@ -183,18 +196,18 @@ fn believed_rows(
     let deleted = deleted.filter(|(origin, _)| rows.iter().all(|(listed, _)| listed != origin));
     let deleted: Vec<_> = deleted.map(|(origin, row)| (origin, *row)).collect();
     rows.extend(deleted);
-    (rows, unreadable)
+    (rows, warning)
 }
 
 /// Returns a row of `this.books` for the believed table, with its origin; `None` for the node's own row.
 ///
 /// # Errors
 /// The reason why it cannot be read.
-fn believed_row(
+fn read_believed_row(
     port: &str,
     row: &Dynamic,
     believed: &Books,
-    latest: Option<Arrival>,
+    latest_arrival: Option<Arrival>,
     cx: &Context<'_>,
 ) -> Result<Option<(NodeId, KnownBook)>, String> {
     let directory = cx.around.directory;
@@ -202,23 +215,36 @@ fn believed_row(
     if origin == cx.me.id() {
         return Ok(None);
     }
-    let (version, title) = read_row(row)
-        .ok_or_else(|| format!("it is {}, but a row is like {ROW_FORM}", described(row)))?;
-    let is_same =
-        |known: &&KnownBook| known.version == version && **directory.title(known.book) == *title;
+    let ScriptRow { version, title } = read_row(row).ok_or_else(|| {
+        format!(
+            "it is {}, but a row is like {ROW_EXAMPLE}",
+            describe_briefly(row)
+        )
+    })?;
+    let is_same = |candidate: &&KnownBook| {
+        candidate.version == version && **directory.title(candidate.book) == *title
+    };
     // After a restart the script learns again what the stored table has.
-    let is_current = |stored: &&KnownBook| latest.is_none() || stored.heard_at == cx.now;
+    let is_current = |stored: &&KnownBook| latest_arrival.is_none() || stored.heard_at == cx.now;
     let stored = || cx.me.books().get(origin).filter(is_same).filter(is_current);
-    if let Some(known) = believed.get(origin).filter(is_same).or_else(stored) {
-        return Ok(Some((origin, *known)));
+    if let Some(candidate) = believed.get(origin).filter(is_same).or_else(stored) {
+        return Ok(Some((origin, *candidate)));
     }
-    let unknown = || format!("nobody in this room knows a book called {}", quoted(&title));
-    let book = directory.find_book(&title).ok_or_else(unknown)?;
-    Ok(Some((origin, heard_now(book, version, latest, cx))))
+    let unknown_book = || format!("nobody in this room knows a book called {}", quoted(&title));
+    let book = directory.find_book(&title).ok_or_else(unknown_book)?;
+    Ok(Some((
+        origin,
+        newly_learned_row(book, version, latest_arrival, cx),
+    )))
 }
 
-/// Returns the row of a favourite that is learned now, from a message if there is one.
-fn heard_now(book: BookId, version: u64, arrival: Option<Arrival>, cx: &Context<'_>) -> KnownBook {
+/// Returns the row for a favourite that the node learns now, from `arrival` or else by hand.
+fn newly_learned_row(
+    book: BookId,
+    version: u64,
+    arrival: Option<Arrival>,
+    cx: &Context<'_>,
+) -> KnownBook {
     KnownBook {
         book,
         version,
@@ -235,11 +261,11 @@ fn heard_now(book: BookId, version: u64, arrival: Option<Arrival>, cx: &Context<
 
 /// Returns the rows of `this.books` that differ from the stored table, after a message.
 ///
-/// With `only` just the row of that origin is compared, unless other rows are new: most messages are rumors, and comparing all rows
+/// With `only_origin` just the row of that origin is compared, unless other rows are new: most messages are rumors, and comparing all rows
 /// takes longer than the script.
 pub(super) fn unstored_rows(
     state: &Dynamic,
-    only: Option<NodeId>,
+    only_origin: Option<NodeId>,
     cx: &mut Context<'_>,
 ) -> Vec<(NodeId, KnownBook)> {
     if cx.arrival.is_none() {
@@ -247,7 +273,7 @@ pub(super) fn unstored_rows(
     }
     let rows = with_books(state, |books| {
         if let Some((origin, port)) =
-            only.and_then(|origin| Some((origin, origin.port()?.to_string())))
+            only_origin.and_then(|origin| Some((origin, origin.port()?.to_string())))
         {
             let row = books.get(port.as_str());
             let is_new =
@@ -271,7 +297,7 @@ pub(super) fn unstored_rows(
 fn unstored_row(port: &str, row: &Dynamic, cx: &Context<'_>) -> Option<(NodeId, KnownBook)> {
     let directory = cx.around.directory;
     let origin = directory.at_port(port.parse().ok()?);
-    let (version, title) = read_row(row)?;
+    let ScriptRow { version, title } = read_row(row)?;
     let stored = cx.me.books().get(origin);
     let is_same =
         |stored: &KnownBook| stored.version == version && **directory.title(stored.book) == *title;
@@ -280,5 +306,5 @@ fn unstored_row(port: &str, row: &Dynamic, cx: &Context<'_>) -> Option<(NodeId, 
     }
     let book = directory.find_book(&title)?;
     let is_new = stored.is_none_or(|stored| !stored.is(version, book));
-    is_new.then(|| (origin, heard_now(book, version, cx.arrival, cx)))
+    is_new.then(|| (origin, newly_learned_row(book, version, cx.arrival, cx)))
 }

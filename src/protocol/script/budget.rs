@@ -3,19 +3,22 @@
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 
-/// The work that a room can keep up for each microsecond of simulated time, in the units of a call's work: for each node, and at least.
-const RATE_PER_NODE: u64 = 30;
-const RATE_LEAST: u64 = 400;
-/// The work that it can do ahead of time: that of so many microseconds, and at most about three seconds of a usual machine.
+/// The work that each node adds to the room's allowance for a microsecond of simulated time, in the units of a call's work.
+const WORK_PER_MICRO_PER_NODE: u64 = 30;
+/// The least allowance for a microsecond, which small rooms get.
+const WORK_PER_MICRO_MIN: u64 = 400;
+/// A room may work ahead by the allowance of this many microseconds.
 const BURST_MICROS: u64 = 2_500_000;
-const BURST_MAX: u64 = 3_000_000_000;
+/// The most work that it may do ahead: about three seconds of a usual machine.
+const BURST_WORK_MAX: u64 = 3_000_000_000;
 /// The most timers that a node waits for.
 const TIMERS_MAX: usize = 5_000;
 /// The most bytes of all messages in flight.
 const IN_FLIGHT_BYTES_MAX: u64 = 48_000_000;
-/// The most bytes that the nodes of a room remember, in equal shares, and the largest share.
-const STATES_BYTES_MAX: u64 = 160_000_000;
-const STATE_BYTES_MAX: u64 = 4_000_000;
+/// The most bytes of the states of all nodes together. Each node gets an equal share.
+const ROOM_STATE_BYTES_MAX: u64 = 160_000_000;
+/// The largest share of a node.
+const NODE_STATE_BYTES_MAX: u64 = 4_000_000;
 
 /// What the script of a room has used. Each check returns the sentence for the limit that is exceeded.
 #[derive(Clone, Copy, Debug, Default)]
@@ -25,9 +28,11 @@ pub(crate) struct Budget {
     /// The number of nodes and the bytes in flight. The run updates them before each input.
     pub(crate) nodes: u64,
     pub(crate) bytes_in_flight: u64,
-    /// The part of the work that time has made up for, and the time at which that was computed.
-    repaid: u64,
-    repaid_at: SimTime,
+    /// The part of the work that the allowance has covered.
+    covered_work: u64,
+    /// The time up to which the allowance is included in that.
+    covered_until: SimTime,
+    /// Whether the script has exceeded a limit, so that no node calls it any more.
     pub(crate) is_stopped: bool,
     pub(super) invariant: InvariantState,
     /// Whether IDs were dropped from a node's `this.seen`.
@@ -41,37 +46,47 @@ pub(crate) struct Budget {
 /// What the calls of a script's `fn invariant()` have shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum InvariantState {
+    /// It has not been called yet.
     #[default]
     Untried,
+    /// It has held in every call.
     Holds,
     /// It has failed, and is not called again.
     Failed,
 }
 
 impl Budget {
-    /// A node is busy after so many timers without such a pause between them.
+    /// A node is busy after this many timers without a [pause](Self::TIMER_PAUSE).
     pub(crate) const BUSY_TIMERS: u32 = 6_000;
+    /// The shortest time between two timers that counts as a pause.
     pub(crate) const TIMER_PAUSE: Span = Span::from_millis(2);
     /// The most timers of a node at one instant. Further ones are dropped, so that time can pass.
     pub(crate) const INSTANT_TIMERS_MAX: u32 = 100_000;
 
-    /// Adds work.
-    pub(super) fn spend(&mut self, work: u64, now: SimTime) -> Result<(), String> {
-        let rate = (RATE_PER_NODE * self.nodes).max(RATE_LEAST);
-        let more = now.since(self.repaid_at).as_micros().saturating_mul(rate);
-        (self.repaid, self.repaid_at) = (self.repaid.saturating_add(more).min(self.work), now);
+    /// Adds work, and fails if the room is too far ahead of its allowance.
+    pub(super) fn add_work(&mut self, work: u64, now: SimTime) -> Result<(), String> {
+        let work_per_micro = (WORK_PER_MICRO_PER_NODE * self.nodes).max(WORK_PER_MICRO_MIN);
+        let allowance = now
+            .since(self.covered_until)
+            .as_micros()
+            .saturating_mul(work_per_micro);
+        (self.covered_work, self.covered_until) = (
+            self.covered_work.saturating_add(allowance).min(self.work),
+            now,
+        );
         self.work += work;
-        if self.work - self.repaid <= (rate * BURST_MICROS).min(BURST_MAX) {
+        if self.work - self.covered_work <= (work_per_micro * BURST_MICROS).min(BURST_WORK_MAX) {
             return Ok(());
         }
-        let steps = rate / super::engine::STEP_WORK;
+        let steps_per_micro = work_per_micro / super::engine::STEP_WORK;
         Err(format!(
-            "the nodes keep working more than {steps} million steps per second; do messages or timers multiply, or does a loop never end?"
+            "the nodes keep working more than {steps_per_micro} million steps per second; do messages or timers \
+             multiply, or does a loop never end?"
         ))
     }
 
-    /// Adds the bytes of a message.
-    pub(super) fn send(&mut self, bytes: u64) -> Result<(), String> {
+    /// Adds the bytes of a message to those in flight, and fails if they are too many.
+    pub(super) fn add_in_flight(&mut self, bytes: u64) -> Result<(), String> {
         self.bytes_in_flight += bytes;
         if self.bytes_in_flight <= IN_FLIGHT_BYTES_MAX {
             return Ok(());
@@ -84,12 +99,12 @@ impl Budget {
 
     /// Returns the most bytes that a node may remember.
     pub(super) fn state_bytes_max(&self) -> u64 {
-        (STATES_BYTES_MAX / self.nodes.max(1)).min(STATE_BYTES_MAX)
+        (ROOM_STATE_BYTES_MAX / self.nodes.max(1)).min(NODE_STATE_BYTES_MAX)
     }
 
     /// Checks the number of a node's timers.
-    pub(super) fn check_timers(timers: usize) -> Result<(), String> {
-        if timers <= TIMERS_MAX {
+    pub(super) fn check_timer_count(count: usize) -> Result<(), String> {
+        if count <= TIMERS_MAX {
             return Ok(());
         }
         Err(format!(

@@ -17,10 +17,10 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
 use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey, Question};
-use functions::engine;
+use functions::new_engine;
 use meter::{Meter, Usage};
-use mistakes::{explain_parse_error, explain_runtime_error, outside_functions};
-use probes::{EntryPoint, PROBE, Probed, Shared};
+use mistakes::{explain_parse_error, explain_runtime_error, top_level_variable_mistake};
+use probes::{EntryPoint, PROBE_PREFIX, ProbeEnvironment, ProbedScript};
 use trace::KeptField;
 use variables::Variables;
 
@@ -29,15 +29,15 @@ pub(crate) use tokens::{Token, Tokens};
 pub(crate) use trace::{Condition, Trace};
 
 mod bounded;
+mod foreign_idioms;
 mod functions;
-mod habits;
 mod meter;
 mod mistakes;
 mod probes;
 mod question;
+mod reference_protocol;
 mod tokens;
 mod trace;
-mod twin;
 mod variables;
 mod warnings;
 
@@ -53,37 +53,42 @@ pub const HOOKS: [(&str, &[&str]); 6] = [
     ("on_peer", &["peer", "is_peer"]),
 ];
 /// The function that says whether a node's state is right.
-const INVARIANT: &str = "invariant";
+const INVARIANT_FUNCTION: &str = "invariant";
 /// The constant with which a script claims the rules of flooding.
-const FLOODS: &str = "FLOODS";
+const FLOODS_CONSTANT: &str = "FLOODS";
 /// The beginning of the names of closures.
-const CLOSURE: &str = "anon$";
+const CLOSURE_PREFIX: &str = "anon$";
 /// The most steps of one call.
 pub const STEPS_MAX: u64 = 50_000;
 /// The work of a step; see [`meter`].
 pub(super) const STEP_WORK: u64 = 25;
-/// The work of starting a call, and that of a call that Rhai stops at a limit, beyond what the meter has seen.
+/// The work of starting a call.
 const CALL_WORK: u64 = 2_000;
+/// The extra work of a call that Rhai stops at one of its limits.
 const STOPPED_WORK: u64 = 5_000_000;
-/// The number of explained errors that are kept.
-const EXPLAINED_MAX: usize = 64;
-/// The work of a call that ends with another error.
+/// The extra work of a call that ends with any other error.
 const FAILED_WORK: u64 = 100_000;
+/// The number of explained errors that are cached.
+const EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
 pub const BYTES_MAX: usize = 16_000;
 /// The most bytes of a script with its comments and spaces.
 const SOURCE_BYTES_MAX: usize = 64_000;
 /// How deep functions may call each other.
-const DEPTH_MAX: usize = 32;
+const CALL_DEPTH_MAX: usize = 32;
 /// How deep expressions may be nested.
-const NESTED_MAX: usize = 64;
-/// The most items in one list, and the most bytes in one text.
-const ITEMS_MAX: usize = 50_000;
-const TEXT_MAX: usize = 100_000;
-/// The number of texts that are kept to be shared.
-const TEXTS: usize = 2_048;
-/// The most messages, texts and timers of one call.
-const SENT_MAX: usize = 1_000;
+const NESTING_MAX: usize = 64;
+/// The most items in one list.
+const LIST_ITEMS_MAX: usize = 50_000;
+/// The most bytes in one text.
+const TEXT_BYTES_MAX: usize = 100_000;
+/// The number of slots for [interned](Program::intern) texts.
+const INTERNED_TEXTS_MAX: usize = 2_048;
+/// The most messages of one call. Its printed lines and its timers have the same limit.
+const OUTPUTS_MAX: usize = 1_000;
+
+/// The place of a mistake that concerns the whole script.
+const SCRIPT_START: Place = Place { line: 1, column: 1 };
 
 /// A mistake in a script: what is wrong, in one sentence without a full stop, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,7 +100,7 @@ pub struct Mistake {
 }
 
 impl Mistake {
-    /// Returns it with its place, for a script that may be a part of a file with lines of its own.
+    /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.
     pub(crate) fn in_script(&self) -> String {
         let Place { line, column } = self.place;
         format!(
@@ -114,7 +119,7 @@ impl fmt::Display for Mistake {
     }
 }
 
-/// Something that a script has sent.
+/// A message that a script has sent, before it is checked.
 #[derive(Clone, Debug)]
 pub struct Outgoing {
     /// The receiver's port, as the script wrote it.
@@ -134,48 +139,51 @@ pub(super) struct TimerRequest {
     pub(super) place: Place,
 }
 
-/// What the identities of a node's messages are made of.
+/// The inputs from which the IDs of a node's messages are derived.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct IdSource {
     pub(super) seed: Seed,
     pub(super) node: NodeId,
-    /// The number of the next identity.
+    /// The number of the next ID.
     pub(super) next: u64,
 }
 
-/// What one call of a script can use, and what it has asked for.
+/// The environment of one call of a script (random draws, peers, time), and the effects that the call has requested.
 #[derive(Clone, Debug, Default)]
 pub struct Turn {
     /// The random draws of the node; `None` outside a room.
     pub(super) draws: Option<Draws>,
-    /// The key of the first choice of peers, and that of every other draw.
+    /// The key of the first random choice of peers.
     pub(super) peers_key: Option<DrawKey>,
+    /// The key of the next other draw.
     pub(super) next_key: Option<DrawKey>,
-    /// The nodes that can be chosen.
+    /// The nodes that `random_peers` chooses from.
     pub(super) pool: Rc<[NodeId]>,
-    pub(super) ids: Option<IdSource>,
+    pub(super) id_source: Option<IdSource>,
     /// The simulated time.
     pub(super) now: SimTime,
-    /// Whether the call has read it.
+    /// Whether the call has read the time.
     pub(super) has_read_clock: bool,
     /// The messages, in order.
     pub sent: Vec<Outgoing>,
     /// The texts that it printed.
     pub printed: Vec<String>,
+    /// The timers that it set.
     pub(super) timers: Vec<TimerRequest>,
-    /// The operands that were `()`, one for each place.
+    /// The warnings, one for each place.
     pub(crate) warnings: Vec<Mistake>,
     /// Its writes to `this.books`.
     pub(super) books_change: Option<BooksChange>,
     /// The most bytes by which it can have made `this` grow.
-    pub(super) growth: u64,
+    pub(super) growth_bytes: u64,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<Unmet>,
-    /// The numbers of the lines that ran and the conditions that were met, if the call is [traced](trace).
+    /// The numbers of the lines that ran, if the call is [traced](trace).
     pub(super) lines: BTreeSet<usize>,
+    /// The conditions that were evaluated, if the call is traced.
     pub(super) conditions: Vec<Condition>,
     /// The condition that gets the opposite result.
-    pub(super) reversed: Option<Condition>,
+    pub(super) reversed_condition: Option<Condition>,
     /// The work that it took; see [`meter`].
     pub(super) work: u64,
 }
@@ -183,7 +191,7 @@ pub struct Turn {
 /// An expectation of an exercise that was not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unmet {
-    /// The result, and the expected one.
+    /// The actual value and the expected one, in this order.
     pub values: [String; 2],
     /// A hint.
     pub hint: String,
@@ -198,44 +206,58 @@ pub struct Program {
     entry_points: Vec<EntryPoint>,
     /// The functions that Rhai has looked up. It would forget them after each call.
     caches: RefCell<Caches>,
-    /// Those of the [`HOOKS`] that it defines, and of the functions for its question.
+    /// The hooks that it defines: some of [`HOOKS`], and those for its question.
     hooks: Vec<&'static str>,
     has_invariant: bool,
     question: Option<Question>,
-    /// The warnings that its text shows.
+    /// The warnings that are found without running it.
     warnings: Vec<Mistake>,
     /// The places of its functions.
-    places: Vec<(String, Place)>,
+    function_places: Vec<(String, Place)>,
     variables: Rc<Variables>,
-    /// The latest errors and their mistakes. A script makes the same one at every node, and finding the sentence takes long.
-    explained: RefCell<Vec<(Failure, Mistake)>>,
-    /// The number of its [built-in twin](twin).
-    twin: Option<u8>,
+    /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
+    explanations: RefCell<Vec<(FailedCall, Mistake)>>,
+    /// The number of its [reference protocol](reference_protocol).
+    reference_protocol: Option<u8>,
     /// The current call. The engine's functions share it.
     turn: Rc<RefCell<Turn>>,
-    /// Texts of recent messages, which nodes share: each remembers hundreds of IDs, and searches them for every message.
-    texts: RefCell<Vec<ImmutableString>>,
+    /// The interned texts of recent messages. Each node remembers hundreds of IDs, and searches them for every message.
+    interned_texts: RefCell<Vec<ImmutableString>>,
     /// The number of steps that were not [taken](Program::take_steps) yet.
-    steps: Cell<u64>,
+    untaken_steps: Cell<u64>,
     meter: Rc<Meter>,
-    /// The calls since the beginning of [`watched`](Program::watched).
-    calls: RefCell<Option<Vec<Call>>>,
-    /// The copy that reports what happens in a call, once it is needed, and the condition that calls reverse in it.
-    traced: OnceCell<Option<Box<Self>>>,
-    reversed: Cell<Option<Condition>>,
+    /// The calls that [`watched`](Program::watched) has recorded; `None` outside it.
+    recorded_calls: RefCell<Option<Vec<Call>>>,
+    /// The copy that reports what happens in a call. It is built on demand, and is `None` if that fails.
+    traced_copy: OnceCell<Option<Box<Self>>>,
+    /// The condition that gets the opposite result in every call.
+    reversed_condition: Cell<Option<Condition>>,
     /// The field of `this` that calls leave as it was.
     kept_field: RefCell<Option<rhai::Identifier>>,
 }
 
-/// An error of Rhai as text, the place at which its call has ended, and the call's warnings.
-type Failure = (String, Place, Vec<Mistake>);
+/// Everything that the explanation of a failed call depends on.
+#[derive(PartialEq, Eq)]
+struct FailedCall {
+    /// Rhai's message.
+    error: String,
+    /// The place at which the call has ended.
+    end: Place,
+    warnings: Vec<Mistake>,
+}
 
-/// A call of a script, with everything that decides its course.
+/// The result of a function, and the place at which it returned.
+struct Returned {
+    value: Dynamic,
+    place: Place,
+}
+
+/// A recorded call of a script, with everything that is needed to repeat it.
 #[derive(Clone, Debug)]
 pub struct Call {
-    /// The function.
+    /// The name of the function.
     pub function: String,
-    given: Vec<Dynamic>,
+    arguments: Vec<Dynamic>,
     state: Dynamic,
     turn: Turn,
 }
@@ -244,7 +266,7 @@ impl Call {
     /// Returns the node; `None` outside a room.
     #[must_use]
     pub fn node(&self) -> Option<NodeId> {
-        self.turn.ids.map(|ids| ids.node)
+        self.turn.id_source.map(|id_source| id_source.node)
     }
 }
 
@@ -262,18 +284,20 @@ impl Program {
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
         let source = &*Self::source_of(source);
         if source.len() > SOURCE_BYTES_MAX
-            || source.len() > BYTES_MAX && Tokens::of(source).bytes() > BYTES_MAX
+            || source.len() > BYTES_MAX && Tokens::of(source).total_bytes() > BYTES_MAX
         {
-            let (code, all) = (BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
+            let (code_kb, source_kb) = (BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
+            let sentence = format!(
+                "a script has at most {code_kb} kB, and {source_kb} kB with comments and spaces"
+            );
+            return Err(Mistake::new(SCRIPT_START, &sentence));
+        }
+        if let Some(offset) = source.find(PROBE_PREFIX) {
             let sentence =
-                format!("a script has at most {code} kB, and {all} kB with comments and spaces");
-            return Err(Mistake::new(Place { line: 1, column: 1 }, &sentence));
+                format!("the word {PROBE_PREFIX} belongs to the language; choose another name");
+            return Err(Mistake::new(Place::of(source, offset), &sentence));
         }
-        if let Some(at) = source.find(PROBE) {
-            let sentence = format!("the word {PROBE} belongs to the language; choose another name");
-            return Err(Mistake::new(Place::of(source, at), &sentence));
-        }
-        Self::build(name, source)
+        Self::compile_without_limits(name, source)
     }
 
     /// Returns the [source](Self::source) that a text compiles as: without the odd spaces that come with code from a web page or a PDF.
@@ -286,73 +310,50 @@ impl Program {
     }
 
     /// Compiles a script of any length.
-    fn build(name: &str, source: &str) -> Result<Self, Mistake> {
+    fn compile_without_limits(name: &str, source: &str) -> Result<Self, Mistake> {
         let tokens = Tokens::of(source);
         let turn = Rc::new(RefCell::new(Turn::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
-        let mut engine = engine(&turn, &meter, &variables);
-        let functions = meter.built_in.get_or_init(|| functions::names(&engine));
+        let mut engine = new_engine(&turn, &meter, &variables);
+        meter
+            .built_in_functions
+            .get_or_init(|| functions::function_names(&engine));
         // The optimizer copies constants into each other, without any limit.
-        if source
-            .split(|c: char| !c.is_alphanumeric())
-            .any(|word| word == "const")
-        {
+        if may_have_constants(source) {
             engine.set_optimization_level(OptimizationLevel::None);
         }
-        let mut constants = Scope::new();
-        for name in tokens.declared("const") {
-            constants.push_constant(name.text, ());
-        }
-        let code = engine.compile_with_scope(&constants, source);
-        let code = code.map_err(|error| explain_parse_error(&error, &tokens))?;
-        let places = tokens.declared("fn").map(|name| {
-            let keyword = tokens.all[tokens.at(name.place) - 1];
-            (name.text.to_owned(), keyword.place)
-        });
-        let places: Vec<(String, Place)> = places.collect();
-        let signatures: Vec<Signature> = code.iter_functions().map(Signature::of).collect();
-        let mut hooks = defined_hooks(&HOOKS, &signatures, &places)?;
-        let has_invariant = signatures.iter().any(|function| function.is(INVARIANT, 0));
-        let text: Rc<str> = source.into();
-        let shared = Shared {
+        let code = parse(&engine, source, &tokens)?;
+        let function_places = find_function_places(&tokens);
+        let signatures: Vec<Signature> = code.iter_functions().map(Signature::new).collect();
+        let mut hooks = defined_hooks(&HOOKS, &signatures, &function_places)?;
+        let has_invariant = signatures
+            .iter()
+            .any(|function| function.is_parameterless(INVARIANT_FUNCTION));
+        let shared_source: Rc<str> = source.into();
+        let environment = ProbeEnvironment {
             meter: Rc::clone(&meter),
             variables: Rc::clone(&variables),
-            source: Rc::clone(&text),
+            source: Rc::clone(&shared_source),
         };
-        let Probed { code, entry_points } = probes::install(&code, &tokens, &mut engine, shared)?;
-        let run = engine.run_ast_with_scope(&mut Scope::new(), &code);
+        let ProbedScript { code, entry_points } =
+            probes::install(&code, &tokens, &mut engine, environment)?;
         let Usage {
-            work,
-            exceeded,
-            end,
-            mut warnings,
-            ..
-        } = meter.finish();
-        variables.finish();
-        exceeded.map_or(Ok(()), Err)?;
-        if let Err(error) = run {
-            let at = place(error.position().or_else(end));
-            return Err(explain_runtime_error(
-                &error, at, &tokens, functions, &warnings,
-            ));
-        }
-        if let Some(name) = tokens.declared("let").next() {
-            return Err(outside_functions(name.text, name.place));
-        }
-        warnings.extend(warnings::of_text(&tokens));
+            work, mut warnings, ..
+        } = run_top_level(&engine, &code, &tokens, &meter, &variables)?;
+        warnings.extend(warnings::static_warnings(&tokens));
         turn.take();
-        let twin = twin::find(name, &variables, &tokens, &mut warnings);
+        let reference_protocol = reference_protocol::find(name, &variables, &tokens, &mut warnings);
         let question = question::find(&variables, &tokens, &signatures, &mut warnings)?;
         if let Some(question) = question {
             hooks.extend(defined_hooks(
                 question::hooks(question),
                 &signatures,
-                &places,
+                &function_places,
             )?);
         }
         Ok(Self {
             name: name.to_owned(),
-            source: text,
+            source: shared_source,
             engine,
             code,
             entry_points,
@@ -361,17 +362,17 @@ impl Program {
             has_invariant,
             question,
             warnings,
-            places,
+            function_places,
             variables,
-            explained: RefCell::default(),
-            twin,
+            explanations: RefCell::default(),
+            reference_protocol,
             turn,
-            texts: RefCell::new(vec![ImmutableString::new(); TEXTS]),
-            steps: Cell::new(work / STEP_WORK),
+            interned_texts: RefCell::new(vec![ImmutableString::new(); INTERNED_TEXTS_MAX]),
+            untaken_steps: Cell::new(work / STEP_WORK),
             meter,
-            calls: RefCell::default(),
-            traced: OnceCell::new(),
-            reversed: Cell::new(None),
+            recorded_calls: RefCell::default(),
+            traced_copy: OnceCell::new(),
+            reversed_condition: Cell::new(None),
             kept_field: RefCell::default(),
         })
     }
@@ -388,18 +389,19 @@ impl Program {
         &self.source
     }
 
-    /// Returns the number of the built-in protocol whose random draws it shares.
-    pub(super) fn built_in_twin(&self) -> Option<u8> {
-        self.twin
+    /// Returns the number of its [reference protocol](reference_protocol), whose random draws it shares.
+    pub(super) fn reference_protocol(&self) -> Option<u8> {
+        self.reference_protocol
     }
 
     /// Returns whether its nodes add the origins of rumors to their peers. Of the built-in protocols only flooding does.
     pub(super) fn learns_peers(&self) -> bool {
-        self.twin.is_none() || self.has_flooding_twin()
+        self.reference_protocol.is_none() || self.has_flooding_reference()
     }
 
-    fn has_flooding_twin(&self) -> bool {
-        self.twin
+    /// Returns whether its reference protocol floods.
+    fn has_flooding_reference(&self) -> bool {
+        self.reference_protocol
             .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
     }
 
@@ -409,82 +411,92 @@ impl Program {
         self.hooks.contains(&hook)
     }
 
-    /// Calls a function with `state` as `this`. Returns what it asked for, up to its mistake if it made one.
+    /// Calls a function with `state` as `this`. Returns the effects that it has requested, up to its mistake if it made one.
     pub fn call(
         &self,
         function: &str,
-        given: Vec<Dynamic>,
+        arguments: Vec<Dynamic>,
         state: &mut Dynamic,
         turn: Turn,
     ) -> (Turn, Result<(), Mistake>) {
-        if let Some(calls) = &mut *self.calls.borrow_mut() {
-            calls.push(Call {
+        if let Some(recorded_calls) = &mut *self.recorded_calls.borrow_mut() {
+            recorded_calls.push(Call {
                 function: function.to_owned(),
-                given: given.clone(),
+                arguments: arguments.clone(),
                 state: state.clone(),
                 turn: turn.clone(),
             });
         }
-        if let reversed @ Some(_) = self.reversed.get()
-            && let Some(traced) = self.traced()
+        if let reversed @ Some(_) = self.reversed_condition.get()
+            && let Some(traced) = self.traced_copy()
         {
-            return traced.call(function, given, state, Turn { reversed, ..turn });
+            return traced.call(
+                function,
+                arguments,
+                state,
+                Turn {
+                    reversed_condition: reversed,
+                    ..turn
+                },
+            );
         }
-        let kept = self
+        let kept_field = self
             .kept_field
             .borrow()
             .clone()
-            .map(|name| KeptField::of(name, state));
-        let (turn, done) = self.run(function, given, state, turn);
-        if let Some(kept) = kept {
-            kept.restore(state);
+            .map(|name| KeptField::save(name, state));
+        let (turn, result) = self.run(function, arguments, state, turn);
+        if let Some(kept_field) = kept_field {
+            kept_field.restore(state);
         }
-        self.steps.set(self.steps.get() + turn.work / STEP_WORK);
-        (turn, done.map(drop))
+        self.untaken_steps
+            .set(self.untaken_steps.get() + turn.work / STEP_WORK);
+        (turn, result.map(drop))
     }
 
-    /// Calls a function. Returns what it asked for, and its result with the place at which it ended.
+    /// Runs a function under the meter. Returns the effects that it has requested, and its result.
     fn run(
         &self,
         function: &str,
-        given: Vec<Dynamic>,
+        arguments: Vec<Dynamic>,
         state: &mut Dynamic,
         turn: Turn,
-    ) -> (Turn, Result<(Dynamic, Place), Mistake>) {
+    ) -> (Turn, Result<Returned, Mistake>) {
         self.turn.replace(turn);
-        let done = self.evaluate(function, given, state);
+        let result = self.evaluate(function, arguments, state);
         let Usage {
             work,
-            growth,
+            growth_bytes,
             exceeded,
             end,
             books_change,
             warnings,
         } = self.meter.finish();
-        let kept = self.variables.remove_closures(state, "this");
+        let kept_closure = self.variables.remove_closures(state, "this");
         self.variables.finish();
         let mut turn = self.turn.take();
-        (turn.warnings, turn.books_change, turn.growth) = (warnings, books_change, growth);
-        let failure = match &done {
+        (turn.warnings, turn.books_change, turn.growth_bytes) =
+            (warnings, books_change, growth_bytes);
+        let failure_work = match &result {
             Err(error) if error.unwrap_inner().is_system_exception() => STOPPED_WORK,
             Err(_) => FAILED_WORK,
             Ok(_) => 0,
         };
-        turn.work = CALL_WORK + work + failure;
+        turn.work = CALL_WORK + work + failure_work;
         let end = if end.is_none() {
             self.place_of(function)
         } else {
-            place(end)
+            to_place(end)
         };
-        let done = match (exceeded, done) {
+        let result = match (exceeded, result) {
             (Some(mistake), _) => Err(mistake),
-            (None, Err(error)) => Err(self.explain(&error, end, &turn.warnings)),
-            (None, Ok(result)) => kept.map_or(Ok((result, end)), Err),
+            (None, Err(error)) => Err(self.explain_error(&error, end, &turn.warnings)),
+            (None, Ok(value)) => kept_closure.map_or(Ok(Returned { value, place: end }), Err),
         };
-        if let Err(mistake) = &done {
+        if let Err(mistake) = &result {
             turn.warnings.retain(|warning| warning != mistake);
         }
-        (turn, done)
+        (turn, result)
     }
 
     /// Runs a function as `Engine::call_fn` does, but with the caches of earlier calls.
@@ -494,17 +506,18 @@ impl Program {
         arguments: Vec<Dynamic>,
         state: &mut Dynamic,
     ) -> RhaiResult<Dynamic> {
-        /// The steps that Rhai takes to enter a function, and that its probe takes back.
+        /// The steps that Rhai takes to enter a function, and that its probe subtracts again.
         const ENTRY_STEPS: u64 = 2;
-        let is_called = |entry: &&EntryPoint| {
+        let is_requested = |entry: &&EntryPoint| {
             entry.name == function && entry.parameters.len() == arguments.len()
         };
-        let unknown = || EvalAltResult::ErrorFunctionNotFound(function.to_owned(), Position::NONE);
+        let not_found =
+            || EvalAltResult::ErrorFunctionNotFound(function.to_owned(), Position::NONE);
         let entry = self
             .entry_points
             .iter()
-            .find(is_called)
-            .ok_or_else(unknown)?;
+            .find(is_requested)
+            .ok_or_else(not_found)?;
         let mut scope = Scope::new();
         for (name, value) in entry.parameters.iter().zip(arguments) {
             scope.push(name.clone(), value);
@@ -523,24 +536,28 @@ impl Program {
             })
     }
 
-    /// Returns the mistake for the error of a call that has ended at a place.
-    fn explain(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
-        let mut explained = self.explained.borrow_mut();
-        let key = (error.to_string(), end, warnings.to_vec());
-        if let Some((_, mistake)) = explained.iter().find(|(failure, _)| *failure == key) {
+    /// Returns the mistake for the error of a call that has ended at `end`, from the cache if possible.
+    fn explain_error(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
+        let mut explanations = self.explanations.borrow_mut();
+        let key = FailedCall {
+            error: error.to_string(),
+            end,
+            warnings: warnings.to_vec(),
+        };
+        if let Some((_, mistake)) = explanations.iter().find(|(cached, _)| *cached == key) {
             return mistake.clone();
         }
-        let functions = self.meter.built_in.get_or_init(Rc::default);
+        let functions = self.meter.built_in_functions.get_or_init(Rc::default);
         let mistake =
             explain_runtime_error(error, end, &Tokens::of(&self.source), functions, warnings);
-        if explained.len() == EXPLAINED_MAX {
-            explained.remove(0);
+        if explanations.len() == EXPLANATIONS_MAX {
+            explanations.remove(0);
         }
-        explained.push((key, mistake.clone()));
+        explanations.push((key, mistake.clone()));
         mistake
     }
 
-    /// Returns the warnings that its text shows, without a run.
+    /// Returns the warnings that are found without running it.
     pub(crate) fn warnings(&self) -> &[Mistake] {
         &self.warnings
     }
@@ -550,12 +567,17 @@ impl Program {
         self.has_invariant
     }
 
-    /// Calls `fn invariant()` on a copy of a state. Returns the call, and why the invariant does not hold.
+    /// Calls `fn invariant()` on a read-only state. Returns the effects of the call, and why the invariant does not hold.
     pub(super) fn check_invariant(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
-        let (turn, done) = self.run(INVARIANT, Vec::new(), &mut state.into_read_only(), turn);
-        let broken = match done {
-            Ok((result, _)) if result.is_unit() || result.as_bool() == Ok(true) => None,
-            Ok((result, place)) => Some(match result.into_immutable_string() {
+        let (turn, result) = self.run(
+            INVARIANT_FUNCTION,
+            Vec::new(),
+            &mut state.into_read_only(),
+            turn,
+        );
+        let violation = match result {
+            Ok(Returned { value, .. }) if value.is_unit() || value.as_bool() == Ok(true) => None,
+            Ok(Returned { value, place }) => Some(match value.into_immutable_string() {
                 Ok(text) if !text.trim().is_empty() => Mistake::new(place, &text),
                 Ok(_) | Err("bool") => Mistake::new(place, "the invariant is false"),
                 Err(_) => Mistake::new(place, "an invariant returns true, false or a text"),
@@ -565,51 +587,51 @@ impl Program {
                 &format!("the invariant has a mistake: {sentence}"),
             )),
         };
-        (turn, broken)
+        (turn, violation)
     }
 
     /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
-    pub(super) fn invariant_as_helper(&self) -> Option<Mistake> {
+    pub(super) fn helper_invariant_warning(&self) -> Option<Mistake> {
         let tokens = Tokens::of(&self.source);
         let is_called = tokens
-            .find(&[INVARIANT, "(", ")"])
-            .any(|at| tokens.before(at) != "fn");
+            .find(&[INVARIANT_FUNCTION, "(", ")"])
+            .any(|index| tokens.text_before(index) != "fn");
         let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
             if it is a helper, give it another name";
-        is_called.then(|| Mistake::new(self.place_of(INVARIANT), sentence))
+        is_called.then(|| Mistake::new(self.place_of(INVARIANT_FUNCTION), sentence))
     }
 
     /// Returns the place that seems to add to a field of `this`, or else the first that names it.
-    pub(super) fn place_that_grows(&self, field: &str) -> Place {
+    pub(super) fn place_that_grows_field(&self, field: &str) -> Place {
         let (tokens, path) = (Tokens::of(&self.source), ["this", ".", field]);
-        let adds = |at: &usize| match tokens.text(at + path.len()) {
+        let adds_to_field = |index: &usize| match tokens.text(index + path.len()) {
             "." => matches!(
-                tokens.text(at + path.len() + 1),
+                tokens.text(index + path.len() + 1),
                 "push" | "append" | "insert" | "set"
             ),
             "[" => tokens
-                .after(at + path.len())
+                .index_after(index + path.len())
                 .is_some_and(|next| tokens.text(next) == "="),
-            sign => sign == "+=",
+            operator => operator == "+=",
         };
-        let at = tokens
+        let index = tokens
             .find(&path)
-            .find(adds)
+            .find(adds_to_field)
             .or_else(|| tokens.find(&path).next());
-        at.map_or(Place { line: 1, column: 1 }, |at| tokens.all[at].place)
+        index.map_or(SCRIPT_START, |index| tokens.all[index].place)
     }
 
     /// Returns whether it promises that the TTL falls by one and that no message is passed on twice: with `const FLOODS = true;`, or
-    /// by a [twin] that floods.
+    /// by a [reference protocol](reference_protocol) that floods.
     pub(crate) fn claims_flooding(&self) -> bool {
-        let claim = self.variables.constant(FLOODS);
+        let claim = self.variables.constant(FLOODS_CONSTANT);
         let claim = claim.and_then(|claim| claim.as_bool().ok());
-        claim.unwrap_or_else(|| self.has_flooding_twin())
+        claim.unwrap_or_else(|| self.has_flooding_reference())
     }
 
     /// Returns the place at which a function begins.
     pub(super) fn place_of(&self, function: &str) -> Place {
-        place_of(&self.places, function)
+        place_of(&self.function_places, function)
     }
 
     /// Returns about how many bytes a value occupies, the same on every machine.
@@ -621,26 +643,84 @@ impl Program {
     }
 
     /// Returns a text as a value that shares its memory with recent equal ones.
-    pub(super) fn shared(&self, text: &str) -> Dynamic {
-        let sum = |sum: usize, byte: u8| sum.wrapping_mul(31) + usize::from(byte);
-        let place = text.bytes().take(12).fold(0, sum) % TEXTS;
-        let kept = &mut self.texts.borrow_mut()[place];
-        if kept.as_str() != text {
-            *kept = text.into();
+    pub(super) fn intern(&self, text: &str) -> Dynamic {
+        /// The bytes at the beginning of a text that choose its slot.
+        const HASHED_BYTES: usize = 12;
+        let add_to_hash = |hash: usize, byte: u8| hash.wrapping_mul(31) + usize::from(byte);
+        let slot = text.bytes().take(HASHED_BYTES).fold(0, add_to_hash) % INTERNED_TEXTS_MAX;
+        let interned = &mut self.interned_texts.borrow_mut()[slot];
+        if interned.as_str() != text {
+            *interned = text.into();
         }
-        kept.clone().into()
+        interned.clone().into()
     }
 
     /// Returns the work since the last call of this function, in steps. Going through a long list or text counts as many.
     pub fn take_steps(&self) -> u64 {
-        self.steps.take()
+        self.untaken_steps.take()
     }
 
-    /// Returns the calls that happen during an action.
-    pub fn watched(&self, act: impl FnOnce()) -> Vec<Call> {
-        self.calls.replace(Some(Vec::new()));
-        act();
-        self.calls.take().unwrap_or_default()
+    /// Runs `action`, and returns the calls of this script that happen meanwhile.
+    pub fn watched(&self, action: impl FnOnce()) -> Vec<Call> {
+        self.recorded_calls.replace(Some(Vec::new()));
+        action();
+        self.recorded_calls.take().unwrap_or_default()
+    }
+}
+
+/// Returns whether the word `const` occurs anywhere in a script, even in a comment or a text.
+fn may_have_constants(source: &str) -> bool {
+    let mut words = source.split(|c: char| !c.is_alphanumeric());
+    words.any(|word| word == "const")
+}
+
+/// Parses a script. Its functions may name the constants at its top.
+fn parse(engine: &Engine, source: &str, tokens: &Tokens<'_>) -> Result<AST, Mistake> {
+    let mut constants = Scope::new();
+    for name in tokens.declared_names("const") {
+        constants.push_constant(name.text, ());
+    }
+    let code = engine.compile_with_scope(&constants, source);
+    code.map_err(|error| explain_parse_error(&error, tokens))
+}
+
+/// Returns the name of each function of a script, and the place of its `fn`.
+fn find_function_places(tokens: &Tokens<'_>) -> Vec<(String, Place)> {
+    let places = tokens.declared_names("fn").map(|name| {
+        let keyword = tokens.all[tokens.index_at(name.place) - 1];
+        (name.text.to_owned(), keyword.place)
+    });
+    places.collect()
+}
+
+/// Runs the statements outside all functions, which define the constants. Returns what they have used.
+fn run_top_level(
+    engine: &Engine,
+    code: &AST,
+    tokens: &Tokens<'_>,
+    meter: &Meter,
+    variables: &Variables,
+) -> Result<Usage, Mistake> {
+    let result = engine.run_ast_with_scope(&mut Scope::new(), code);
+    let usage = meter.finish();
+    variables.finish();
+    if let Some(mistake) = usage.exceeded {
+        return Err(mistake);
+    }
+    if let Err(error) = result {
+        let place = to_place(error.position().or_else(usage.end));
+        let functions = meter.built_in_functions.get_or_init(Rc::default);
+        return Err(explain_runtime_error(
+            &error,
+            place,
+            tokens,
+            functions,
+            &usage.warnings,
+        ));
+    }
+    match tokens.declared_names("let").next() {
+        Some(name) => Err(top_level_variable_mistake(name.text, name.place)),
+        None => Ok(usage),
     }
 }
 
@@ -650,19 +730,20 @@ type Hook = (&'static str, &'static [&'static str]);
 /// A function that a script defines.
 struct Signature {
     name: String,
-    parameters: usize,
+    parameter_count: usize,
 }
 
 impl Signature {
-    fn of(function: rhai::ScriptFnMetadata<'_>) -> Self {
+    fn new(function: rhai::ScriptFnMetadata<'_>) -> Self {
         Self {
             name: function.name.to_owned(),
-            parameters: function.params.len(),
+            parameter_count: function.params.len(),
         }
     }
 
-    fn is(&self, name: &str, parameters: usize) -> bool {
-        self.name == name && self.parameters == parameters
+    /// Returns whether it has that name and no parameters.
+    fn is_parameterless(&self, name: &str) -> bool {
+        self.name == name && self.parameter_count == 0
     }
 }
 
@@ -670,15 +751,15 @@ impl Signature {
 fn defined_hooks(
     hooks: &[Hook],
     signatures: &[Signature],
-    places: &[(String, Place)],
+    function_places: &[(String, Place)],
 ) -> Result<Vec<&'static str>, Mistake> {
     let mut defined = Vec::new();
     for &(name, parameters) in hooks {
         for function in signatures.iter().filter(|function| function.name == name) {
-            if function.parameters != parameters.len() {
+            if function.parameter_count != parameters.len() {
                 let sentence = format!("write it as fn {name}({})", parameters.join(", "));
                 return Err(Mistake {
-                    place: place_of(places, name),
+                    place: place_of(function_places, name),
                     sentence,
                 });
             }
@@ -689,13 +770,13 @@ fn defined_hooks(
 }
 
 /// Returns the place at which a function begins.
-fn place_of(places: &[(String, Place)], function: &str) -> Place {
-    let found = places.iter().find(|(name, _)| name == function);
-    found.map_or(Place { line: 1, column: 1 }, |(_, place)| *place)
+fn place_of(function_places: &[(String, Place)], function: &str) -> Place {
+    let found = function_places.iter().find(|(name, _)| name == function);
+    found.map_or(SCRIPT_START, |(_, place)| *place)
 }
 
-/// Returns the place of a call in a script.
-fn place(position: Position) -> Place {
+/// Converts a position of Rhai. An unknown position becomes the start of the script.
+fn to_place(position: Position) -> Place {
     Place {
         line: position.line().unwrap_or(1),
         column: position.position().unwrap_or(1),

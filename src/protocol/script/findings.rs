@@ -1,4 +1,4 @@
-//! What a script tells its run beside the log, and so without a trace in the fingerprint.
+//! What a script reports to its run outside the log, so that it has no effect on the fingerprint.
 
 use super::engine::Mistake;
 use crate::base::time::SimTime;
@@ -17,6 +17,7 @@ pub(crate) struct Finding {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Findings {
     pub(crate) warnings: Vec<Mistake>,
+    /// Why the script's invariant does not hold.
     pub(crate) broken: Option<Mistake>,
     /// The value of the request that `on_request` has taken.
     pub(crate) request: Option<u32>,
@@ -27,10 +28,14 @@ pub(crate) struct Findings {
 }
 
 impl Findings {
-    /// Notes the change of a row.
-    pub(crate) fn changed(&mut self, origin: NodeId, before: Option<KnownBook>) {
-        if self.rows.iter().all(|(noted, _)| *noted != origin) {
-            self.rows.push((origin, before));
+    /// Notes that the row of `origin` has changed. Only its first `previous` value in an input is kept.
+    pub(crate) fn note_row_change(&mut self, origin: NodeId, previous: Option<KnownBook>) {
+        if self
+            .rows
+            .iter()
+            .all(|(changed_origin, _)| *changed_origin != origin)
+        {
+            self.rows.push((origin, previous));
         }
     }
 }

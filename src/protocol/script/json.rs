@@ -6,20 +6,20 @@ use rhai::{Array, Dynamic, ImmutableString, Map};
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Serialize, Serializer};
 
-/// How deep lists and maps may be nested in JSON, which can be read only to a limited depth; deeper ones are null.
-const NESTED_MAX: usize = 100;
+/// How deep lists and maps may be nested, because JSON is parsed only to a limited depth. Deeper ones are written as null.
+const NESTING_MAX: usize = 100;
 
-/// A value that can be written as JSON. Whatever JSON lacks becomes a text.
+/// A script's value that can be serialized as JSON. Types that JSON lacks are written as texts.
 pub(super) struct Json<'a> {
     value: &'a Dynamic,
     levels_left: usize,
 }
 
 impl<'a> Json<'a> {
-    pub(super) fn of(value: &'a Dynamic) -> Self {
+    pub(super) fn new(value: &'a Dynamic) -> Self {
         Self {
             value,
-            levels_left: NESTED_MAX,
+            levels_left: NESTING_MAX,
         }
     }
 }
@@ -40,8 +40,8 @@ impl Serialize for Json<'_> {
             serializer.collect_seq(list.iter().map(|value| Json { value, levels_left }))
         } else if let Ok(number) = value.as_int() {
             serializer.serialize_i64(number)
-        } else if let Ok(truth) = value.as_bool() {
-            serializer.serialize_bool(truth)
+        } else if let Ok(boolean) = value.as_bool() {
+            serializer.serialize_bool(boolean)
         } else if value.is_unit() {
             serializer.serialize_unit()
         } else {
@@ -50,43 +50,44 @@ impl Serialize for Json<'_> {
     }
 }
 
-/// Returns the value in a JSON text; `()` if it is none. Numbers that a script cannot have become 0.
+/// Parses JSON into a script's value; `()` if it is invalid. Fractions and numbers beyond `i64` become 0.
 pub(super) fn parse(json: &[u8]) -> Dynamic {
     let parsed = str::from_utf8(json)
         .ok()
         .and_then(|json| serde_json::from_str(json).ok());
-    parsed.map_or(Dynamic::UNIT, |Parsed(value)| value)
+    parsed.map_or(Dynamic::UNIT, |ParsedValue(value)| value)
 }
 
-struct Parsed(Dynamic);
+/// A script's value that is deserialized from JSON.
+struct ParsedValue(Dynamic);
 
 /// The key of a map. A short one needs no allocation.
-struct Key(rhai::Identifier);
+struct MapKey(rhai::Identifier);
 
 struct ValueVisitor;
 struct KeyVisitor;
 
-impl<'de> Deserialize<'de> for Parsed {
+impl<'de> Deserialize<'de> for ParsedValue {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_any(ValueVisitor).map(Self)
     }
 }
 
-impl<'de> Deserialize<'de> for Key {
+impl<'de> Deserialize<'de> for MapKey {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_str(KeyVisitor)
     }
 }
 
 impl Visitor<'_> for KeyVisitor {
-    type Value = Key;
+    type Value = MapKey;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a key")
     }
 
-    fn visit_str<E>(self, text: &str) -> Result<Key, E> {
-        Ok(Key(text.into()))
+    fn visit_str<E>(self, text: &str) -> Result<MapKey, E> {
+        Ok(MapKey(text.into()))
     }
 }
 
@@ -101,8 +102,8 @@ impl<'de> Visitor<'de> for ValueVisitor {
         Ok(Dynamic::UNIT)
     }
 
-    fn visit_bool<E>(self, truth: bool) -> Result<Dynamic, E> {
-        Ok(truth.into())
+    fn visit_bool<E>(self, boolean: bool) -> Result<Dynamic, E> {
+        Ok(boolean.into())
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Dynamic, E> {
@@ -123,7 +124,7 @@ impl<'de> Visitor<'de> for ValueVisitor {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Dynamic, A::Error> {
         let mut list = Array::new();
-        while let Some(Parsed(item)) = items.next_element()? {
+        while let Some(ParsedValue(item)) = items.next_element()? {
             list.push(item);
         }
         Ok(Dynamic::from_array(list))
@@ -131,7 +132,7 @@ impl<'de> Visitor<'de> for ValueVisitor {
 
     fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Dynamic, A::Error> {
         let mut map = Map::new();
-        while let Some((Key(key), Parsed(value))) = entries.next_entry()? {
+        while let Some((MapKey(key), ParsedValue(value))) = entries.next_entry()? {
             map.insert(key, value);
         }
         Ok(Dynamic::from_map(map))
@@ -144,17 +145,17 @@ mod tests {
 
     #[test]
     fn json_is_read_and_written_again() {
-        let again =
-            |json: &str| serde_json::to_string(&Json::of(&parse(json.as_bytes()))).expect(json);
-        let all = r#"{"a\"\n":[null,true,-9223372036854775808,"é\u0001"],"b":{},"c":[]}"#;
-        assert_eq!(again(all), all);
-        assert_eq!(again("[0.5, 18446744073709551615]"), "[0,0]");
-        assert_eq!(again("[1,"), "null");
+        let round_trip =
+            |json: &str| serde_json::to_string(&Json::new(&parse(json.as_bytes()))).expect(json);
+        let every_type = r#"{"a\"\n":[null,true,-9223372036854775808,"é\u0001"],"b":{},"c":[]}"#;
+        assert_eq!(round_trip(every_type), every_type);
+        assert_eq!(round_trip("[0.5, 18446744073709551615]"), "[0,0]");
+        assert_eq!(round_trip("[1,"), "null");
         let nested =
             |inner: &str, depth| format!("{}{inner}{}", "[".repeat(depth), "]".repeat(depth));
         assert_eq!(
-            again(&nested("1", NESTED_MAX + 1)),
-            nested("null", NESTED_MAX)
+            round_trip(&nested("1", NESTING_MAX + 1)),
+            nested("null", NESTING_MAX)
         );
     }
 }

@@ -9,8 +9,8 @@ use super::values::heap_bytes;
 use crate::base::time::{SimTime, Span};
 use crate::protocol::Context;
 
-/// The fields of `this` that every node has.
-pub(super) const GIVEN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+/// The fields of `this` that the simulator sets at every node.
+pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 
 /// The bytes of a row in the node's table.
 const ROW_BYTES: u64 = 64;
@@ -19,17 +19,20 @@ const UNCHECKED_WORK_MAX: u64 = 50_000;
 /// The number of bytes that are measured for a unit of work.
 const BYTES_PER_WORK: u64 = 16;
 
-/// A field gets a warning if it has grown in so many periods in a row, and has at least so many bytes.
+/// The time between two measurements of the fields.
 const GROWTH_PERIOD: Span = Span::from_millis(30_000);
-const GROWTH_PERIODS: u32 = 4;
-const GROWN_BYTES: u64 = 100_000;
+/// A field gets a warning if it has grown in this many periods in a row.
+const GROWTH_PERIODS_MIN: u32 = 4;
+/// A smaller field gets no warning.
+const GROWN_BYTES_MIN: u64 = 100_000;
 
 /// The values of the timers that a node waits for.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Timers {
     waiting: BTreeMap<u32, TimerValue>,
+    /// The bytes of all waiting values.
     bytes: u64,
-    latest_number: u32,
+    latest_id: u32,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -39,18 +42,18 @@ struct TimerValue {
 }
 
 impl Timers {
-    /// Keeps a value of that size, and returns the number of its timer.
+    /// Keeps a value of that size, and returns the ID of its timer.
     pub(super) fn add(&mut self, value: Dynamic, bytes: u64) -> u32 {
-        self.latest_number = self.latest_number.wrapping_add(1);
+        self.latest_id = self.latest_id.wrapping_add(1);
         self.waiting
-            .insert(self.latest_number, TimerValue { value, bytes });
+            .insert(self.latest_id, TimerValue { value, bytes });
         self.bytes += bytes;
-        self.latest_number
+        self.latest_id
     }
 
-    /// Returns the value of a timer that has fired.
-    pub(super) fn take(&mut self, number: u32) -> Dynamic {
-        let TimerValue { value, bytes } = self.waiting.remove(&number).unwrap_or_default();
+    /// Removes the value of a timer that has fired, and returns it.
+    pub(super) fn take(&mut self, timer_id: u32) -> Dynamic {
+        let TimerValue { value, bytes } = self.waiting.remove(&timer_id).unwrap_or_default();
         self.bytes -= bytes;
         value
     }
@@ -71,15 +74,18 @@ impl Timers {
 #[derive(Clone, Debug, Default)]
 pub(super) struct SizeLimit {
     /// The most bytes that the state can have; `None` until it is measured.
-    bytes_at_most: Option<u64>,
+    bytes_upper_bound: Option<u64>,
+    /// The work of the calls since the last check.
     unchecked_work: u64,
 }
 
 impl SizeLimit {
-    /// Adds a call that took so much work, and that has made the state grow by at most so many bytes.
-    pub(super) fn add_call(&mut self, work: u64, growth: u64) {
+    /// Notes a call: its work, and the most bytes by which it can have made the state grow.
+    pub(super) fn add_call(&mut self, work: u64, growth_bytes: u64) {
         self.unchecked_work += work;
-        self.bytes_at_most = self.bytes_at_most.map(|bytes| bytes.saturating_add(growth));
+        self.bytes_upper_bound = self
+            .bytes_upper_bound
+            .map(|bytes| bytes.saturating_add(growth_bytes));
     }
 
     /// Checks the size of a state and of the timers, if that is due.
@@ -97,28 +103,28 @@ impl SizeLimit {
             return Ok(());
         }
         self.unchecked_work = 0;
-        let most = cx.out.budget.state_bytes_max();
-        let others = timers.bytes + ROW_BYTES * cx.me.books().len() as u64;
-        let fits = |bytes: u64| bytes.saturating_add(others) <= most;
-        if self.bytes_at_most.is_some_and(fits) {
+        let bytes_max = cx.out.budget.state_bytes_max();
+        let bytes_outside_state = timers.bytes + ROW_BYTES * cx.me.books().len() as u64;
+        let fits = |bytes: u64| bytes.saturating_add(bytes_outside_state) <= bytes_max;
+        if self.bytes_upper_bound.is_some_and(fits) {
             return Ok(());
         }
         let bytes = program.bytes_of(state)?;
-        self.bytes_at_most = Some(bytes);
+        self.bytes_upper_bound = Some(bytes);
         cx.out.budget.work += bytes / BYTES_PER_WORK;
         if fits(bytes) {
             return Ok(());
         }
-        let why = format!(
+        let reason = format!(
             "this node remembers more than {} kB; forget old things",
-            most / 1_000
+            bytes_max / 1_000
         );
         let largest = field_sizes(state, program)
             .into_iter()
             .max_by_key(|(_, bytes)| *bytes);
         Err(match largest.filter(|_| bytes > timers.bytes) {
-            Some((name, _)) => format!("{why}, above all in this.{name:.40}"),
-            None => format!("{why}, and give wake smaller values"),
+            Some((name, _)) => format!("{reason}, above all in this.{name:.40}"),
+            None => format!("{reason}, and give wake smaller values"),
         })
     }
 }
@@ -126,11 +132,12 @@ impl SizeLimit {
 /// Finds a field that keeps growing, long before the state is too large.
 #[derive(Clone, Debug, Default)]
 pub(super) struct GrowthWatch {
-    looked_at: SimTime,
-    /// The script's own fields at the latest look.
+    measured_at: SimTime,
+    /// The fields that the script has added, at the latest measurement.
     fields: BTreeMap<String, Growth>,
 }
 
+/// The size of a field, and for how long it has been growing.
 #[derive(Clone, Copy, Debug, Default)]
 struct Growth {
     bytes: u64,
@@ -139,38 +146,42 @@ struct Growth {
 }
 
 impl GrowthWatch {
-    /// Looks at a state, if a period is over. Returns the warning for a field that keeps growing.
-    pub(super) fn look(
+    /// Measures the fields of a state, if a period is over. Returns the warning for a field that keeps growing.
+    pub(super) fn check(
         &mut self,
         state: &Dynamic,
         program: &Program,
         now: SimTime,
     ) -> Option<Mistake> {
-        if now.since(self.looked_at) < GROWTH_PERIOD {
+        if now.since(self.measured_at) < GROWTH_PERIOD {
             return None;
         }
-        self.looked_at = now;
+        self.measured_at = now;
         let mut sizes = field_sizes(state, program);
-        sizes.retain(|(name, _)| !GIVEN_FIELDS.contains(&name.as_str()));
-        let grown = |(name, bytes): (String, u64)| {
-            let before = self.fields.get(&name).copied().unwrap_or_default();
-            let periods = if bytes > before.bytes {
-                before.periods + 1
+        sizes.retain(|(name, _)| !BUILT_IN_FIELDS.contains(&name.as_str()));
+        let with_growth = |(name, bytes): (String, u64)| {
+            let previous = self.fields.get(&name).copied().unwrap_or_default();
+            let periods = if bytes > previous.bytes {
+                previous.periods + 1
             } else {
                 0
             };
             (name, Growth { bytes, periods })
         };
-        self.fields = sizes.into_iter().map(grown).collect();
+        self.fields = sizes.into_iter().map(with_growth).collect();
         let mut fields = self.fields.iter_mut();
-        let (name, growth) = fields
-            .find(|(_, growth)| growth.periods >= GROWTH_PERIODS && growth.bytes >= GROWN_BYTES)?;
+        let (name, growth) = fields.find(|(_, growth)| {
+            growth.periods >= GROWTH_PERIODS_MIN && growth.bytes >= GROWN_BYTES_MIN
+        })?;
         growth.periods = 0;
         let sentence = format!(
             "the memory of this node keeps growing: this.{name:.40} has {} kB by now; forget old things, or a long run will be stopped",
             growth.bytes / 1_000
         );
-        Some(Mistake::new(program.place_that_grows(name), &sentence))
+        Some(Mistake::new(
+            program.place_that_grows_field(name),
+            &sentence,
+        ))
     }
 }
 

@@ -4,16 +4,19 @@ use rhai::{Dynamic, Map};
 
 use super::engine::{Mistake, Outgoing, Program};
 use super::json::Json;
-use super::values::{described, integer, port_of, to_json};
+use super::values::{describe_briefly, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
 use crate::protocol::Context;
 
-/// The fields of a rumor, in the order of a map.
-const FIELDS: [&str; 6] = ["address", "payload", "port", "ttl", "uuid", "version"];
+/// The fields of a rumor, in alphabetical order, as a map keeps them.
+const RUMOR_FIELDS: [&str; 6] = ["address", "payload", "port", "ttl", "uuid", "version"];
 /// The most bytes of a message, as JSON.
 const MESSAGE_BYTES_MAX: usize = 250_000;
+
+/// The most characters of a message's `kind` that name its packet.
+const KIND_CHARS_MAX: usize = 24;
 
 /// A message that a script has sent: a rumor, or data in any shape.
 pub(super) enum Content {
@@ -21,52 +24,52 @@ pub(super) enum Content {
     Data(CustomPacket),
 }
 
-/// Returns a rumor as the message of the exercise.
-pub(super) fn of_message(message: &Message, directory: &Directory, program: &Program) -> Dynamic {
+/// Returns a rumor as the map that `on_message` gets.
+pub(super) fn rumor_to_map(message: &Message, directory: &Directory, program: &Program) -> Dynamic {
     let wire = directory.write_out(message);
     thread_local! {
         /// Copying a map is quicker than making one.
-        static BLANK: Map = FIELDS.iter().map(|&key| (key.into(), Dynamic::UNIT)).collect();
+        static BLANK_RUMOR: Map = RUMOR_FIELDS.iter().map(|&key| (key.into(), Dynamic::UNIT)).collect();
     }
     let values = [
-        program.shared(&wire.address),
-        program.shared(&wire.payload),
-        program.shared(&wire.port.to_string()),
+        program.intern(&wire.address),
+        program.intern(&wire.payload),
+        program.intern(&wire.port.to_string()),
         i64::from(wire.ttl).into(),
-        program.shared(&wire.uuid),
+        program.intern(&wire.uuid),
         integer(wire.version),
     ];
-    let mut map = BLANK.with(Map::clone);
+    let mut map = BLANK_RUMOR.with(Map::clone);
     for (field, value) in map.values_mut().zip(values) {
         *field = value;
     }
     Dynamic::from_map(map)
 }
 
-/// Returns a message that a script has sent, ready for the network. `latest` is the rumor that it sent before: most scripts send the
-/// same to many.
-pub(super) fn prepared<'a>(
+/// Converts a message that a script has sent for the network. `latest_rumor` caches the previous conversion, because most scripts send the
+/// same rumor to many peers.
+pub(super) fn prepare_message<'a>(
     outgoing: &'a Outgoing,
-    latest: &mut Option<(&'a Dynamic, Message)>,
+    latest_rumor: &mut Option<(&'a Dynamic, Message)>,
     cx: &Context<'_>,
 ) -> Result<(NodeId, Content), Mistake> {
     let Outgoing { to, message, place } = outgoing;
-    let wrong = |sentence: String| Mistake {
+    let mistake_here = |sentence: String| Mistake {
         place: *place,
         sentence,
     };
     let Some(port) = port_of(to) else {
-        return Err(no_receiver(outgoing));
+        return Err(no_receiver_mistake(outgoing));
     };
     let to = cx.around.directory.at_port(port);
     if to == cx.me.id() {
-        return Err(wrong("a node cannot send to itself".to_owned()));
+        return Err(mistake_here("a node cannot send to itself".to_owned()));
     }
-    let rumor = match latest {
-        Some((other, rumor)) if is_copy(message, other) => Some(*rumor),
-        _ => sent_message(message, cx.around.directory).map_err(wrong)?,
+    let rumor = match latest_rumor {
+        Some((previous, rumor)) if are_equal_flat_maps(message, previous) => Some(*rumor),
+        _ => read_rumor(message, cx.around.directory).map_err(mistake_here)?,
     };
-    *latest = rumor.map(|rumor| (message, rumor));
+    *latest_rumor = rumor.map(|rumor| (message, rumor));
     if let Some(rumor) = rumor {
         return Ok((to, Content::Rumor(rumor)));
     }
@@ -78,23 +81,25 @@ pub(super) fn prepared<'a>(
         .and_then(serde_json::Value::as_str)
         .unwrap_or("data")
         .chars()
-        .take(24)
+        .take(KIND_CHARS_MAX)
         .collect();
     let packet = CustomPacket::new(&name)
-        .with_data(serde_json::to_vec(&Json::of(message)).unwrap_or_default());
+        .with_data(serde_json::to_vec(&Json::new(message)).unwrap_or_default());
     if packet.data.len() > MESSAGE_BYTES_MAX {
-        let most = MESSAGE_BYTES_MAX / 1_000;
-        return Err(wrong(format!("a message has at most {most} kB")));
+        let kilobytes_max = MESSAGE_BYTES_MAX / 1_000;
+        return Err(mistake_here(format!(
+            "a message has at most {kilobytes_max} kB"
+        )));
     }
     Ok((to, Content::Data(packet)))
 }
 
 /// Returns the mistake of a call of `send` whose first argument is no port.
-pub(super) fn no_receiver(Outgoing { to, message, place }: &Outgoing) -> Mistake {
+pub(super) fn no_receiver_mistake(Outgoing { to, message, place }: &Outgoing) -> Mistake {
     let sentence = if port_of(message).is_some() {
         "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
     } else {
-        let to = described(to);
+        let to = describe_briefly(to);
         format!("the function send needs the port of a peer, like \"8002\", not {to}")
     };
     Mistake {
@@ -103,10 +108,12 @@ pub(super) fn no_receiver(Outgoing { to, message, place }: &Outgoing) -> Mistake
     }
 }
 
-/// Returns a warning if a rumor has a field that does not travel.
-pub(super) fn lost_field(Outgoing { message, place, .. }: &Outgoing) -> Option<Mistake> {
+/// Returns a warning if a rumor has an extra field, which is not sent.
+pub(super) fn extra_field_warning(Outgoing { message, place, .. }: &Outgoing) -> Option<Mistake> {
     let map = message.as_map_ref().ok()?;
-    let field = map.keys().find(|key| !FIELDS.contains(&key.as_str()))?;
+    let field = map
+        .keys()
+        .find(|key| !RUMOR_FIELDS.contains(&key.as_str()))?;
     let sentence = format!(
         "the field {field:.40} is not sent, because a message with a payload has only the fields of the exercise; \
          rename payload to send others"
@@ -114,44 +121,44 @@ pub(super) fn lost_field(Outgoing { message, place, .. }: &Outgoing) -> Option<M
     Some(Mistake::new(*place, &sentence))
 }
 
-/// Returns the rumor that a script has sent; `None` if its value has another shape, which a protocol may invent.
+/// Reads the rumor in a value that a script has sent; `None` if the value has another shape, which a protocol may invent.
 ///
 /// # Errors
 /// Returns what is wrong with the message.
-fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message>, String> {
+fn read_rumor(value: &Dynamic, directory: &Directory) -> Result<Option<Message>, String> {
     let map = value.as_map_ref().ok();
     let Some(map) = map.filter(|map| map.contains_key("payload")) else {
         return Ok(None);
     };
-    let get = |key: &str| {
+    let required_field = |key: &str| {
         let value = map.get(key).filter(|value| !value.is_unit());
         value.ok_or_else(|| format!("the message has no {key}"))
     };
-    let count = |key: &str, most: u64| {
-        let value = get(key)?;
+    let number_field = |key: &str, max: u64| {
+        let value = required_field(key)?;
         match value.as_int().map(u64::try_from) {
-            Ok(Ok(number)) if number <= most => Ok(number),
+            Ok(Ok(number)) if number <= max => Ok(number),
             _ => Err(format!(
-                "the field {key} is {}, but must be a number from 0 to {most}",
-                described(value)
+                "the field {key} is {}, but must be a number from 0 to {max}",
+                describe_briefly(value)
             )),
         }
     };
-    let port = get("port")?;
-    let wrong = || {
+    let port = required_field("port")?;
+    let invalid_port = || {
         format!(
             "the field port is {}, but must be like \"8001\"",
-            described(port)
+            describe_briefly(port)
         )
     };
-    let port = port_of(port).ok_or_else(wrong)?;
+    let port = port_of(port).ok_or_else(invalid_port)?;
     let wire = WireMessage {
-        payload: get("payload")?.to_string(),
-        uuid: get("uuid")?.to_string(),
+        payload: required_field("payload")?.to_string(),
+        uuid: required_field("uuid")?.to_string(),
         address: String::new(),
         port,
-        version: count("version", VERSION_MAX)?,
-        ttl: u8::try_from(count("ttl", u8::MAX.into())?).unwrap_or(u8::MAX),
+        version: number_field("version", VERSION_MAX)?,
+        ttl: u8::try_from(number_field("ttl", u8::MAX.into())?).unwrap_or(u8::MAX),
     };
     let Some(book) = directory.find_book(&wire.payload) else {
         let title = quoted(&wire.payload);
@@ -166,22 +173,27 @@ fn sent_message(value: &Dynamic, directory: &Directory) -> Result<Option<Message
     }))
 }
 
-/// Returns whether two messages are equal and consist of numbers and texts.
-fn is_copy(message: &Dynamic, other: &Dynamic) -> bool {
-    let (Ok(message), Ok(other)) = (message.as_map_ref(), other.as_map_ref()) else {
+/// Returns whether two messages are equal maps of numbers and texts.
+fn are_equal_flat_maps(left: &Dynamic, right: &Dynamic) -> bool {
+    let (Ok(left), Ok(right)) = (left.as_map_ref(), right.as_map_ref()) else {
         return false;
     };
-    let is_same = |one: &Dynamic, other: &Dynamic| {
-        let texts = (
-            one.as_immutable_string_ref(),
-            other.as_immutable_string_ref(),
-        );
-        match texts {
-            (Ok(one), Ok(other)) => one.ptr_eq(&other) || **one == **other,
-            _ => one.as_int().is_ok_and(|one| other.as_int() == Ok(one)),
-        }
-    };
-    let mut fields = message.iter().zip(other.iter());
-    message.len() == other.len()
-        && fields.all(|((key, one), (theirs, other))| key == theirs && is_same(one, other))
+    let mut fields = left.iter().zip(right.iter());
+    left.len() == right.len()
+        && fields.all(|((left_key, left), (right_key, right))| {
+            left_key == right_key && are_equal_scalars(left, right)
+        })
+}
+
+/// Returns whether two values are the same text or the same number.
+fn are_equal_scalars(left: &Dynamic, right: &Dynamic) -> bool {
+    match (
+        left.as_immutable_string_ref(),
+        right.as_immutable_string_ref(),
+    ) {
+        (Ok(left), Ok(right)) => left.ptr_eq(&right) || **left == **right,
+        _ => left
+            .as_int()
+            .is_ok_and(|number| right.as_int() == Ok(number)),
+    }
 }

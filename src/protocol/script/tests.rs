@@ -12,7 +12,7 @@ mod findings;
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
 /// Returns a room whose nodes run a script.
-fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
+fn scripted_room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
     let mut room = Room::new(seed);
     let script = Command::Script {
         name: name.to_owned(),
@@ -24,7 +24,7 @@ fn room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
 }
 
 /// Returns all mistakes and printed texts of a run.
-fn noted(run: &Simulation) -> Vec<String> {
+fn logged_notes(run: &Simulation) -> Vec<String> {
     let entries = run.journal().entries();
     let texts = entries.filter_map(|entry| match &entry.what {
         EventKind::Noted { text, place } => {
@@ -38,9 +38,9 @@ fn noted(run: &Simulation) -> Vec<String> {
 #[test]
 fn the_solution_of_the_exercise_spreads_everything() {
     for seed in 1..=3 {
-        let mut run = room(seed, "mine", SOLUTION, "new 20");
+        let mut run = scripted_room(seed, "mine", SOLUTION, "new 20");
         run.run("to 6s").expect("time passes");
-        assert_eq!(noted(&run), Vec::<String>::new());
+        assert_eq!(logged_notes(&run), Vec::<String>::new());
         assert!(
             run.coverage().is_complete(),
             "seed {seed}: {:?}",
@@ -48,19 +48,19 @@ fn the_solution_of_the_exercise_spreads_everything() {
         );
         assert_eq!(run.invariants().violations().count(), 0);
         for member in run.members().values() {
-            let remembered = member.node.dissemination().variables();
+            let state = member.node.dissemination().variables();
             let books = member.node.books();
-            let rows = remembered["books"].as_object().expect("a map");
+            let rows = state["books"].as_object().expect("a map");
             assert_eq!(
                 rows.len(),
                 books.len() + 1,
                 "the node's own row, and its table"
             );
             for (origin, row) in books.iter() {
-                let its_row = &rows[&origin.port().expect("a port").to_string()];
+                let script_row = &rows[&origin.port().expect("a port").to_string()];
                 let title = &**run.directory().title(row.book);
                 assert_eq!(
-                    its_row,
+                    script_row,
                     &serde_json::json!({ "book": title, "version": row.version })
                 );
             }
@@ -73,18 +73,14 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
     use crate::protocol::Verdict;
     for (label, text) in EXAMPLES {
         let name = label.to_lowercase().replace(' ', "-");
-        let run = |is_script: bool| {
-            let set_up = "loss 10%\nset topology random 3\nnew 12";
-            let mut run = if is_script {
-                room(5, "another-name", text, set_up)
-            } else {
-                let mut room = Room::new(5);
-                room.tell(&format!("{set_up}\nprotocol {name}"))
-                    .expect("a good room");
-                room
-            };
+        let set_up = "loss 10%\nset topology random 3\nnew 12";
+        let mut built_in_room = Room::new(5);
+        built_in_room
+            .tell(&format!("{set_up}\nprotocol {name}"))
+            .expect("a good room");
+        let outcome_of = |mut run: Room| {
             run.tell("run 8s\nbook all Emma\nrun 12s").expect("news");
-            assert_eq!(noted(&run), Vec::<String>::new());
+            assert_eq!(logged_notes(&run), Vec::<String>::new());
             // Who learned what, when and from whom.
             let entries = run
                 .journal()
@@ -105,43 +101,49 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
                     )),
                     _ => None,
                 });
-            let mut all: Vec<_> = entries.collect();
-            all.sort_unstable();
-            (all, run.network().tally())
+            let mut learned: Vec<_> = entries.collect();
+            learned.sort_unstable();
+            (learned, run.network().tally())
         };
-        let (scripted, built_in) = (run(true), run(false));
-        assert!(scripted.0.len() > 100, "{name}: {}", scripted.0.len());
+        let (scripted, built_in) = (
+            outcome_of(scripted_room(5, "another-name", text, set_up)),
+            outcome_of(built_in_room),
+        );
+        let (learned, _) = &scripted;
+        assert!(learned.len() > 100, "{name}: {}", learned.len());
         assert_eq!(scripted, built_in, "{name}");
     }
 }
 
 #[test]
 fn a_name_decides_only_without_the_constant_and_with_a_warning() {
-    let (with, without) = (
-        EXAMPLES[1].1,
-        EXAMPLES[1].1.replace("const SAME_AS", "const OTHER"),
-    );
-    let run = |name: &str, text: &str| {
-        let mut run = room(1, name, text, "new 20");
+    let (_, with_constant) = EXAMPLES[1];
+    let without_constant = with_constant.replace("const SAME_AS", "const OTHER");
+    let events_of = |name: &str, text: &str, expected_warnings: usize| {
+        let mut run = scripted_room(1, name, text, "new 20");
         run.run("5s").expect("time passes");
-        let arrivals = run.journal().entries().map(|entry| (entry.at, entry.node));
-        (arrivals.collect::<Vec<_>>(), run.script_warnings().len())
+        assert_eq!(
+            run.script_warnings().len(),
+            expected_warnings,
+            "{name}: {text}"
+        );
+        let events = run.journal().entries().map(|entry| (entry.at, entry.node));
+        events.collect::<Vec<_>>()
     };
-    let (twin, plain) = (run("a", with), run("a", &without));
-    assert!(twin.0 != plain.0 && (twin.1, plain.1) == (0, 0));
-    assert_eq!(run("flooding", with), twin);
-    assert_eq!(run("infect-and-die", &without), (twin.0, 1));
-    assert_eq!(
-        run(
-            "infect-and-die",
-            &format!("{without} const SAME_AS = \"\";")
-        ),
-        plain
+    let (with_reference, without_reference) = (
+        events_of("a", with_constant, 0),
+        events_of("a", &without_constant, 0),
     );
+    assert_ne!(with_reference, without_reference);
+    assert_eq!(events_of("flooding", with_constant, 0), with_reference);
     assert_eq!(
-        run("a", &format!("{without} const SAME_AS = \"floding\";")),
-        (plain.0, 1)
+        events_of("infect-and-die", &without_constant, 1),
+        with_reference
     );
+    let empty = format!("{without_constant} const SAME_AS = \"\";");
+    assert_eq!(events_of("infect-and-die", &empty, 0), without_reference);
+    let misspelt = format!("{without_constant} const SAME_AS = \"floding\";");
+    assert_eq!(events_of("a", &misspelt, 1), without_reference);
 }
 
 #[test]
@@ -158,15 +160,15 @@ fn three_tables_of_200_nodes_and_5000_numbers_fit() {
         let copy = this;
         print(copy.members.len() + copy.beats.len() + copy.books.len() + copy.set.len());
     }"#;
-    let mut run = room(1, "mine", text, "set gossip 1s\nset topology line\nnew 200");
+    let mut run = scripted_room(1, "mine", text, "set gossip 1s\nset topology line\nnew 200");
     run.run("7s").expect("time passes");
-    assert_eq!(noted(&run), ["1600", "2600", "3600", "4600", "5600"]);
+    assert_eq!(logged_notes(&run), ["1600", "2600", "3600", "4600", "5600"]);
 }
 
 #[test]
 fn a_memory_that_keeps_growing_gets_a_warning_and_no_mistake() {
     let text = "fn on_start(book) { this.ids = []; }\nfn on_timer() { for i in 0..10 { this.ids.push(new_id()); } }";
-    let mut run = room(1, "mine", text, "set gossip 1s\nnew 1");
+    let mut run = scripted_room(1, "mine", text, "set gossip 1s\nnew 1");
     run.run("10min").expect("time passes");
     let [Finding { mistake, .. }] = run.script_warnings() else {
         panic!("{:?}", run.script_warnings());
@@ -182,7 +184,7 @@ fn a_memory_that_keeps_growing_gets_a_warning_and_no_mistake() {
 fn the_log_does_not_call_an_older_version_newer() {
     let text =
         "fn on_message(m, from) { this.books[m.port] = #{ book: m.payload, version: m.version }; }";
-    let mut run = room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", text, "new 1");
     for version in [2, 1] {
         let rumor = format!(
             r#"{{"uuid": "{version}", "address": "127.0.0.1", "port": 80, "version": {version}, "ttl": 1, "payload": "Dune"}}"#
@@ -199,7 +201,7 @@ fn the_log_does_not_call_an_older_version_newer() {
 
 #[test]
 fn mistakes_are_explained_with_their_place() {
-    for (text, says) in [
+    for (text, expected) in [
         (
             "fn on_timer() {\n    let x = bok;\n}",
             "there is no variable bok (line 2, column 13)",
@@ -221,13 +223,13 @@ fn mistakes_are_explained_with_their_place() {
             "there is no variable books; did you mean this.books? (line 1, column 17)",
         ),
     ] {
-        let why = Program::compile("mine", text)
+        let sentence = Program::compile("mine", text)
             .map(|_| ())
             .expect_err(text)
             .to_string();
-        assert!(why.starts_with(says), "{why}");
+        assert!(sentence.starts_with(expected), "{sentence}");
     }
-    for (text, says) in [
+    for (text, expected) in [
         (
             "let x = this.a.b;",
             "the field a is missing, but .b needs a value; set it first, or check with == () (column",
@@ -267,12 +269,14 @@ fn mistakes_are_explained_with_their_place() {
         ),
         ("print(\"hello\");", "hello"),
     ] {
-        let mut run = room(1, "mine", &format!("fn on_timer() {{ {text} }}"), "new 2");
+        let mut run = scripted_room(1, "mine", &format!("fn on_timer() {{ {text} }}"), "new 2");
         run.run("to 4s").expect("time passes");
-        let noted = noted(&run);
+        let notes = logged_notes(&run);
         assert!(
-            noted.first().is_some_and(|first| first.starts_with(says)),
-            "{text}: {noted:?}"
+            notes
+                .first()
+                .is_some_and(|first| first.starts_with(expected)),
+            "{text}: {notes:?}"
         );
         assert_eq!(run.mistakes() > 0, !text.starts_with("print(\""));
     }
@@ -280,17 +284,17 @@ fn mistakes_are_explained_with_their_place() {
 
 #[test]
 fn a_run_with_a_script_can_be_recorded_and_replayed() {
-    let mut run = room(3, "mine", SOLUTION, "new 8\nloss 20%");
+    let mut run = scripted_room(3, "mine", SOLUTION, "new 8\nloss 20%");
     run.run("to 9s").expect("time passes");
-    let again = Simulation::replay(&run.recording()).expect("a recording");
-    assert_eq!(again.fingerprint(), run.fingerprint());
+    let replayed = Simulation::replay(&run.recording()).expect("a recording");
+    assert_eq!(replayed.fingerprint(), run.fingerprint());
     let file = run.recording().to_script();
     assert!(
         file.contains("script mine\n```\nfn news(book, version) {"),
         "{file}"
     );
-    let script = crate::scenario::file::ScenarioFile::parse(&file).expect("a file");
-    let mut from_file = script.begin(Some(Seed(3)), &[]).expect("a start");
+    let scenario = crate::scenario::file::ScenarioFile::parse(&file).expect("a file");
+    let mut from_file = scenario.begin(Some(Seed(3)), &[]).expect("a start");
     from_file.finish().expect("a run");
     assert_eq!(from_file.simulation.fingerprint(), run.fingerprint());
 }
@@ -334,7 +338,7 @@ fn hostile_scripts_end_in_a_sentence() {
     ];
     let mut harmless = Vec::new();
     for text in &texts {
-        let shown = &text[..text.len().min(80)];
+        let excerpt = &text[..text.len().min(80)];
         let program = match Program::compile("mine", text) {
             Ok(program) => program,
             Err(mistake) => {
@@ -343,36 +347,40 @@ fn hostile_scripts_end_in_a_sentence() {
             }
         };
         drop(program);
-        let end = |steps: u64| {
-            let mut run = (*room(1, "mine", text, "new 2")).clone();
-            while run.mistakes() == 0 && run.events() < steps {
+        let run_to_first_mistake = |events_max: u64| {
+            let mut run = (*scripted_room(1, "mine", text, "new 2")).clone();
+            while run.mistakes() == 0 && run.events() < events_max {
                 run.step();
             }
             run
         };
-        let run = end(20);
+        let run = run_to_first_mistake(20);
         let Some(Mistake { place, sentence }) = run.latest_mistake() else {
-            harmless.push(shown);
+            harmless.push(excerpt);
             continue;
         };
         let is_short = !sentence.contains('\n') && sentence.chars().count() <= 300;
-        assert!(place.line > 0 && is_short, "{shown}: {sentence}");
-        assert_eq!(run.fingerprint(), end(20).fingerprint(), "{shown}");
+        assert!(place.line > 0 && is_short, "{excerpt}: {sentence}");
+        assert_eq!(
+            run.fingerprint(),
+            run_to_first_mistake(20).fingerprint(),
+            "{excerpt}"
+        );
     }
     assert_eq!(harmless, Vec::<&str>::new());
 }
 
 #[test]
 fn a_room_stops_a_script_at_its_limits() {
-    let to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
+    let send_to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
     let echo = |first: &str, work: &str| {
-        let (first, again) = (to_all(first), to_all("m"));
+        let (first, resend) = (send_to_all(first), send_to_all("m"));
         format!(
             "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first} }} fn \
-             on_message(m, f) {{ {work} {again} }}"
+             on_message(m, f) {{ {work} {resend} }}"
         )
     };
-    for (text, says) in [
+    for (text, expected) in [
         (
             "fn on_start(b) { wake(500, 1); } fn on_wake(w) { for p in this.peers { wake(500, 1); } }".to_owned(),
             "more than 5000 timers",
@@ -392,28 +400,31 @@ fn a_room_stops_a_script_at_its_limits() {
             "remembers more than 4000 kB",
         ),
     ] {
-        let mut run = room(1, "mine", &text, "set topology complete\nnew 12");
+        let mut run = scripted_room(1, "mine", &text, "set topology complete\nnew 12");
         run.run("to 20s").expect("time passes");
-        let last = run.latest_mistake().expect(&text).sentence;
-        assert!(last.starts_with("the script was stopped") && last.contains(says), "{text}: {last}");
+        let last_sentence = run.latest_mistake().expect(&text).sentence;
+        assert!(last_sentence.starts_with("the script was stopped") && last_sentence.contains(expected), "{text}: {last_sentence}");
         assert_eq!(run.network().in_flight(), 0, "{text}");
         assert_eq!(run.invariants().violations().count(), 0, "{text}");
         // The next script starts anew.
         let mistakes = run.mistakes();
         run.tell("script next\n```\nfn on_timer() { print(\"again\"); }\n```\nrun 5s").expect("a script");
-        assert_eq!((run.mistakes(), noted(&run).pop()), (mistakes, Some("again".to_owned())));
+        assert_eq!((run.mistakes(), logged_notes(&run).pop()), (mistakes, Some("again".to_owned())));
     }
 }
 
 #[test]
 fn a_copy_of_a_run_has_its_own_budget() {
     let text = "fn on_start(b) { wake(9, 1); } fn on_wake(w) { wake(9, 1); deep(); } fn deep() { deep(); }";
-    let mut run = room(1, "mine", text, "new 6");
+    let mut run = scripted_room(1, "mine", text, "new 6");
     run.run("to 100ms").expect("time passes");
     let mut copy = (*run).clone();
     run.run("to 3s").expect("time passes");
-    let last = run.latest_mistake().expect("a mistake").sentence;
-    assert!(last.starts_with("the script was stopped"), "{last}");
+    let last_sentence = run.latest_mistake().expect("a mistake").sentence;
+    assert!(
+        last_sentence.starts_with("the script was stopped"),
+        "{last_sentence}"
+    );
     while copy.run_until(run.now(), 500) == crate::simulation::Ran::OutOfWork {}
     assert_eq!(copy.fingerprint(), run.fingerprint());
 }
@@ -422,12 +433,12 @@ fn a_copy_of_a_run_has_its_own_budget() {
 fn a_random_comparison_shuffles() {
     let text = "fn on_timer() { let a = []; for i in 0..50 { a.push(i); } let b = a;
         b.sort(|a, b| random(3) - 1); let is_moved = a != b; b.sort(); print(is_moved && a == b); }";
-    let mut run = room(1, "mine", text, "new 3");
+    let mut run = scripted_room(1, "mine", text, "new 3");
     run.run("to 5s").expect("time passes");
-    let noted = noted(&run);
+    let notes = logged_notes(&run);
     assert!(
-        noted.len() >= 3 && noted.iter().all(|text| text == "true"),
-        "{noted:?}"
+        notes.len() >= 3 && notes.iter().all(|text| text == "true"),
+        "{notes:?}"
     );
 }
 
@@ -435,7 +446,7 @@ fn a_random_comparison_shuffles() {
 fn a_message_has_a_largest_size() {
     let text =
         r#"fn on_timer() { let s = ""; s.pad(50000, "\x01"); send(this.peers[0], #{ s: s }); }"#;
-    let mut run = room(1, "mine", text, "new 2");
+    let mut run = scripted_room(1, "mine", text, "new 2");
     run.run("to 3s").expect("time passes");
     assert_eq!(
         run.latest_mistake().expect("a mistake").sentence,
@@ -458,7 +469,7 @@ fn extreme_arguments_do_no_harm_to_the_run() {
         }
         for peer in this.peers { this.books[peer] = #{ book: mine.book, version: MOST }; send(peer, |x| x); }
     }"#;
-    let mut run = room(1, "mine", text, "new 3");
+    let mut run = scripted_room(1, "mine", text, "new 3");
     run.run("to 9s").expect("time passes");
     assert!(run.network().tally().delivered > 0);
 }

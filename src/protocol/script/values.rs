@@ -36,21 +36,21 @@ pub(super) fn map_of<'a>(fields: impl IntoIterator<Item = (&'a str, Dynamic)>) -
 
 /// Returns about how many bytes a value occupies outside itself.
 pub(super) fn heap_bytes(value: &Dynamic) -> usize {
-    /// Keys and values in a map, with its unused places.
-    const ENTRY: usize = 64;
-    if let Ok(all) = value.as_array_ref() {
-        all.iter()
-            .map(|one| size_of::<Dynamic>() + heap_bytes(one))
+    /// The bytes of an entry of a map, including its share of the unused capacity.
+    const ENTRY_BYTES: usize = 64;
+    if let Ok(list) = value.as_array_ref() {
+        list.iter()
+            .map(|item| size_of::<Dynamic>() + heap_bytes(item))
             .sum()
     } else if let Ok(map) = value.as_map_ref() {
         let entries = map.iter();
         entries
-            .map(|(key, one)| ENTRY + key.len() + heap_bytes(one))
+            .map(|(key, item)| ENTRY_BYTES + key.len() + heap_bytes(item))
             .sum()
     } else if let Some(pointer) = value.read_lock::<FnPtr>() {
         pointer
             .iter_curry()
-            .map(|one| ENTRY + heap_bytes(one))
+            .map(|item| ENTRY_BYTES + heap_bytes(item))
             .sum()
     } else {
         value
@@ -62,10 +62,10 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
 /// Returns a value as JSON.
 #[must_use]
 pub fn to_json(value: &Dynamic) -> Value {
-    serde_json::to_value(Json::of(value)).unwrap_or_default()
+    serde_json::to_value(Json::new(value)).unwrap_or_default()
 }
 
-/// Returns a value as text, in one line.
+/// Returns a value as JSON in one line, or `nothing` for `()`.
 #[must_use]
 pub fn written(value: &Dynamic) -> String {
     if value.is_unit() {
@@ -75,28 +75,32 @@ pub fn written(value: &Dynamic) -> String {
     }
 }
 
-/// Returns a value for a sentence.
-pub(super) fn described(value: &Dynamic) -> String {
+/// Returns a short form of a value for an error message, or `nothing` for `()`.
+pub(super) fn describe_briefly(value: &Dynamic) -> String {
+    const CHARS_MAX: usize = 40;
     if value.is_unit() {
         "nothing".to_owned()
     } else {
-        brief(&to_json(value), 40)
+        brief(&to_json(value), CHARS_MAX)
     }
 }
 
-/// Returns a value as a script would write it, shortened to about `most` characters: the first entries of a map, and the last items of a
-/// list, which are the latest.
+/// Returns a value as a script would write it, shortened to about `chars_max` characters: the first entries of a map,
+/// and the last items of a list, which are the latest.
 #[must_use]
-pub fn brief(value: &Value, most: usize) -> String {
-    /// Takes texts until the space is full, and then counts the others.
-    fn texts_that_fit(all: impl ExactSizeIterator<Item = String>, mut most: usize) -> Vec<String> {
-        let count = all.len();
+pub fn brief(value: &Value, chars_max: usize) -> String {
+    /// Takes texts until no characters are left, and ends with the number of those that are left out.
+    fn texts_that_fit(
+        candidates: impl ExactSizeIterator<Item = String>,
+        mut chars_left: usize,
+    ) -> Vec<String> {
+        let count = candidates.len();
         let fits = |text: &String| {
-            let fits = most > 0;
-            most = most.saturating_sub(text.chars().count() + 2);
-            fits
+            let has_space = chars_left > 0;
+            chars_left = chars_left.saturating_sub(text.chars().count() + ", ".len());
+            has_space
         };
-        let mut texts: Vec<String> = all.take_while(fits).collect();
+        let mut texts: Vec<String> = candidates.take_while(fits).collect();
         if texts.len() < count {
             texts.push(format!("… {} more", count - texts.len()));
         }
@@ -105,16 +109,20 @@ pub fn brief(value: &Value, most: usize) -> String {
     match value {
         Value::Null => "()".to_owned(),
         Value::String(text) => quoted(text),
-        Value::Array(all) => {
-            let mut items = texts_that_fit(all.iter().rev().map(|one| brief(one, most / 2)), most);
+        Value::Array(list) => {
+            let mut items = texts_that_fit(
+                list.iter().rev().map(|item| brief(item, chars_max / 2)),
+                chars_max,
+            );
             items.reverse();
             format!("[{}]", items.join(", "))
         }
         Value::Object(map) if map.is_empty() => "#{}".to_owned(),
         Value::Object(map) => {
-            let entry =
-                |(key, one): (&String, _)| format!("{}: {}", printable(key), brief(one, most / 2));
-            let entries = texts_that_fit(map.iter().map(entry), most);
+            let brief_entry = |(key, item): (&String, _)| {
+                format!("{}: {}", printable(key), brief(item, chars_max / 2))
+            };
+            let entries = texts_that_fit(map.iter().map(brief_entry), chars_max);
             format!("#{{ {} }}", entries.join(", "))
         }
         Value::Bool(_) | Value::Number(_) => value.to_string(),
@@ -125,9 +133,10 @@ pub fn brief(value: &Value, most: usize) -> String {
 #[must_use]
 pub fn variables(state: &Value) -> Vec<(String, String)> {
     /// The length of a value, in characters.
-    const VALUE_CHARS: usize = 200;
-    let all = state.as_object().into_iter().flatten();
-    all.map(|(name, value)| (printable(name).into_owned(), brief(value, VALUE_CHARS)))
+    const VALUE_CHARS_MAX: usize = 200;
+    let fields = state.as_object().into_iter().flatten();
+    fields
+        .map(|(name, value)| (printable(name).into_owned(), brief(value, VALUE_CHARS_MAX)))
         .collect()
 }
 
@@ -138,7 +147,7 @@ mod tests {
 
     #[test]
     fn values_are_readable_and_short() {
-        for (value, most, says) in [
+        for (value, chars_max, expected) in [
             (json!(null), 9, "()"),
             (json!("Dune"), 9, "\"Dune\""),
             (json!([]), 9, "[]"),
@@ -152,7 +161,7 @@ mod tests {
             ),
             (json!({"a": 1, "b": 2, "c": 3}), 5, "#{ a: 1, … 2 more }"),
         ] {
-            assert_eq!(brief(&value, most), says);
+            assert_eq!(brief(&value, chars_max), expected);
         }
         let deep = (0..60).fold(json!("x".repeat(500)), |inner, _| json!([1, inner]));
         assert!(brief(&deep, 200).chars().count() < 1_000);

@@ -7,148 +7,194 @@ use std::rc::Rc;
 
 use rhai::{Array, Dynamic, Engine, FnPtr, FuncRegistration, ImmutableString, NativeCallContext};
 
-use super::meter::{Limit, Meter};
-use super::{ITEMS_MAX, RhaiResult, TEXT_MAX};
+use super::meter::{CHAR_BYTES, ITEM_BYTES, Limit, Meter, SEARCH_ITEM_WORK};
+use super::{LIST_ITEMS_MAX, RhaiResult, TEXT_BYTES_MAX};
 
-type Call<'a> = NativeCallContext<'a>;
+type CallContext<'a> = NativeCallContext<'a>;
 
 /// The work of reading a byte of JSON.
-const JSON_WORK: u64 = 100;
+const JSON_BYTE_WORK: u64 = 100;
 /// The work of comparing two numbers or short texts while sorting.
 const COMPARISON_WORK: u64 = 25;
 /// The longest list that is sorted by insertion, as in Rust's own sort. Even a random comparison then gives Rhai's order.
-const SHORT_LIST: usize = 20;
+const INSERTION_SORT_MAX: usize = 20;
+
+/// The work of adding a character to a text.
+const PAD_CHAR_WORK: u64 = 2;
+/// The work of replacing one occurrence in a text.
+const REPLACEMENT_WORK: u64 = 20;
+/// The bytes of two texts that are compared for a unit of work.
+const COMPARED_BYTES_PER_WORK: u64 = 8;
+/// The passes through a value that copying and comparing it take.
+const EQUALITY_READS: u64 = 4;
+
+/// The direction of a sort.
+#[derive(Clone, Copy)]
+enum Direction {
+    Ascending,
+    Descending,
+}
 
 /// Adds the replacements to an engine.
-pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
+pub(super) fn register_replacements(engine: &mut Engine, meter: &Rc<Meter>) {
     /// Registers a function that gets the meter and the call. It `changes` its first argument, or only `reads` it.
-    macro_rules! add {
-        (changes $($rest:tt)*) => { add!(false, $($rest)*) };
-        (reads $($rest:tt)*) => { add!(true, $($rest)*) };
+    macro_rules! register {
+        (changes $($rest:tt)*) => { register!(false, $($rest)*) };
+        (reads $($rest:tt)*) => { register!(true, $($rest)*) };
         ($is_pure:literal, $name:tt($meter:ident, $call:pat_param, $($argument:ident: $type:ty),*) => $body:expr) => {{
             let $meter = Rc::clone(meter);
-            let function = move |$call: Call<'_>, $($argument: $type),*| $body;
+            let function = move |$call: CallContext<'_>, $($argument: $type),*| $body;
             FuncRegistration::new($name).with_purity($is_pure).register_into_engine(engine, function);
         }};
     }
     type Text = ImmutableString;
-    add!(changes "pad"(meter, _, text: &mut Text, length: i64, with: Text) => pad_text(&meter, text, length, &with));
-    add!(changes "pad"(meter, _, text: &mut Text, length: i64, with: char) => pad_text(&meter, text, length, &with.to_string()));
-    add!(changes "pad"(meter, _, list: &mut Array, length: i64, with: Dynamic) => pad_list(&meter, list, length, with));
-    add!(changes "replace"(meter, _, text: &mut Text, old: Text, new: Text) => replace(&meter, text, &old, &new));
-    add!(changes "replace"(meter, _, text: &mut Text, old: char, new: Text) => replace(&meter, text, &old.to_string(), &new));
+    register!(changes "pad"(meter, _, text: &mut Text, length: i64, filler: Text) => pad_text(&meter, text, length, &filler));
+    register!(changes "pad"(meter, _, text: &mut Text, length: i64, filler: char) => pad_text(&meter, text, length, &filler.to_string()));
+    register!(changes "pad"(meter, _, list: &mut Array, length: i64, filler: Dynamic) => pad_list(&meter, list, length, filler));
+    register!(changes "replace"(meter, _, text: &mut Text, old: Text, new: Text) => replace(&meter, text, &old, &new));
+    register!(changes "replace"(meter, _, text: &mut Text, old: char, new: Text) => replace(&meter, text, &old.to_string(), &new));
     for name in ["sort", "sort_by"] {
-        add!(changes name(meter, call, list: &mut Array, by: FnPtr) => sort(&meter, &call, list, &by));
+        register!(changes name(meter, call, list: &mut Array, comparator: FnPtr) => sort(&meter, &call, list, &comparator));
     }
-    add!(changes "sort"(meter, call, list: &mut Array, by: Text) => sort(&meter, &call, list, &FnPtr::new(by)?));
-    for (name, is_descending) in [("sort", false), ("sort_desc", true)] {
-        add!(changes name(meter, _, list: &mut Array) => sort_plainly(&meter, list, is_descending));
+    register!(changes "sort"(meter, call, list: &mut Array, comparator: Text) => sort(&meter, &call, list, &FnPtr::new(comparator)?));
+    for (name, direction) in [
+        ("sort", Direction::Ascending),
+        ("sort_desc", Direction::Descending),
+    ] {
+        register!(changes name(meter, _, list: &mut Array) => sort_naturally(&meter, list, direction));
     }
-    for (name, is_descending) in [("order", false), ("order_desc", true)] {
-        add!(changes name(meter, _, list: &mut Array) => {
+    for (name, direction) in [
+        ("order", Direction::Ascending),
+        ("order_desc", Direction::Descending),
+    ] {
+        register!(changes name(meter, _, list: &mut Array) => {
             let mut list = list.clone();
-            sort_plainly(&meter, &mut list, is_descending).map(|()| list)
+            sort_naturally(&meter, &mut list, direction).map(|()| list)
         });
     }
     for name in ["order", "order_by"] {
-        add!(changes name(meter, call, list: &mut Array, by: FnPtr) => {
+        register!(changes name(meter, call, list: &mut Array, comparator: FnPtr) => {
             let mut list = list.clone();
-            sort(&meter, &call, &mut list, &by).map(|()| list)
+            sort(&meter, &call, &mut list, &comparator).map(|()| list)
         });
     }
-    add!(changes "dedup"(meter, call, list: &mut Array, by: FnPtr) => dedup(&meter, &call, list, &by));
-    add!(changes "dedup"(meter, call, list: &mut Array, by: Text) => dedup(&meter, &call, list, &FnPtr::new(by)?));
-    add!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic) => index_of(&meter, &call, list, &item, 0));
-    add!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic, start: i64) => index_of(&meter, &call, list, &item, start));
-    add!(reads "parse_json"(meter, call, json: Text) => parse_json(&meter, &call, &json));
+    register!(changes "dedup"(meter, call, list: &mut Array, comparator: FnPtr) => dedup(&meter, &call, list, &comparator));
+    register!(changes "dedup"(meter, call, list: &mut Array, comparator: Text) => dedup(&meter, &call, list, &FnPtr::new(comparator)?));
+    register!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic) => index_of(&meter, &call, list, &item, 0));
+    register!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic, start: i64) => index_of(&meter, &call, list, &item, start));
+    register!(reads "parse_json"(meter, call, json: Text) => parse_json(&meter, &call, &json));
 }
 
-fn parse_json(meter: &Meter, call: &Call<'_>, json: &str) -> RhaiResult<rhai::Map> {
-    meter.work(JSON_WORK * json.len() as u64)?;
+/// Parses a JSON object into a map.
+fn parse_json(meter: &Meter, call: &CallContext<'_>, json: &str) -> RhaiResult<rhai::Map> {
+    meter.count_work(JSON_BYTE_WORK * json.len() as u64)?;
     // Rhai would run any expression, and without probes.
     serde_json::from_str::<serde::de::IgnoredAny>(json)
-        .map_err(|why| format!("the function parse_json needs JSON: {why}"))?;
+        .map_err(|error| format!("the function parse_json needs JSON: {error}"))?;
     call.engine().parse_json(json, true)
 }
 
-/// Returns a length that a script asks for; 0 for a negative one.
-fn length_of(number: i64) -> usize {
+/// Converts a length that a script asks for; 0 for a negative one.
+fn to_length(number: i64) -> usize {
     usize::try_from(number.max(0)).unwrap_or(usize::MAX)
 }
 
-fn pad_text(meter: &Meter, text: &mut ImmutableString, length: i64, with: &str) -> RhaiResult<()> {
-    let length = length_of(length);
-    meter.check(Limit::Text, length <= TEXT_MAX)?;
+/// Repeats `filler` at the end of a text until it has `length` characters.
+fn pad_text(
+    meter: &Meter,
+    text: &mut ImmutableString,
+    length: i64,
+    filler: &str,
+) -> RhaiResult<()> {
+    let length = to_length(length);
+    meter.check(Limit::Text, length <= TEXT_BYTES_MAX)?;
     let missing = length.saturating_sub(text.chars().count());
-    if missing > 0 && with.is_empty() {
+    if missing > 0 && filler.is_empty() {
         return Err(
             "the function pad cannot fill a text with \"\"; give it at least one character".into(),
         );
     }
-    meter.allocate(4 * missing as u64)?;
-    meter.work(2 * missing as u64)?;
-    text.make_mut().extend(with.chars().cycle().take(missing));
+    meter.count_allocation(CHAR_BYTES * missing as u64)?;
+    meter.count_work(PAD_CHAR_WORK * missing as u64)?;
+    text.make_mut().extend(filler.chars().cycle().take(missing));
     Ok(())
 }
 
-fn pad_list(meter: &Meter, list: &mut Array, length: i64, with: Dynamic) -> RhaiResult<()> {
-    let length = length_of(length);
-    meter.check(Limit::List, length <= ITEMS_MAX)?;
+/// Appends copies of `filler` to a list until it has `length` items.
+fn pad_list(meter: &Meter, list: &mut Array, length: i64, filler: Dynamic) -> RhaiResult<()> {
+    let length = to_length(length);
+    meter.check(Limit::List, length <= LIST_ITEMS_MAX)?;
     let missing = length.saturating_sub(list.len()) as u64;
-    meter.copy(&with, missing)?;
-    meter.allocate(16 * missing)?;
-    list.resize(length.max(list.len()), with);
+    meter.count_copies(&filler, missing)?;
+    meter.count_allocation(ITEM_BYTES * missing)?;
+    list.resize(length.max(list.len()), filler);
     Ok(())
 }
 
+/// Replaces each occurrence of `old` in a text.
 fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> RhaiResult<()> {
     if text.is_empty() {
         return Ok(());
     }
-    let found = text.matches(old).count() as u64;
-    let length = text.len() as u64 - found * old.len() as u64 + found * new.len() as u64;
-    meter.check(Limit::Text, length <= TEXT_MAX as u64)?;
-    meter.allocate(length)?;
-    meter.work(20 * found)?;
+    let occurrences = text.matches(old).count() as u64;
+    let length =
+        text.len() as u64 - occurrences * old.len() as u64 + occurrences * new.len() as u64;
+    meter.check(Limit::Text, length <= TEXT_BYTES_MAX as u64)?;
+    meter.count_allocation(length)?;
+    meter.count_work(REPLACEMENT_WORK * occurrences)?;
     *text = text.replace(old, new).into();
     Ok(())
 }
 
-/// Returns what a function says about two items. As in Rhai a mistake in it is ignored, unless it is about a limit.
-fn compare(meter: &Meter, call: &Call<'_>, by: &FnPtr, both: [&Dynamic; 2]) -> RhaiResult<Dynamic> {
-    both.iter().try_for_each(|item| meter.copy(item, 1))?;
-    match by.call_raw(call, None, both.map(Dynamic::clone)) {
+/// Calls a script's comparator with two items. As in Rhai, an error in it gives `()`, unless it is about a limit.
+fn compare(
+    meter: &Meter,
+    call: &CallContext<'_>,
+    comparator: &FnPtr,
+    pair: [&Dynamic; 2],
+) -> RhaiResult<Dynamic> {
+    pair.iter()
+        .try_for_each(|item| meter.count_copies(item, 1))?;
+    match comparator.call_raw(call, None, pair.map(Dynamic::clone)) {
         Err(error) if error.is_system_exception() => Err(error),
-        answer => Ok(answer.unwrap_or_default()),
+        result => Ok(result.unwrap_or_default()),
     }
 }
 
-fn sort(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> RhaiResult<()> {
-    sort_with(list, &|one, other| {
-        let answer = compare(meter, call, by, [one, other])?;
-        Ok(answer.as_int().is_ok_and(|sign| sign < 0) || answer.as_bool() == Ok(true))
+/// Sorts a list with a script's comparator, which returns a negative number or `true` for "less".
+fn sort(
+    meter: &Meter,
+    call: &CallContext<'_>,
+    list: &mut Array,
+    comparator: &FnPtr,
+) -> RhaiResult<()> {
+    sort_with(list, &|left, right| {
+        let result = compare(meter, call, comparator, [left, right])?;
+        Ok(result.as_int().is_ok_and(|sign| sign < 0) || result.as_bool() == Ok(true))
     })
 }
 
-/// Sorts numbers, texts, characters or truth values.
-fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> RhaiResult<()> {
-    let number = |item: &Dynamic| {
+/// Sorts numbers, texts, characters or booleans in their natural order.
+fn sort_naturally(meter: &Meter, list: &mut Array, direction: Direction) -> RhaiResult<()> {
+    let as_number = |item: &Dynamic| {
         let number = item
             .as_int()
-            .or_else(|_| item.as_char().map(|letter| u32::from(letter).into()));
+            .or_else(|_| item.as_char().map(|character| u32::from(character).into()));
         number.or_else(|_| item.as_bool().map(i64::from)).ok()
     };
-    sort_with(list, &|one, other| {
+    sort_with(list, &|left, right| {
         let order = match (
-            one.as_immutable_string_ref(),
-            other.as_immutable_string_ref(),
+            left.as_immutable_string_ref(),
+            right.as_immutable_string_ref(),
         ) {
-            (Ok(one), Ok(other)) => {
-                meter.work(one.len() as u64 / 8)?;
-                one.cmp(&other)
+            (Ok(left), Ok(right)) => {
+                meter.count_work(left.len() as u64 / COMPARED_BYTES_PER_WORK)?;
+                left.cmp(&right)
             }
-            _ if one.type_id() == other.type_id() && (one.is_unit() || number(one).is_some()) => {
-                number(one).cmp(&number(other))
+            _ if left.type_id() == right.type_id()
+                && (left.is_unit() || as_number(left).is_some()) =>
+            {
+                as_number(left).cmp(&as_number(right))
             }
             _ => {
                 return Err(
@@ -156,87 +202,102 @@ fn sort_plainly(meter: &Meter, list: &mut Array, is_descending: bool) -> RhaiRes
                 );
             }
         };
-        meter.work(COMPARISON_WORK)?;
-        Ok(if is_descending {
-            order.is_gt()
-        } else {
-            order.is_lt()
+        meter.count_work(COMPARISON_WORK)?;
+        Ok(match direction {
+            Direction::Ascending => order.is_lt(),
+            Direction::Descending => order.is_gt(),
         })
     })
 }
 
+/// Sorts a list. It stays as it was if a comparison fails.
 fn sort_with(
     list: &mut Array,
     is_less: &dyn Fn(&Dynamic, &Dynamic) -> RhaiResult<bool>,
 ) -> RhaiResult<()> {
-    let mut order: Vec<usize> = (0..list.len()).collect();
-    merge_sort(&mut order, &|one, other| is_less(&list[one], &list[other]))?;
-    *list = order.iter().map(|at| list[*at].take()).collect();
+    let mut indices: Vec<usize> = (0..list.len()).collect();
+    merge_sort(&mut indices, &|left, right| {
+        is_less(&list[left], &list[right])
+    })?;
+    *list = indices.iter().map(|index| list[*index].take()).collect();
     Ok(())
 }
 
-/// A stable sort that accepts any answers. Rust's own panics if they contradict each other.
+/// Sorts indices stably, whatever `is_less` returns. Rust's own sort panics if the results contradict each other.
 fn merge_sort(
-    all: &mut [usize],
+    indices: &mut [usize],
     is_less: &dyn Fn(usize, usize) -> RhaiResult<bool>,
 ) -> RhaiResult<()> {
-    if all.len() <= SHORT_LIST {
-        for mut at in 1..all.len() {
-            while at > 0 && is_less(all[at], all[at - 1])? {
-                all.swap(at, at - 1);
-                at -= 1;
+    if indices.len() <= INSERTION_SORT_MAX {
+        for mut index in 1..indices.len() {
+            while index > 0 && is_less(indices[index], indices[index - 1])? {
+                indices.swap(index, index - 1);
+                index -= 1;
             }
         }
         return Ok(());
     }
-    let mut halves = all.to_vec();
-    let (left, right) = halves.split_at_mut(all.len() / 2);
+    let mut halves = indices.to_vec();
+    let (left, right) = halves.split_at_mut(indices.len() / 2);
     merge_sort(left, is_less)?;
     merge_sort(right, is_less)?;
     let (mut left, mut right) = (&*left, &*right);
-    for place in all {
-        let is_right = left.is_empty() || !right.is_empty() && is_less(right[0], left[0])?;
-        let half = if is_right { &mut right } else { &mut left };
-        (*place, *half) = (half[0], &half[1..]);
+    for slot in indices {
+        let takes_right = left.is_empty() || !right.is_empty() && is_less(right[0], left[0])?;
+        let half = if takes_right { &mut right } else { &mut left };
+        (*slot, *half) = (half[0], &half[1..]);
     }
     Ok(())
 }
 
-fn dedup(meter: &Meter, call: &Call<'_>, list: &mut Array, by: &FnPtr) -> RhaiResult<()> {
-    let mut done = Ok(());
-    list.dedup_by(|item, kept| {
-        done.is_ok()
-            && compare(meter, call, by, [kept, item])
-                .map_err(|error| done = Err(error))
-                .is_ok_and(|answer| answer.as_bool() == Ok(true))
+/// Removes each item that a script's comparator finds equal to the one before it.
+fn dedup(
+    meter: &Meter,
+    call: &CallContext<'_>,
+    list: &mut Array,
+    comparator: &FnPtr,
+) -> RhaiResult<()> {
+    let mut status = Ok(());
+    list.dedup_by(|item, previous| {
+        status.is_ok()
+            && compare(meter, call, comparator, [previous, item])
+                .map_err(|error| status = Err(error))
+                .is_ok_and(|result| result.as_bool() == Ok(true))
     });
-    done
+    status
 }
 
+/// Returns the index of the first equal item from `start` on, or -1. A negative `start` counts from the end.
 fn index_of(
     meter: &Meter,
-    call: &Call<'_>,
+    call: &CallContext<'_>,
     list: &mut Array,
     item: &Dynamic,
     start: i64,
 ) -> RhaiResult<i64> {
     let length = i64::try_from(list.len()).unwrap_or_default();
     let start = if start < 0 { length + start } else { start };
-    for (candidate, at) in list.iter_mut().zip(0..).filter(|(_, at)| *at >= start) {
-        meter.work(4)?;
-        if candidate.type_id() != item.type_id() && !(is_text(candidate) && is_text(item)) {
+    for (candidate, index) in list
+        .iter_mut()
+        .zip(0..)
+        .filter(|(_, index)| *index >= start)
+    {
+        meter.count_work(SEARCH_ITEM_WORK)?;
+        if candidate.type_id() != item.type_id()
+            && !(is_text_or_char(candidate) && is_text_or_char(item))
+        {
             continue;
         }
-        meter.read(item, 4)?;
-        let answer = call.call_native_fn_raw("==", true, &mut [candidate, &mut item.clone()])?;
-        if answer.as_bool() == Ok(true) {
-            return Ok(at);
+        meter.count_reads(item, EQUALITY_READS)?;
+        let result = call.call_native_fn_raw("==", true, &mut [candidate, &mut item.clone()])?;
+        if result.as_bool() == Ok(true) {
+            return Ok(index);
         }
     }
     Ok(-1)
 }
 
 /// Returns whether a value can be equal to a text.
-fn is_text(value: &Dynamic) -> bool {
+fn is_text_or_char(value: &Dynamic) -> bool {
     value.is_string() || value.is_char()
 }

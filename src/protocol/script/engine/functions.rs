@@ -10,30 +10,37 @@ use rhai::packages::{
 use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 
 use super::meter::Meter;
-use super::trace::IF;
+use super::trace::REPORT_CONDITION;
 use super::variables::Variables;
 use super::{
-    DEPTH_MAX, IdSource, NESTED_MAX, Outgoing, RhaiResult, SENT_MAX, STEPS_MAX, TimerRequest, Turn,
-    Unmet, bounded, place,
+    CALL_DEPTH_MAX, IdSource, NESTING_MAX, OUTPUTS_MAX, Outgoing, RhaiResult, STEPS_MAX,
+    TimerRequest, Turn, Unmet, bounded, to_place,
 };
 use crate::base::rng::Seed;
 use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
-use crate::protocol::script::ABOUT_NEWS;
-use crate::protocol::script::marked::RAN;
-use crate::protocol::script::messages::no_receiver;
+use crate::protocol::script::PURPOSE_RUMOR_PEERS;
+use crate::protocol::script::line_reports::REPORT_LINE;
+use crate::protocol::script::messages::no_receiver_mistake;
 use crate::protocol::script::values::{map_of, port_of, port_text, to_json, written};
 use crate::protocol::{DrawKey, identity};
 
-/// The work of making an ID or the text of a port, and of a message or a printed line.
+/// The work of making an ID.
 const ID_WORK: u64 = 300;
+/// The work of making the text of a port.
 const PORT_WORK: u64 = 100;
+/// The work of sending a message or printing a line.
 const OUTPUT_WORK: u64 = 1_000;
 /// The work of a random draw.
 const DRAW_WORK: u64 = 20;
 /// The work of turning a value into JSON, in passes through it.
 const JSON_READS: u64 = 10;
+/// The most characters of a printed line.
+const PRINTED_CHARS_MAX: usize = 200;
+
+/// The current call, which the engine's functions share with the [`Program`](super::Program).
+type SharedTurn = Rc<RefCell<Turn>>;
 
 thread_local! {
     /// Rhai's own functions. Making them takes longer than a short run.
@@ -44,39 +51,40 @@ thread_local! {
         BasicMapPackage::new().as_shared_module(),
         MoreStringPackage::new().as_shared_module(),
     ];
-    static NAMES: OnceCell<Rc<BTreeSet<String>>> = const { OnceCell::new() };
+    /// The cached result of [`function_names`].
+    static FUNCTION_NAMES: OnceCell<Rc<BTreeSet<String>>> = const { OnceCell::new() };
 }
 
-/// Returns the names of the functions of an [`engine`].
-pub(super) fn names(engine: &Engine) -> Rc<BTreeSet<String>> {
-    let name = |function: rhai::FuncInfo<'_>| Some(function.metadata.name.to_string());
-    let all = || {
+/// Returns the names of all functions that an engine from [`new_engine`] has.
+pub(super) fn function_names(engine: &Engine) -> Rc<BTreeSet<String>> {
+    let name_of = |function: rhai::FuncInfo<'_>| Some(function.metadata.name.to_string());
+    let collect_names = || {
         Rc::new(
             engine
-                .collect_fn_metadata(None, name, true)
+                .collect_fn_metadata(None, name_of, true)
                 .into_iter()
                 .collect(),
         )
     };
-    NAMES.with(|names| Rc::clone(names.get_or_init(all)))
+    FUNCTION_NAMES.with(|names| Rc::clone(names.get_or_init(collect_names)))
 }
 
-/// Returns whether a list has a text.
-pub(super) fn has_text(list: &Array, text: &ImmutableString) -> bool {
+/// Returns whether a list contains a text.
+pub(super) fn contains_text(list: &Array, text: &ImmutableString) -> bool {
     // Most IDs differ in their first bytes.
-    let start = text.as_bytes().first_chunk::<4>();
-    let is_it = |item: &ImmutableString| {
+    let prefix = text.as_bytes().first_chunk::<4>();
+    let is_equal = |item: &ImmutableString| {
         item.ptr_eq(text)
-            || item.as_bytes().first_chunk() == start && item.as_str() == text.as_str()
+            || item.as_bytes().first_chunk() == prefix && item.as_str() == text.as_str()
     };
     // Copies of a message arrive soon after the first.
     let mut latest_first = list.iter().rev();
-    latest_first.any(|item| item.read_lock().is_some_and(|item| is_it(&item)))
+    latest_first.any(|item| item.read_lock().is_some_and(|item| is_equal(&item)))
 }
 
-/// Returns an engine without access to anything but the current call.
-pub(super) fn engine(
-    turn: &Rc<RefCell<Turn>>,
+/// Returns an engine whose scripts can reach nothing but the current call, `turn`.
+pub(super) fn new_engine(
+    turn: &SharedTurn,
     meter: &Rc<Meter>,
     variables: &Rc<Variables>,
 ) -> Engine {
@@ -87,53 +95,79 @@ pub(super) fn engine(
     engine
         .set_strict_variables(true)
         .set_max_operations(STEPS_MAX)
-        .set_max_call_levels(DEPTH_MAX)
-        .set_max_expr_depths(NESTED_MAX, NESTED_MAX)
+        .set_max_call_levels(CALL_DEPTH_MAX)
+        .set_max_expr_depths(NESTING_MAX, NESTING_MAX)
         .disable_symbol("eval");
-    bounded::register(&mut engine, meter);
-    let counted = Rc::clone(meter);
-    engine.on_progress(move |step| counted.step(step).err().map(|_| Dynamic::UNIT));
-    let shared = || (Rc::clone(turn), Rc::clone(meter));
-    let full = |length: usize, what: &str| -> RhaiResult<()> {
-        if length < SENT_MAX {
-            return Ok(());
-        }
-        Err(format!("more than {SENT_MAX} {what} at once").into())
-    };
+    bounded::register_replacements(&mut engine, meter);
+    let step_meter = Rc::clone(meter);
+    engine.on_progress(move |step| step_meter.count_step(step).err().map(|_| Dynamic::UNIT));
+    register_send(&mut engine, turn.clone(), meter.clone(), variables.clone());
+    register_new_id(&mut engine, turn.clone(), meter.clone());
+    register_random(&mut engine, turn.clone());
+    register_random_peers(&mut engine, turn.clone(), meter.clone());
+    register_peers_for_message(&mut engine, turn.clone(), meter.clone());
+    register_shuffle(&mut engine, turn.clone(), meter.clone());
+    register_now(&mut engine, turn.clone());
+    register_wake(&mut engine, turn.clone(), variables.clone());
+    register_print(&mut engine, turn.clone(), meter.clone());
+    register_contains(&mut engine, meter.clone());
+    register_trace_reports(&mut engine, turn.clone());
+    register_sent(&mut engine, turn.clone(), meter.clone());
+    register_expect(&mut engine, turn.clone(), meter.clone());
+    engine.register_fn("parse_int", |number: i64| number);
+    engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
+    engine.register_fn("parse_int", parse_int);
+    engine.register_fn("sleep", |_: i64| {
+        RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
+    });
+    engine
+}
 
-    let (current, counted) = shared();
-    let captured = Rc::clone(variables);
-    let send = move |call: &NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
-        captured.refuse_closures(&mut message, "a message")?;
-        counted.work(OUTPUT_WORK)?;
+/// Fails if a call that has `count` messages or timers may not add another. `plural_noun` says which.
+fn check_output_count(count: usize, plural_noun: &str) -> RhaiResult<()> {
+    if count < OUTPUTS_MAX {
+        return Ok(());
+    }
+    Err(format!("more than {OUTPUTS_MAX} {plural_noun} at once").into())
+}
+
+/// Registers `send(peer, message)`.
+fn register_send(
+    engine: &mut Engine,
+    turn: SharedTurn,
+    meter: Rc<Meter>,
+    variables: Rc<Variables>,
+) {
+    let send = move |call: NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
+        variables.refuse_closures(&mut message, "a message")?;
+        meter.count_work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
-        counted.copy(&to, 1)?;
-        let sent = &mut current.borrow_mut().sent;
-        full(sent.len(), "messages")?;
+        meter.count_copies(&to, 1)?;
+        let sent = &mut turn.borrow_mut().sent;
+        check_output_count(sent.len(), "messages")?;
         sent.push(Outgoing {
             to,
             message,
-            place: place(call.call_position()),
+            place: to_place(call.call_position()),
         });
         RhaiResult::Ok(())
     };
+    engine.register_fn("send", send.clone());
     // The engine finds a function sooner if the types are exact.
-    let usual = send.clone();
     engine.register_fn(
         "send",
         move |call: NativeCallContext<'_>, to: ImmutableString, message: rhai::Map| {
-            usual(&call, to.into(), message.into())
+            send(call, to.into(), message.into())
         },
     );
-    engine.register_fn(
-        "send",
-        move |call: NativeCallContext<'_>, to: Dynamic, message: Dynamic| send(&call, to, message),
-    );
-    let (current, counted) = shared();
+}
+
+/// Registers `new_id()`. Outside a room, the IDs are those of node 0 with seed 0.
+fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("new_id", move || {
-        counted.work(ID_WORK)?;
-        let mut turn = current.borrow_mut();
-        let IdSource { seed, node, next } = turn.ids.get_or_insert(IdSource {
+        meter.count_work(ID_WORK)?;
+        let mut turn = turn.borrow_mut();
+        let IdSource { seed, node, next } = turn.id_source.get_or_insert(IdSource {
             seed: Seed(0),
             node: NodeId(0),
             next: 0,
@@ -141,170 +175,190 @@ pub(super) fn engine(
         *next += 1;
         RhaiResult::Ok(identity(*seed, *node, *next - 1).to_string())
     });
-    let current = Rc::clone(turn);
+}
+
+/// Registers `random(below)`.
+fn register_random(engine: &mut Engine, turn: SharedTurn) {
     engine.register_fn("random", move |below: i64| {
         let below = u32::try_from(below).unwrap_or_default().max(1);
-        i64::from(current.borrow_mut().draw(below))
+        i64::from(turn.borrow_mut().draw(below))
     });
-    let (current, counted) = shared();
-    engine.register_fn("random_peers", move |count: i64| {
-        current.borrow_mut().pick_peers(count, &counted)
+}
+
+/// Registers `random_peers(count)` and `random_peer()`.
+fn register_random_peers(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+    let random_peers = move |count: i64| turn.borrow_mut().pick_peers(count, &meter);
+    engine.register_fn("random_peers", random_peers.clone());
+    engine.register_fn("random_peer", move || {
+        RhaiResult::Ok(random_peers(1)?.pop().unwrap_or_default())
     });
-    let (current, counted) = shared();
+}
+
+/// Registers `random_peers(count, message)`, which always picks the same peers for the same origin and version.
+fn register_peers_for_message(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
-        let mut turn = current.borrow_mut();
-        // The same message always goes to the same peers.
+        let mut turn = turn.borrow_mut();
         let port = message.get("port").and_then(port_of).unwrap_or_default();
         let version = message
             .get("version")
             .and_then(|version| version.as_int().ok());
         turn.peers_key = turn.next_key.map(|_| DrawKey {
-            what: ABOUT_NEWS,
+            what: PURPOSE_RUMOR_PEERS,
             whose: port.into(),
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
             draw: 0,
         });
-        turn.pick_peers(count, &counted)
+        turn.pick_peers(count, &meter)
     });
-    let (current, counted) = shared();
-    engine.register_fn("random_peer", move || {
-        let mut chosen = current.borrow_mut().pick_peers(1, &counted)?;
-        RhaiResult::Ok(chosen.pop().unwrap_or_default())
-    });
-    let current = Rc::clone(turn);
-    engine.register_fn("now", move || {
-        let mut turn = current.borrow_mut();
-        turn.has_read_clock = true;
-        i64::try_from(turn.now.as_micros() / 1_000).unwrap_or(i64::MAX)
-    });
-    let (current, captured) = (Rc::clone(turn), Rc::clone(variables));
-    let wake = move |call: &NativeCallContext<'_>, after_ms: i64, mut what: Dynamic| {
-        let after = u64::try_from(after_ms)
-            .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
-        captured.refuse_closures(&mut what, "a timer")?;
-        let timers = &mut current.borrow_mut().timers;
-        full(timers.len(), "timers")?;
-        let after = Span::from_micros(after.max(1).saturating_mul(1_000));
-        timers.push(TimerRequest {
-            after,
-            value: what,
-            place: place(call.call_position()),
-        });
-        RhaiResult::Ok(())
-    };
-    let plain = wake.clone();
-    engine.register_fn("wake", move |call: NativeCallContext<'_>, after_ms: i64| {
-        plain(&call, after_ms, Dynamic::UNIT)
-    });
-    engine.register_fn(
-        "wake",
-        move |call: NativeCallContext<'_>, after_ms: i64, what: Dynamic| {
-            wake(&call, after_ms, what)
-        },
-    );
-    let (current, counted) = shared();
+}
+
+/// Registers `shuffle(list)`, which shuffles the list in place and returns a copy.
+fn register_shuffle(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("shuffle", move |list: &mut Array| {
-        counted.work(DRAW_WORK * list.len() as u64)?;
-        let mut turn = current.borrow_mut();
+        meter.count_work(DRAW_WORK * list.len() as u64)?;
+        let mut turn = turn.borrow_mut();
         for last in (1..list.len()).rev() {
-            let back = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
-            list.swap(last, last - back as usize);
+            let distance = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
+            list.swap(last, last - distance as usize);
         }
         RhaiResult::Ok(list.clone())
     });
-    engine.register_fn("parse_int", |number: i64| number);
-    engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
-    engine.register_fn("parse_int", parse_int);
-    engine.register_fn("sleep", |_: i64| {
-        RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
+}
+
+/// Registers `now()`, the simulated time in milliseconds.
+fn register_now(engine: &mut Engine, turn: SharedTurn) {
+    engine.register_fn("now", move || {
+        let mut turn = turn.borrow_mut();
+        turn.has_read_clock = true;
+        i64::try_from(turn.now.as_micros() / 1_000).unwrap_or(i64::MAX)
     });
-    let (current, counted) = shared();
+}
+
+/// Registers `wake(after_ms)` and `wake(after_ms, value)`.
+fn register_wake(engine: &mut Engine, turn: SharedTurn, variables: Rc<Variables>) {
+    let wake = move |call: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
+        let after_ms = u64::try_from(after_ms)
+            .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
+        variables.refuse_closures(&mut value, "a timer")?;
+        let timers = &mut turn.borrow_mut().timers;
+        check_output_count(timers.len(), "timers")?;
+        let after = Span::from_micros(after_ms.max(1).saturating_mul(1_000));
+        timers.push(TimerRequest {
+            after,
+            value,
+            place: to_place(call.call_position()),
+        });
+        RhaiResult::Ok(())
+    };
+    engine.register_fn("wake", wake.clone());
+    engine.register_fn("wake", move |call: NativeCallContext<'_>, after_ms: i64| {
+        wake(call, after_ms, Dynamic::UNIT)
+    });
+}
+
+/// Makes `print` add its text to the call's printed lines.
+fn register_print(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.on_print(move |text| {
-        let printed = &mut current.borrow_mut().printed;
-        if counted.work(OUTPUT_WORK).is_ok() && printed.len() < SENT_MAX {
-            printed.push(text.chars().take(200).collect());
+        let printed = &mut turn.borrow_mut().printed;
+        if meter.count_work(OUTPUT_WORK).is_ok() && printed.len() < OUTPUTS_MAX {
+            printed.push(text.chars().take(PRINTED_CHARS_MAX).collect());
         }
     });
-    // `in` for lists. Rhai's own looks up the comparison for each item, and nodes search long lists of IDs for every message.
-    let counted = Rc::clone(meter);
+}
+
+/// Registers `in` for lists. Rhai's own looks up the comparison for each item, and nodes search long lists of IDs for every message.
+fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
+    let text_meter = Rc::clone(&meter);
     engine.register_fn(
         "contains",
         move |list: &mut Array, text: ImmutableString| {
-            counted
-                .search(list, text.len())
-                .map(|()| has_text(list, &text))
+            text_meter
+                .count_search(list, text.len())
+                .map(|()| contains_text(list, &text))
         },
     );
-    let counted = Rc::clone(meter);
     engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
-        counted.search(list, 0)?;
+        meter.count_search(list, 0)?;
         let value = to_json(&value);
         for item in list.iter().filter(|item| !item.is_string()) {
-            counted.read(item, JSON_READS)?;
+            meter.count_reads(item, JSON_READS)?;
             if to_json(item) == value {
                 return Ok(true);
             }
         }
         RhaiResult::Ok(false)
     });
-    let current = Rc::clone(turn);
-    engine.register_fn(RAN, move |line: i64| {
+}
+
+/// Registers the functions with which the [traced](super::trace) copy of a script reports its lines and conditions.
+fn register_trace_reports(engine: &mut Engine, turn: SharedTurn) {
+    let line_turn = Rc::clone(&turn);
+    engine.register_fn(REPORT_LINE, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
-        current.borrow_mut().lines.insert(line);
+        line_turn.borrow_mut().lines.insert(line);
     });
-    let current = Rc::clone(turn);
-    engine.register_fn(IF, move |nth: i64, line: i64, is_true: bool| {
-        current.borrow_mut().decide(nth, line, is_true)
-    });
-    // For the checks of exercises.
-    let (current, counted) = shared();
+    engine.register_fn(
+        REPORT_CONDITION,
+        move |number: i64, line: i64, is_true: bool| {
+            turn.borrow_mut().note_condition(number, line, is_true)
+        },
+    );
+}
+
+/// Registers `sent()`, with which the check of an exercise takes the messages that were sent so far.
+fn register_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("sent", move || {
-        let sent = std::mem::take(&mut current.borrow_mut().sent);
+        let sent = std::mem::take(&mut turn.borrow_mut().sent);
         // A room refuses such a message. Here it is the likely cause if the check fails.
-        let mut warnings = counted.warnings.borrow_mut();
+        let mut warnings = meter.warnings.borrow_mut();
         for outgoing in sent.iter().filter(|outgoing| outgoing.to.is_map()) {
-            if warnings.iter().all(|known| known.place != outgoing.place) {
-                warnings.push(no_receiver(outgoing));
+            if warnings
+                .iter()
+                .all(|warning| warning.place != outgoing.place)
+            {
+                warnings.push(no_receiver_mistake(outgoing));
             }
         }
-        let entry = |Outgoing { to, message, .. }| {
+        let to_map = |Outgoing { to, message, .. }| {
             map_of([("to", to.to_string().into()), ("message", message)])
         };
-        sent.into_iter().map(entry).collect::<Array>()
+        sent.into_iter().map(to_map).collect::<Array>()
     });
-    let (current, counted) = shared();
+}
+
+/// Registers `expect(actual, expected, hint)`, which ends the check of an exercise if the values differ.
+fn register_expect(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn(
         "expect",
-        move |is: Dynamic, wanted: Dynamic, hint: ImmutableString| {
-            counted.read(&is, JSON_READS)?;
-            counted.read(&wanted, JSON_READS)?;
-            let values = [is, wanted].map(|value| written(&value));
-            if values[0] == values[1] {
+        move |actual: Dynamic, expected: Dynamic, hint: ImmutableString| {
+            meter.count_reads(&actual, JSON_READS)?;
+            meter.count_reads(&expected, JSON_READS)?;
+            let (actual, expected) = (written(&actual), written(&expected));
+            if actual == expected {
                 return RhaiResult::Ok(());
             }
-            current.borrow_mut().unmet = Some(Unmet {
-                values,
+            turn.borrow_mut().unmet = Some(Unmet {
+                values: [actual, expected],
                 hint: hint.to_string(),
             });
-            // Ends the check.
             Err("not as expected".into())
         },
     );
-    engine
 }
 
+/// Parses a whole number in a base from 2 to 36.
 fn parse_int(text: &str, radix: i64) -> RhaiResult<i64> {
     let radix = u32::try_from(radix)
         .ok()
         .filter(|radix| (2..=36).contains(radix));
     let radix = radix.ok_or("the base of a number is from 2 to 36")?;
-    let wrong = |_| format!("the text {} is no whole number", quoted(text)).into();
-    i64::from_str_radix(text.trim(), radix).map_err(wrong)
+    let not_a_number = |_| format!("the text {} is no whole number", quoted(text)).into();
+    i64::from_str_radix(text.trim(), radix).map_err(not_a_number)
 }
 
 impl Turn {
-    /// Returns the key for `count` more draws.
-    fn key(&mut self, count: u32) -> Option<DrawKey> {
+    /// Reserves `count` draws, and returns the key of the first; `None` outside a room.
+    fn reserve_draws(&mut self, count: u32) -> Option<DrawKey> {
         let key = self.next_key.as_mut()?;
         key.draw += count;
         Some(DrawKey {
@@ -313,17 +367,18 @@ impl Turn {
         })
     }
 
+    /// Returns a random number below a bound; 0 outside a room.
     fn draw(&mut self, below: u32) -> u32 {
-        let drawn = self.key(1).zip(self.draws);
-        drawn.map_or(0, |(key, draws)| draws.draw(key, below))
+        let key_and_draws = self.reserve_draws(1).zip(self.draws);
+        key_and_draws.map_or(0, |(key, draws)| draws.draw(key, below))
     }
 
-    /// Returns the ports of so many peers, picked at random.
+    /// Returns the ports of `count` peers, picked at random.
     fn pick_peers(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
         let count = u32::try_from(count).unwrap_or_default();
         let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
-        meter.work(u64::from(count) * PORT_WORK)?;
-        let key = self.peers_key.take().or_else(|| self.key(count));
+        meter.count_work(u64::from(count) * PORT_WORK)?;
+        let key = self.peers_key.take().or_else(|| self.reserve_draws(count));
         let chosen = match key.zip(self.draws) {
             Some((key, draws)) => draws.some_others(&self.pool, count, key),
             // Outside a room, so that checks have known results.

@@ -8,30 +8,64 @@ use std::rc::Rc;
 
 use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
 
-use super::{ITEMS_MAX, Mistake, RhaiResult, STEP_WORK, TEXT_MAX, place};
+use super::{LIST_ITEMS_MAX, Mistake, RhaiResult, STEP_WORK, TEXT_BYTES_MAX, to_place};
 use crate::base::english::grouped;
 use crate::protocol::script::books::BooksChange;
 
 /// The most work of one call.
 pub(super) const WORK_MAX: u64 = 200_000_000;
 /// The most bytes that one call copies. It cannot occupy more than that.
-const COPIED_MAX: u64 = 128_000_000;
+const COPIED_BYTES_MAX: u64 = 128_000_000;
 /// The most bytes of one value.
-const VALUE_MAX: u64 = 8_000_000;
+const VALUE_BYTES_MAX: u64 = 8_000_000;
 /// How deep lists, maps and curried arguments may be nested. Each level takes a piece of the stack to copy, compare, print or drop.
 const LEVELS_MAX: u64 = 100;
 /// The most nesting of statements and expressions in all functions that have not returned. The page has a stack of 1 MB.
-const STACK_MAX: u64 = 640;
+const STACK_LEVELS_MAX: u64 = 640;
 /// The work of calling a function from one of Rhai's own, as `map` or `to_string` do for each item.
 const CALLBACK_WORK: u64 = 400;
 /// The length from which the work on a text in a list or map grows with it.
-const LONG_TEXT: u64 = 1_000;
+const LONG_TEXT_BYTES: u64 = 1_000;
 /// The most bytes that a step adds to a value without a probe, by a small constant.
 const STEP_BYTES: u64 = 100;
 /// The most bytes that one of Rhai's functions makes of each byte of a text, as `split("")` does.
-const TEXT_GROWTH: u64 = 64;
+const TEXT_GROWTH_FACTOR: u64 = 64;
 /// The number of items that a list moves for a unit of work.
-const MOVED_PER_WORK: u64 = 32;
+const MOVED_ITEMS_PER_WORK: u64 = 32;
+/// The number of bytes that are allocated for a unit of work.
+const ALLOCATED_BYTES_PER_WORK: u64 = 8;
+/// The number of bytes of a text that a search compares for a unit of work.
+const SEARCHED_BYTES_PER_WORK: u64 = 64;
+/// The work of looking at an item in a search.
+pub(super) const SEARCH_ITEM_WORK: u64 = 4;
+
+/// The bytes of an item of a list, without what it points to.
+pub(super) const ITEM_BYTES: u64 = 16;
+/// The most bytes of a character.
+pub(super) const CHAR_BYTES: u64 = 4;
+/// The bytes of an empty text.
+const TEXT_BYTES: u64 = 32;
+/// The bytes of an empty list or blob.
+const LIST_BYTES: u64 = 48;
+/// The bytes of an empty map. Its smallest tree has room for eleven entries.
+const MAP_BYTES: u64 = 480;
+/// The bytes that each entry adds to a map.
+const ENTRY_BYTES: u64 = 32;
+/// The bytes of a function pointer without its name and its curried arguments.
+const POINTER_BYTES: u64 = 96;
+
+/// The work of reading an empty list.
+const LIST_WORK: u64 = 10;
+/// The work that each item adds to that.
+const ITEM_WORK: u64 = 4;
+/// The work of reading an empty map.
+const MAP_WORK: u64 = 20;
+/// The work that each entry adds to that.
+const ENTRY_WORK: u64 = 10;
+/// The work of reading a function pointer without its curried arguments.
+const POINTER_WORK: u64 = 20;
+/// The work of reading a byte of a text.
+const TEXT_BYTE_WORK: u64 = 2;
 
 /// A limit of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +80,7 @@ pub(super) enum Limit {
 }
 
 impl Limit {
+    /// Returns the error message for a call that exceeds it.
     fn sentence(self) -> String {
         match self {
             Self::Work => format!(
@@ -54,25 +89,25 @@ impl Limit {
             ),
             Self::Copied => format!(
                 "one call copies more than {} MB of lists, maps and texts; use fewer or shorter ones",
-                COPIED_MAX / 1_000_000
+                COPIED_BYTES_MAX / 1_000_000
             ),
             Self::Value => format!(
                 "a value is larger than {} MB; does it contain copies of itself?",
-                VALUE_MAX / 1_000_000
+                VALUE_BYTES_MAX / 1_000_000
             ),
             Self::Text => format!(
                 "a text is longer than {} kB; use shorter ones",
-                TEXT_MAX / 1_000
+                TEXT_BYTES_MAX / 1_000
             ),
             Self::List => format!(
                 "a list has more than {} items; forget old ones",
-                grouped(ITEMS_MAX as u64)
+                grouped(LIST_ITEMS_MAX as u64)
             ),
             Self::Levels => format!(
                 "a value is nested more than {LEVELS_MAX} deep; does it contain copies of itself?"
             ),
             Self::Stack => format!(
-                "calls, blocks and brackets are nested more than {STACK_MAX} deep; does a function call itself without end?"
+                "calls, blocks and brackets are nested more than {STACK_LEVELS_MAX} deep; does a function call itself without end?"
             ),
         }
     }
@@ -83,9 +118,11 @@ impl Limit {
 pub(super) struct Size {
     pub(super) bytes: u64,
     work: u64,
+    /// The depth of its nesting.
     levels: u64,
-    /// The length of its longest text, and that of its longest list.
+    /// The bytes of its longest text.
     longest_text: usize,
+    /// The items of its longest list.
     longest_list: usize,
     /// The most bytes that a call of a function pointer in it makes, if no probe would see that.
     callback_bytes: u64,
@@ -95,9 +132,10 @@ pub(super) struct Size {
 pub(super) struct Usage {
     pub(super) work: u64,
     /// The most bytes by which it can have made `this` grow.
-    pub(super) growth: u64,
+    pub(super) growth_bytes: u64,
     /// The limit that it has exceeded.
     pub(super) exceeded: Option<Mistake>,
+    /// The position at which it has ended.
     pub(super) end: Position,
     pub(super) books_change: Option<BooksChange>,
     /// The warnings, one for each place.
@@ -108,16 +146,20 @@ pub(super) struct Usage {
 #[derive(Debug, Default)]
 pub(super) struct Meter {
     work: Cell<u64>,
-    copied: Cell<u64>,
-    stack: Cell<u64>,
-    /// The number of steps, and Rhai's number of the latest.
+    /// The bytes that were copied or allocated.
+    copied_bytes: Cell<u64>,
+    /// The levels of nesting in all functions that have not returned.
+    stack_levels: Cell<u64>,
+    /// The number of steps.
     steps: Cell<u64>,
+    /// Rhai's number of the latest step.
     latest_step: Cell<u64>,
     /// The most bytes and work that a callback can take without a probe, with the values seen so far.
     callback_bytes: Cell<u64>,
     callback_work: Cell<u64>,
     /// The latest known position in the script.
     pub(super) position: Cell<Position>,
+    /// The first limit that the call has exceeded, and where.
     exceeded: Cell<Option<(Limit, Position)>>,
     /// The position at which Rhai has stopped the call at a limit of its own. Its error forgets that.
     pub(super) stopped_at: Cell<Option<Position>>,
@@ -125,23 +167,24 @@ pub(super) struct Meter {
     /// The warnings, one for each place.
     pub(super) warnings: RefCell<Vec<Mistake>>,
     /// The names of the engine's functions.
-    pub(super) built_in: OnceCell<Rc<BTreeSet<String>>>,
+    pub(super) built_in_functions: OnceCell<Rc<BTreeSet<String>>>,
 }
 
 impl Meter {
-    /// Ends a call.
+    /// Ends a call: returns what it has used, and resets the counters.
     pub(super) fn finish(&self) -> Usage {
         self.latest_step.take();
         self.callback_bytes.take();
         self.callback_work.take();
-        let mistake = |(limit, at): (Limit, _)| Mistake::new(place(at), &limit.sentence());
+        let to_mistake =
+            |(limit, position): (Limit, _)| Mistake::new(to_place(position), &limit.sentence());
         Usage {
             work: self.work.take().min(WORK_MAX),
-            growth: self
-                .copied
+            growth_bytes: self
+                .copied_bytes
                 .take()
                 .saturating_add(STEP_BYTES * self.steps.take()),
-            exceeded: self.exceeded.take().map(mistake),
+            exceeded: self.exceeded.take().map(to_mistake),
             end: self.stopped_at.take().unwrap_or(self.position.take()),
             books_change: self.books_change.take(),
             warnings: self.warnings.take(),
@@ -149,15 +192,15 @@ impl Meter {
     }
 
     pub(super) fn is_built_in(&self, function: &str) -> bool {
-        self.built_in
+        self.built_in_functions
             .get()
             .is_some_and(|names| names.contains(function))
     }
 
-    /// Notes that the row of `this.books` with that key may change now; any row without a key.
+    /// Notes that the row of `this.books` with that key may change now, or any row if the key is `None`.
     pub(super) fn note_books_write(&self, key: Option<ImmutableString>) {
-        let change = BooksChange::of(place(self.position.get()), key);
-        change.add_to(&mut self.books_change.borrow_mut());
+        let change = BooksChange::new(to_place(self.position.get()), key);
+        change.merge_into(&mut self.books_change.borrow_mut());
     }
 
     /// Fails if a limit is exceeded, now or earlier in the call.
@@ -166,113 +209,120 @@ impl Meter {
         if is_within && self.exceeded.get().is_none() {
             Ok(())
         } else {
-            Err(self.exceed(limit))
+            Err(self.note_exceeded(limit))
         }
     }
 
+    /// Notes an exceeded limit, unless one is noted already, and returns the error that ends the call.
     #[cold]
-    fn exceed(&self, limit: Limit) -> Box<EvalAltResult> {
-        let (limit, at) = self.exceeded.get().unwrap_or((limit, self.position.get()));
-        self.exceeded.set(Some((limit, at)));
-        EvalAltResult::ErrorTerminated(Dynamic::UNIT, at).into()
+    fn note_exceeded(&self, limit: Limit) -> Box<EvalAltResult> {
+        let (limit, position) = self.exceeded.get().unwrap_or((limit, self.position.get()));
+        self.exceeded.set(Some((limit, position)));
+        EvalAltResult::ErrorTerminated(Dynamic::UNIT, position).into()
     }
 
-    pub(super) fn work(&self, work: u64) -> RhaiResult<()> {
+    /// Adds work, and fails if the call has done too much.
+    pub(super) fn count_work(&self, work: u64) -> RhaiResult<()> {
         self.work.set(self.work.get().saturating_add(work));
         self.check(Limit::Work, self.work.get() <= WORK_MAX)
     }
 
     /// Counts the step with that number. Rhai forgets the steps of a callback, so that the numbers begin again for the next.
-    pub(super) fn step(&self, number: u64) -> RhaiResult<()> {
+    pub(super) fn count_step(&self, number: u64) -> RhaiResult<()> {
         self.steps.set(self.steps.get() + 1);
         if number <= self.latest_step.replace(number) {
-            self.allocate(self.callback_bytes.get())?;
-            self.work(CALLBACK_WORK + self.callback_work.get())?;
+            self.count_allocation(self.callback_bytes.get())?;
+            self.count_work(CALLBACK_WORK + self.callback_work.get())?;
         }
-        self.work(STEP_WORK)
+        self.count_work(STEP_WORK)
     }
 
-    /// Notes that steps were taken back.
+    /// Notes that a probe has lowered Rhai's count of steps to `number`, so that the next step is not taken for a callback.
     pub(super) fn rewind_to(&self, number: u64) {
         self.latest_step.set(number);
     }
 
-    /// Counts reading a value, so many times.
-    pub(super) fn read(&self, value: &Dynamic, times: u64) -> RhaiResult<Size> {
-        let size = self.size(value);
+    /// Counts `times` passes through a value, and returns its size. Fails if the value is too large.
+    pub(super) fn count_reads(&self, value: &Dynamic, times: u64) -> RhaiResult<Size> {
+        let size = self.size_of(value);
         self.check(Limit::Levels, size.levels <= LEVELS_MAX)?;
-        self.check(Limit::Value, size.bytes <= VALUE_MAX)?;
-        self.check(Limit::Text, size.longest_text <= TEXT_MAX)?;
-        self.check(Limit::List, size.longest_list <= ITEMS_MAX)?;
-        self.work(size.work.saturating_mul(times))?;
+        self.check(Limit::Value, size.bytes <= VALUE_BYTES_MAX)?;
+        self.check(Limit::Text, size.longest_text <= TEXT_BYTES_MAX)?;
+        self.check(Limit::List, size.longest_list <= LIST_ITEMS_MAX)?;
+        self.count_work(size.work.saturating_mul(times))?;
         self.callback_bytes
             .set(self.callback_bytes.get().max(size.callback_bytes));
         // `drain` and `retain` move the rest of the list for each item that they remove.
         self.callback_work.set(
             self.callback_work
                 .get()
-                .max(size.longest_list as u64 / MOVED_PER_WORK),
+                .max(size.longest_list as u64 / MOVED_ITEMS_PER_WORK),
         );
         Ok(size)
     }
 
     /// Counts finding or changing a part of a value, which takes time only in a text.
-    pub(super) fn look_up(&self, value: &Dynamic) -> RhaiResult<()> {
+    pub(super) fn count_lookup(&self, value: &Dynamic) -> RhaiResult<()> {
         if value.is_string() {
-            self.copy(value, 1)
+            self.count_copies(value, 1)
         } else {
             Ok(())
         }
     }
 
     /// Counts a method that does not look inside the items of a list or a map.
-    pub(super) fn call_shallow(&self, value: &Dynamic, method: &str) -> RhaiResult<()> {
+    pub(super) fn count_shallow_method(&self, value: &Dynamic, method: &str) -> RhaiResult<()> {
         if let Some(list) = value.read_lock::<Array>() {
-            self.check(Limit::List, list.len() <= ITEMS_MAX)?;
-            return self.work(list.len() as u64);
+            self.check(Limit::List, list.len() <= LIST_ITEMS_MAX)?;
+            return self.count_work(list.len() as u64);
         }
         // A field with the name of the method is called in its place, and can have curried arguments.
         match value.read_lock::<Map>() {
-            Some(map) => map.get(method).map_or(Ok(()), |field| self.copy(field, 1)),
-            None => self.read(value, 1).map(drop),
+            Some(map) => map
+                .get(method)
+                .map_or(Ok(()), |field| self.count_copies(field, 1)),
+            None => self.count_reads(value, 1).map(drop),
         }
     }
 
     /// Counts a search through a list for a number, or for a text of that length.
-    pub(super) fn search(&self, list: &Array, text_length: usize) -> RhaiResult<()> {
-        self.work(list.len() as u64 * (4 + text_length as u64 / 64))
+    pub(super) fn count_search(&self, list: &Array, text_length: usize) -> RhaiResult<()> {
+        self.count_work(
+            list.len() as u64 * (SEARCH_ITEM_WORK + text_length as u64 / SEARCHED_BYTES_PER_WORK),
+        )
     }
 
-    /// Counts so many copies of a value.
-    pub(super) fn copy(&self, value: &Dynamic, times: u64) -> RhaiResult<()> {
-        let size = self.read(value, times)?;
-        self.allocate(size.bytes.saturating_mul(times))
+    /// Counts `times` copies of a value.
+    pub(super) fn count_copies(&self, value: &Dynamic, times: u64) -> RhaiResult<()> {
+        let size = self.count_reads(value, times)?;
+        self.count_allocation(size.bytes.saturating_mul(times))
     }
 
     /// Counts new data.
-    pub(super) fn allocate(&self, bytes: u64) -> RhaiResult<()> {
-        self.copied.set(self.copied.get().saturating_add(bytes));
-        self.check(Limit::Copied, self.copied.get() <= COPIED_MAX)?;
-        self.work(bytes / 8)
+    pub(super) fn count_allocation(&self, bytes: u64) -> RhaiResult<()> {
+        self.copied_bytes
+            .set(self.copied_bytes.get().saturating_add(bytes));
+        self.check(Limit::Copied, self.copied_bytes.get() <= COPIED_BYTES_MAX)?;
+        self.count_work(bytes / ALLOCATED_BYTES_PER_WORK)
     }
 
-    /// Runs the body of a function that is nested so deep.
-    pub(super) fn nested<T>(
+    /// Runs the body of a function that takes `depth` levels of the stack. Fails if they are not left.
+    pub(super) fn run_nested<T>(
         &self,
         depth: u64,
         run: impl FnOnce() -> RhaiResult<T>,
     ) -> RhaiResult<T> {
-        let outer = self.stack.get();
-        self.check(Limit::Stack, outer + depth <= STACK_MAX)?;
-        self.stack.set(outer + depth);
-        let done = run();
-        self.stack.set(outer);
-        done
+        let outer_depth = self.stack_levels.get();
+        self.check(Limit::Stack, outer_depth + depth <= STACK_LEVELS_MAX)?;
+        self.stack_levels.set(outer_depth + depth);
+        let result = run();
+        self.stack_levels.set(outer_depth);
+        result
     }
 
     /// Returns the bytes of a value outside a call, or the sentence for one that is nested too deep.
     pub(super) fn bytes_of(&self, value: &Dynamic) -> Result<u64, String> {
-        let Size { bytes, levels, .. } = self.size(value);
+        let Size { bytes, levels, .. } = self.size_of(value);
         let is_within = levels <= LEVELS_MAX;
         is_within
             .then_some(bytes)
@@ -280,84 +330,85 @@ impl Meter {
     }
 
     /// Returns the size of a value, which includes keys, curried arguments and streams of characters.
-    pub(super) fn size(&self, value: &Dynamic) -> Size {
+    pub(super) fn size_of(&self, value: &Dynamic) -> Size {
         let mut size = Size::default();
-        self.add(value, 0, &mut size);
+        self.add_size(value, 0, &mut size);
         size
     }
 
-    /// Adds the size of a value that is nested so deep.
-    fn add(&self, value: &Dynamic, level: u64, size: &mut Size) {
+    /// Adds the size of a value at that level of nesting to `size`.
+    fn add_size(&self, value: &Dynamic, level: u64, size: &mut Size) {
         // Printing and comparing go through a value again at each level.
-        let rate = 1 + level.saturating_sub(2);
+        let passes = 1 + level.saturating_sub(2);
         size.levels = size.levels.max(level);
         if value.is_int() || level > LEVELS_MAX {
             return;
         }
         // Unlike `as_array_ref` and its like, `read_lock` does not look up the name of another type.
         if let Some(text) = value.read_lock::<ImmutableString>() {
-            size.add_text(&text, level == 0, rate);
+            size.add_text(&text, level, passes);
         } else if let Some(list) = value.read_lock::<Array>() {
-            size.bytes += 48 + 16 * list.len() as u64;
-            size.work += rate * (10 + 4 * list.len() as u64);
+            size.bytes += LIST_BYTES + ITEM_BYTES * list.len() as u64;
+            size.work += passes * (LIST_WORK + ITEM_WORK * list.len() as u64);
             size.longest_list = size.longest_list.max(list.len());
             if !list.is_empty() {
                 size.levels = size.levels.max(level + 1);
             }
-            let rate = 1 + level.saturating_sub(1);
+            let passes = 1 + level.saturating_sub(1);
             for item in list.iter() {
                 // Most long lists are of IDs.
                 match item.read_lock::<ImmutableString>() {
-                    Some(text) => size.add_text(&text, false, rate),
-                    None => self.add(item, level + 1, size),
+                    Some(text) => size.add_text(&text, level + 1, passes),
+                    None => self.add_size(item, level + 1, size),
                 }
             }
         } else if let Some(map) = value.read_lock::<Map>() {
-            // The smallest tree has room for eleven entries.
-            size.bytes += 480 + 32 * map.len() as u64;
-            size.work += rate * (20 + 10 * map.len() as u64);
+            size.bytes += MAP_BYTES + ENTRY_BYTES * map.len() as u64;
+            size.work += passes * (MAP_WORK + ENTRY_WORK * map.len() as u64);
             for (key, item) in map.iter() {
-                size.add_text(key, false, rate);
-                self.add(item, level + 1, size);
+                size.add_text(key, level + 1, passes);
+                self.add_size(item, level + 1, size);
             }
         } else if let Some(pointer) = value.read_lock::<FnPtr>() {
-            self.add_pointer(&pointer, level, size);
+            self.add_pointer_size(&pointer, level, size);
         } else if let Some(bytes) = value.read_lock::<Blob>() {
-            size.bytes += 48 + bytes.len() as u64;
+            size.bytes += LIST_BYTES + bytes.len() as u64;
             size.work += bytes.len() as u64;
             size.longest_text = size.longest_text.max(bytes.len());
         } else if value.is_variant() && value.type_name().ends_with("CharsStream") {
             // Its length cannot be read.
-            size.bytes += 4 * TEXT_MAX as u64;
+            size.bytes += CHAR_BYTES * TEXT_BYTES_MAX as u64;
         }
     }
 
-    fn add_pointer(&self, pointer: &FnPtr, level: u64, size: &mut Size) {
+    /// Adds the size of a function pointer and its curried arguments to `size`.
+    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut Size) {
         let mut curried = Size::default();
         for item in pointer.iter_curry() {
-            curried.bytes += 16;
-            self.add(item, level + 1, &mut curried);
+            curried.bytes += ITEM_BYTES;
+            self.add_size(item, level + 1, &mut curried);
         }
         // `map` and its like copy the arguments for each item. Only a function of the script counts them itself.
         if self.is_built_in(pointer.fn_name()) {
-            let made = curried.bytes + TEXT_GROWTH * curried.longest_text as u64;
-            size.callback_bytes = size.callback_bytes.max(made);
+            let result_bytes = curried.bytes + TEXT_GROWTH_FACTOR * curried.longest_text as u64;
+            size.callback_bytes = size.callback_bytes.max(result_bytes);
         }
         size.callback_bytes = size.callback_bytes.max(curried.callback_bytes);
-        size.bytes += 96 + pointer.fn_name().len() as u64 + curried.bytes;
-        size.work += 20 + curried.work;
+        size.bytes += POINTER_BYTES + pointer.fn_name().len() as u64 + curried.bytes;
+        size.work += POINTER_WORK + curried.work;
         size.levels = size.levels.max(curried.levels);
     }
 }
 
 impl Size {
-    fn add_text(&mut self, text: &str, is_whole_value: bool, rate: u64) {
+    /// Adds a text at that level of nesting, which is read `passes` times. Reading a short one inside a list or a map is included in that.
+    fn add_text(&mut self, text: &str, level: u64, passes: u64) {
         let length = text.len() as u64;
-        self.bytes += 32 + length;
+        self.bytes += TEXT_BYTES + length;
         self.longest_text = self.longest_text.max(text.len());
-        if is_whole_value || length > LONG_TEXT {
-            self.work += 2 * length;
+        if level == 0 || length > LONG_TEXT_BYTES {
+            self.work += TEXT_BYTE_WORK * length;
         }
-        self.work += (rate - 1) * length / 2;
+        self.work += (passes - 1) * length / 2;
     }
 }

@@ -1,33 +1,34 @@
-//! Sentences for Rhai's errors. Each begins with an English word, so that code keeps its case where it gets a capital letter.
+//! Turns Rhai's errors into plain sentences. Each begins with an English word, because the page capitalises the first letter, which would
+//! change code.
 
 use std::collections::BTreeSet;
 
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::tokens::Tokens;
-use super::warnings::{EMPTY_MAP, Missing, nearest};
-use super::{CLOSURE, DEPTH_MAX, Mistake, STEPS_MAX, habits, place};
+use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, nearest};
+use super::{CALL_DEPTH_MAX, CLOSURE_PREFIX, Mistake, STEPS_MAX, foreign_idioms, to_place};
 use crate::base::text::printable;
 use crate::message::Place;
-use crate::protocol::script::memory::GIVEN_FIELDS;
+use crate::protocol::script::memory::BUILT_IN_FIELDS;
 
 /// The most characters of a mistake. A script can throw a text of any length.
-const SENTENCE_CHARS: usize = 300;
-/// Names of types in the engine's messages, and ours.
-const TYPES: [(&str, &str); 8] = [
+const SENTENCE_CHARS_MAX: usize = 300;
+/// Rhai's name for each type, and the words for it in our sentences.
+const TYPE_WORDS: [(&str, &str); 8] = [
     ("()", "nothing"),
     ("i64", "a number"),
     ("string", "a text"),
-    (TEXT, "a text"),
+    (TEXT_TYPE, "a text"),
     ("map", "a map"),
     ("array", "a list"),
     ("bool", "true or false"),
     ("Fn", "a function"),
 ];
-/// The type of a text in the signature of a function.
-const TEXT: &str = "&str | ImmutableString | String";
-/// The functions of a node, as they are called.
-const USES: [&str; 8] = [
+/// Rhai's name for the type of a text in the signature of a function.
+const TEXT_TYPE: &str = "&str | ImmutableString | String";
+/// An example of a call for each function of a node.
+const CALL_EXAMPLES: [&str; 8] = [
     "send(peer, m)",
     "wake(500, \"ping\")",
     "random(6)",
@@ -38,16 +39,22 @@ const USES: [&str; 8] = [
     "shuffle(list)",
 ];
 
+/// Returns the words for one of Rhai's types, or its name if it has none.
 fn type_in_words(name: &str) -> &str {
-    let known = TYPES.iter().find(|(theirs, _)| *theirs == name.trim());
-    known.map_or(name, |(_, ours)| ours)
+    let entry = TYPE_WORDS
+        .iter()
+        .find(|(rhai_name, _)| *rhai_name == name.trim());
+    entry.map_or(name, |(_, words)| words)
 }
 
 impl Mistake {
     /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything.
     pub(in crate::protocol::script) fn new(place: Place, sentence: &str) -> Self {
-        let short: String = sentence.chars().take(SENTENCE_CHARS).collect();
-        let sentence = printable(&short).trim().trim_end_matches('.').to_owned();
+        let shortened: String = sentence.chars().take(SENTENCE_CHARS_MAX).collect();
+        let sentence = printable(&shortened)
+            .trim()
+            .trim_end_matches('.')
+            .to_owned();
         let sentence = if sentence.is_empty() {
             "the script stopped with throw".to_owned()
         } else {
@@ -57,80 +64,96 @@ impl Mistake {
     }
 }
 
-/// The surroundings of an error in a script.
-struct Scene<'a> {
+/// The place of an error among the tokens of a script.
+struct ErrorSite<'a> {
     tokens: &'a Tokens<'a>,
     place: Place,
     /// The index of the token there.
     token_index: usize,
 }
 
-/// Returns the mistake for an error of a call. `latest` is its place if the error has none, and `warnings` are those of the call.
+/// A call or an operator for which Rhai has found no function.
+struct UnresolvedCall<'a> {
+    name: &'a str,
+    /// Rhai's names for the types of the arguments, beginning with the value that a method belongs to.
+    argument_types: Vec<&'a str>,
+    is_method: bool,
+    is_operator: bool,
+}
+
+impl UnresolvedCall<'_> {
+    /// Returns the type of the first argument; empty if there is none.
+    fn first_type(&self) -> &str {
+        self.argument_types.first().copied().unwrap_or_default()
+    }
+}
+
+/// A call of one of the script's functions.
+#[derive(Clone, Copy)]
+struct CallSite<'a> {
+    function: &'a str,
+    place: Place,
+}
+
+/// Returns the mistake for the error of a call. `fallback_place` is used if the error has none, and `warnings` are those of the call.
 pub(super) fn explain_runtime_error(
     error: &EvalAltResult,
-    latest: Place,
+    fallback_place: Place,
     tokens: &Tokens<'_>,
     functions: &BTreeSet<String>,
     warnings: &[Mistake],
 ) -> Mistake {
     use EvalAltResult as Error;
-    let (mut error, mut error_place, mut caller) = (error, latest, None);
+    // Rhai wraps an error once for each function that it leaves.
+    let (mut error, mut error_place, mut innermost_call) = (error, fallback_place, None);
     loop {
         if !error.position().is_none() && !error.unwrap_inner().is_system_exception() {
-            error_place = place(error.position());
+            error_place = to_place(error.position());
         }
-        let Error::ErrorInFunctionCall(name, _, inner, _) = error else {
+        let Error::ErrorInFunctionCall(function, _, inner, _) = error else {
             break;
         };
-        (caller, error) = (Some((name.as_str(), error_place)), inner);
+        innermost_call = Some(CallSite {
+            function,
+            place: error_place,
+        });
+        error = inner;
     }
-    let scene = Scene::at(tokens, error_place);
-    let explained = match error {
-        Error::ErrorUnboundThis(_) => Some(scene.without_this(caller)),
-        Error::ErrorVariableNotFound(name, _) => Some(scene.unknown_variable(name)),
+    let site = ErrorSite::new(tokens, error_place);
+    // Rhai gives the names of types and fields only as parts of its messages.
+    let explanation = match error {
+        Error::ErrorUnboundThis(_) => Some(site.explain_unbound_this(innermost_call)),
+        Error::ErrorVariableNotFound(name, _) => Some(site.explain_unknown_variable(name)),
         Error::ErrorFunctionNotFound(signature, _) => {
-            Some(scene.unknown_function(signature, functions, warnings))
+            Some(site.explain_unknown_function(signature, functions, warnings))
         }
-        Error::ErrorDotExpr(text, _) if text.contains("type '()'") => {
-            let field = text.split('\'').nth(1).unwrap_or_default();
-            Some(
-                scene
-                    .missing_value_mistake(scene.token_index.wrapping_sub(2), &format!(".{field}")),
-            )
+        Error::ErrorDotExpr(message, _) => site.explain_field_access(message, functions),
+        Error::ErrorIndexingType(type_name, _) if type_name.starts_with("()") => {
+            Some(site.explain_index_into_nothing())
         }
-        Error::ErrorDotExpr(text, _) => scene.foreign_habit(&["call"]).or_else(|| {
-            let mut quoted = text.split('\'').skip(1).step_by(2);
-            let (field, of) = (quoted.next()?, type_in_words(quoted.last()?));
-            Some(scene.mistake(&if functions.contains(field) {
-                format!("write .{field}() instead of .{field}")
-            } else {
-                format!("this is {of}, which has no field {field}")
-            }))
-        }),
-        Error::ErrorIndexingType(what, _) if what.starts_with("()") => {
-            let bracket = (0..=scene.token_index).rfind(|at| tokens.text(*at) == "[");
-            let is_next = tokens.text(scene.token_index + 1) == "["
-                && tokens.before(scene.token_index) != "[";
-            let before = bracket.filter(|_| !is_next).map(|at| at.wrapping_sub(1));
-            Some(scene.missing_value_mistake(before.unwrap_or(scene.token_index), "[…]"))
-        }
-        Error::ErrorMismatchDataType(wanted, is, _) if wanted == "bool" => {
-            let misspelt = scene.misspelt_field("a condition").filter(|_| is == "()");
+        Error::ErrorMismatchDataType(expected, actual, _) if expected == "bool" => {
+            let misspelt = site
+                .explain_misspelt_field("a condition")
+                .filter(|_| actual == "()");
             misspelt.or_else(|| {
-                scene.foreign_habit(&["default", &format!("condition {is}"), "condition"])
+                site.explain_foreign_idiom(&[
+                    "default",
+                    &format!("condition {actual}"),
+                    "condition",
+                ])
             })
         }
-        Error::ErrorFor(_) => scene
-            .misspelt_field("for")
-            .or_else(|| scene.foreign_habit(&["loop"])),
+        Error::ErrorFor(_) => site
+            .explain_misspelt_field("for")
+            .or_else(|| site.explain_foreign_idiom(&["loop"])),
         _ => None,
     };
-    explained.unwrap_or_else(|| scene.mistake(&runtime_error_sentence(error)))
+    explanation.unwrap_or_else(|| site.mistake(&runtime_error_sentence(error)))
 }
 
-impl<'a> Scene<'a> {
-    fn at(tokens: &'a Tokens<'a>, place: Place) -> Self {
-        let token_index = tokens.at(place);
+impl<'a> ErrorSite<'a> {
+    fn new(tokens: &'a Tokens<'a>, place: Place) -> Self {
+        let token_index = tokens.index_at(place);
         Self {
             tokens,
             place,
@@ -138,199 +161,285 @@ impl<'a> Scene<'a> {
         }
     }
 
+    /// Returns a mistake at this place.
     fn mistake(&self, sentence: &str) -> Mistake {
         Mistake::new(self.place, sentence)
     }
 
-    /// Returns the mistake if the code here is JavaScript or Python, by these sections of the table of habits.
-    fn foreign_habit(&self, sections: &[&str]) -> Option<Mistake> {
-        let (place, sentence) = habits::explain(self.tokens, self.token_index, sections)?;
-        Some(Mistake::new(place, &sentence))
+    /// Explains the code here if it is JavaScript or Python, by these sections of the table of [`foreign_idioms`].
+    fn explain_foreign_idiom(&self, sections: &[&str]) -> Option<Mistake> {
+        foreign_idioms::explain(self.tokens, self.token_index, sections)
     }
 
-    /// Returns the field or the variable whose name is the `last` token of a value that is `()`.
-    fn missing_value(&self, last: usize) -> Missing {
+    /// Explains `value.field` for a value that has no fields. Rhai's `message` names the field and the type, each in single quotes.
+    fn explain_field_access(&self, message: &str, functions: &BTreeSet<String>) -> Option<Mistake> {
+        let mut quoted = message.split('\'').skip(1).step_by(2);
+        if message.contains("type '()'") {
+            let field = quoted.next().unwrap_or_default();
+            return Some(
+                self.explain_missing_value(self.token_index.wrapping_sub(2), &format!(".{field}")),
+            );
+        }
+        self.explain_foreign_idiom(&["call"]).or_else(|| {
+            let (field, type_words) = (quoted.next()?, type_in_words(quoted.last()?));
+            Some(self.mistake(&if functions.contains(field) {
+                format!("write .{field}() instead of .{field}")
+            } else {
+                format!("this is {type_words}, which has no field {field}")
+            }))
+        })
+    }
+
+    /// Explains `value[…]` for a value that is `()`. Rhai reports it either at the end of the value or inside the brackets.
+    fn explain_index_into_nothing(&self) -> Mistake {
+        let (tokens, index) = (self.tokens, self.token_index);
+        let is_at_value = tokens.text(index + 1) == "[" && tokens.text_before(index) != "[";
+        let opening_bracket = (0..=index).rfind(|earlier| tokens.text(*earlier) == "[");
+        let value_end = opening_bracket
+            .filter(|_| !is_at_value)
+            .map_or(index, |bracket| bracket.wrapping_sub(1));
+        self.explain_missing_value(value_end, "[…]")
+    }
+
+    /// Returns the place of the `{}` in `name = {}`, which is an empty block and so `()`, if it sets the value whose last token is `last`.
+    fn assigned_empty_block(&self, last: usize) -> Option<Place> {
+        let tokens = self.tokens;
+        let name_index = tokens.find(&[tokens.text(last), "=", "{", "}"]).next()?;
+        Some(tokens.all[name_index + 2].place)
+    }
+
+    /// Returns how to name a value that is `()`, given the index of its `last` token.
+    fn missing_value(&self, last: usize) -> MissingValue {
         let tokens = self.tokens;
         match tokens.all.get(last).filter(|token| token.is_name()) {
             Some(field) if last > 0 && tokens.all[last - 1].is_dot() => {
-                Missing::Field(field.text.to_owned())
+                MissingValue::Field(field.text.to_owned())
             }
-            Some(variable) => Missing::Variable(variable.text.to_owned()),
-            None => Missing::Other,
+            Some(variable) => MissingValue::Variable(variable.text.to_owned()),
+            None => MissingValue::Other,
         }
     }
 
-    /// Returns the mistake that an operation has got `()` from the value that ends with the `last` token.
-    fn missing_value_mistake(&self, last: usize, operation: &str) -> Mistake {
+    /// Explains that an operation has got `()` from the value that ends with the `last` token.
+    fn explain_missing_value(&self, last: usize, operation: &str) -> Mistake {
         let tokens = self.tokens;
-        if let Some(at) = tokens.find(&[tokens.text(last), "=", "{", "}"]).next() {
-            return Mistake::new(tokens.all[at + 2].place, EMPTY_MAP);
+        if let Some(place) = self.assigned_empty_block(last) {
+            return Mistake::new(place, EMPTY_BLOCK_SENTENCE);
         }
         let missing = self.missing_value(last);
         let place = match missing {
-            Missing::Other => self.place,
+            MissingValue::Other => self.place,
             _ => tokens.all[last].place,
         };
         Mistake::new(place, &missing.sentence(operation, tokens))
     }
 
     /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.
-    fn end_of_value(&self, mut at: usize) -> usize {
-        at += usize::from(matches!(self.tokens.text(at), "." | "?."));
-        self.tokens.chain(at).pop().map_or(at, |end| end - 1)
+    fn end_of_value(&self, mut index: usize) -> usize {
+        index += usize::from(matches!(self.tokens.text(index), "." | "?."));
+        self.tokens
+            .chain_ends(index)
+            .pop()
+            .map_or(index, |end| end - 1)
     }
 
-    /// Returns the mistake that the value here ends with a misspelt field.
-    fn misspelt_field(&self, operation: &str) -> Option<Mistake> {
+    /// Explains the value here if it ends with a misspelt field.
+    fn explain_misspelt_field(&self, operation: &str) -> Option<Mistake> {
         let last = self.end_of_value(self.token_index);
-        self.missing_value(last).meant(self.tokens)?;
-        Some(self.missing_value_mistake(last, operation))
+        self.missing_value(last).suggested_field(self.tokens)?;
+        Some(self.explain_missing_value(last, operation))
     }
 
-    /// Explains `this` in a function that `caller` has called without it.
-    fn without_this(&self, caller: Option<(&str, Place)>) -> Mistake {
-        match caller {
-            Some((name, _)) if name.starts_with(CLOSURE) => self
+    /// Explains `this` in a function that `call` has called without it.
+    fn explain_unbound_this(&self, call: Option<CallSite<'_>>) -> Mistake {
+        match call { Some(CallSite { function, .. }) if function.starts_with(CLOSURE_PREFIX) => self
                 .mistake("a closure in this place cannot see this: write let me = this; before it, and me inside it"),
-            Some((name, place)) if self.tokens.text(self.tokens.at(place)) == name => {
-                let why = format!("the function {name} uses this");
+            Some(CallSite { function: name, place}) if self.tokens.text(self.tokens.index_at(place)) == name => {
+                let reason = format!("the function {name} uses this");
                 Mistake::new(
                     place,
-                    &format!("{why}: write this.{name}( instead of {name}("),
+                    &format!("{reason}: write this.{name}( instead of {name}("),
                 )
             }
             _ => self.mistake("only a function that is called like this.name(…) can use this"),
         }
     }
 
-    fn unknown_variable(&self, name: &str) -> Mistake {
-        let (tokens, at) = (self.tokens, self.token_index);
-        let is_outside = tokens.all.get(at).is_some_and(|token| token.depth == 0);
+    /// Explains a name that is no variable, with a guess at what was meant.
+    fn explain_unknown_variable(&self, name: &str) -> Mistake {
+        let (tokens, index) = (self.tokens, self.token_index);
+        let is_top_level = tokens.all.get(index).is_some_and(|token| token.depth == 0);
         let is_field =
-            || GIVEN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
-        if let Some(outside) = tokens.declared("let").find(|token| token.text == name) {
-            return outside_functions(name, outside.place);
+            || BUILT_IN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
+        if let Some(top_level_variable) = tokens
+            .declared_names("let")
+            .find(|token| token.text == name)
+        {
+            return top_level_variable_mistake(name, top_level_variable.place);
         }
-        let advice = match tokens.text(at + 1) {
-            "=" if is_outside => format!(": write const {name} = instead of {name} ="),
+        let advice = match tokens.text(index + 1) {
+            "=" if is_top_level => format!(": write const {name} = instead of {name} ="),
             _ if is_field() => format!("; did you mean this.{name}?"),
             "=" => format!(": write let {name} = instead of {name} ="),
-            _ if tokens.declared("fn").any(|token| token.text == name) => {
+            _ if tokens.declared_names("fn").any(|token| token.text == name) => {
                 format!(" yet: write Fn(\"{name}\") instead of {name}")
             }
             _ => {
-                let names = (0..at.min(tokens.all.len())).rev();
-                let names = names.filter(|at| tokens.all[*at].is_name());
-                let names = names.filter(|at| tokens.before(*at) != ".");
-                let meant = nearest(name, names.map(|at| tokens.text(at)));
-                meant.map_or(String::new(), |meant| format!("; did you mean {meant}?"))
+                let earlier = (0..index.min(tokens.all.len())).rev();
+                let variables = earlier.filter(|earlier| {
+                    tokens.all[*earlier].is_name() && tokens.text_before(*earlier) != "."
+                });
+                let suggestion = nearest(name, variables.map(|variable| tokens.text(variable)));
+                suggestion.map_or(String::new(), |suggestion| {
+                    format!("; did you mean {suggestion}?")
+                })
             }
         };
         self.mistake(&format!("there is no variable {name}{advice}"))
     }
 
-    fn unknown_function(
+    /// Explains a call or an operator that Rhai has no function for. `signature` is like `send (i64, map)`.
+    fn explain_unknown_function(
         &self,
         signature: &str,
         functions: &BTreeSet<String>,
         warnings: &[Mistake],
     ) -> Mistake {
-        let (tokens, at) = (self.tokens, self.token_index);
-        let (name, given) = signature.split_once(" (").unwrap_or((signature, ")"));
-        let given = given.strip_suffix(')').unwrap_or(given);
-        let given: Vec<&str> = given
-            .split(", ")
-            .filter(|argument| !argument.is_empty())
-            .collect();
-        let first = given.first().copied().unwrap_or_default();
-        let is_method = matches!(tokens.before(at), "." | "?.");
-        let is_operator = !name.starts_with(|c: char| c.is_alphabetic() || c == '_');
-        let written = tokens.text(at);
-        if is_operator && name != "!" && given.contains(&"()") {
+        let call = self.read_unresolved_call(signature);
+        self.explain_missing_argument(&call, warnings)
+            .or_else(|| self.explain_wrong_call_form(&call))
+            .unwrap_or_else(|| self.mistake(&self.unknown_function_sentence(&call, functions)))
+    }
+
+    /// Reads the call here from the signature in Rhai's error.
+    fn read_unresolved_call<'s>(&self, signature: &'s str) -> UnresolvedCall<'s> {
+        let (name, types) = signature.split_once(" (").unwrap_or((signature, ")"));
+        let types = types.strip_suffix(')').unwrap_or(types).split(", ");
+        UnresolvedCall {
+            name,
+            argument_types: types.filter(|type_name| !type_name.is_empty()).collect(),
+            is_method: matches!(self.tokens.text_before(self.token_index), "." | "?."),
+            is_operator: !name.starts_with(|c: char| c.is_alphabetic() || c == '_'),
+        }
+    }
+
+    /// Explains a call if an operand, or the value that it is a method of, is `()`.
+    fn explain_missing_argument(
+        &self,
+        call: &UnresolvedCall<'_>,
+        warnings: &[Mistake],
+    ) -> Option<Mistake> {
+        let (index, name) = (self.token_index, call.name);
+        let (token_text, is_first_missing) = (self.tokens.text(index), call.first_type() == "()");
+        if call.is_operator && name != "!" && call.argument_types.contains(&"()") {
             let warning = warnings
                 .iter()
                 .rfind(|warning| warning.place.line == self.place.line);
-            return match warning.filter(|_| written == name || first != "()") {
-                Some(warning) => warning.clone(),
-                None if first == "()" => self.missing_value_mistake(at.wrapping_sub(1), written),
-                None => self.missing_value_mistake(self.end_of_value(at + 1), written),
-            };
+            return Some(
+                match warning.filter(|_| token_text == name || !is_first_missing) {
+                    Some(warning) => warning.clone(),
+                    None if is_first_missing => {
+                        self.explain_missing_value(index.wrapping_sub(1), token_text)
+                    }
+                    None => self.explain_missing_value(self.end_of_value(index + 1), token_text),
+                },
+            );
         }
-        if first == "()" && is_method {
-            return self.missing_value_mistake(at.wrapping_sub(2), &format!(".{name}"));
+        if is_first_missing && call.is_method {
+            return Some(self.explain_missing_value(index.wrapping_sub(2), &format!(".{name}")));
         }
-        if first == "()" && name == "contains" && matches!(written, "in" | "!") {
-            let start = at + 1 + usize::from(written == "!");
-            return self.missing_value_mistake(self.end_of_value(start), "in");
+        if is_first_missing && name == "contains" && matches!(token_text, "in" | "!") {
+            let container = index + 1 + usize::from(token_text == "!");
+            return Some(self.explain_missing_value(self.end_of_value(container), "in"));
         }
-        if let Some(declared) = tokens.find(&["fn", name, "("]).next() {
-            let head = tokens.written(declared + 1..tokens.after(declared + 2).unwrap_or_default());
-            return self.mistake(&format!(
+        None
+    }
+
+    /// Explains a call that has to be written differently: with other arguments, as in Rhai, or with `.call` for a closure.
+    fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Mistake> {
+        let (tokens, name) = (self.tokens, call.name);
+        if let Some(keyword) = tokens.find(&["fn", name, "("]).next() {
+            let head = tokens
+                .source_text(keyword + 1..tokens.index_after(keyword + 2).unwrap_or_default());
+            return Some(self.mistake(&format!(
                 "call this function with all its values and no more: {head}"
-            ));
+            )));
         }
-        let of_type = format!("call {}", if first == TEXT { "string" } else { first });
-        if let Some(habit) = self.foreign_habit(&[&of_type, "call"]) {
-            return habit;
-        }
-        if tokens.find(&[name, "=", "|"]).next().is_some() && !is_method {
-            return self.mistake(&format!("write {name}.call( instead of {name}("));
-        }
-        let is_on_this = is_method && tokens.text(at.wrapping_sub(2)) == "this";
-        let given: Vec<&str> = given
-            .into_iter()
-            .skip(is_on_this.into())
-            .map(type_in_words)
-            .collect();
-        let takes = match given[..] {
-            [] => "nothing".to_owned(),
-            _ => given.join(" and "),
+        let receiver_type = match call.first_type() {
+            TEXT_TYPE => "string",
+            type_name => type_name,
         };
-        let declared = tokens.declared("fn").map(|defined| defined.text);
-        let known = declared.chain(functions.iter().map(String::as_str));
-        let usage = USES
+        self.explain_foreign_idiom(&[&format!("call {receiver_type}"), "call"])
+            .or_else(|| {
+                let is_closure = tokens.find(&[name, "=", "|"]).next().is_some() && !call.is_method;
+                is_closure.then(|| self.mistake(&format!("write {name}.call( instead of {name}(")))
+            })
+    }
+
+    /// Says that no function has that name or takes those arguments, with an example or the nearest name.
+    fn unknown_function_sentence(
+        &self,
+        call: &UnresolvedCall<'_>,
+        functions: &BTreeSet<String>,
+    ) -> String {
+        let (tokens, name) = (self.tokens, call.name);
+        let is_on_this = call.is_method && tokens.text(self.token_index.wrapping_sub(2)) == "this";
+        let types = call.argument_types.iter().skip(is_on_this.into());
+        let types: Vec<&str> = types.map(|type_name| type_in_words(type_name)).collect();
+        let arguments = match types[..] {
+            [] => "nothing".to_owned(),
+            _ => types.join(" and "),
+        };
+        let script_functions = tokens.declared_names("fn").map(|function| function.text);
+        let all_functions = script_functions.chain(functions.iter().map(String::as_str));
+        let example = CALL_EXAMPLES
             .iter()
-            .find(|usage| usage.split('(').next() == Some(name));
-        self.mistake(&match (&given[..], usage) {
-            _ if name.starts_with(CLOSURE) => {
-                format!("this closure has another number of parameters: it gets {takes}")
+            .find(|example| example.split('(').next() == Some(name));
+        match example {
+            _ if name.starts_with(CLOSURE_PREFIX) => {
+                format!("this closure has another number of parameters: it gets {arguments}")
             }
-            ([_, ..], _) if is_operator => format!("the sign {name} does not work with {takes}"),
-            (_, Some(usage)) => format!("call {name} like {usage}, not with {takes}"),
-            _ if functions.contains(name) => {
-                format!("there is no function {name} that takes {takes}")
+            _ if call.is_operator && !types.is_empty() => {
+                format!("the sign {name} does not work with {arguments}")
             }
-            _ => match nearest(name, known) {
-                Some(meant) => format!("there is no function {name}; did you mean {meant}?"),
+            Some(example) => format!("call {name} like {example}, not with {arguments}"),
+            None if functions.contains(name) => {
+                format!("there is no function {name} that takes {arguments}")
+            }
+            None => match nearest(name, all_functions) {
+                Some(suggestion) => {
+                    format!("there is no function {name}; did you mean {suggestion}?")
+                }
                 None => format!("there is no function {name}"),
             },
-        })
+        }
     }
 }
 
 /// Returns the mistake of a variable outside all functions.
-pub(super) fn outside_functions(name: &str, place: Place) -> Mistake {
+pub(super) fn top_level_variable_mistake(name: &str, place: Place) -> Mistake {
     let advice = format!("set this.{name} in on_start instead, or write const if it never changes");
     Mistake::new(place, &format!("functions cannot see {name}; {advice}"))
 }
 
+/// Returns the sentence for an error of a call, without looking at the script.
 fn runtime_error_sentence(error: &EvalAltResult) -> String {
     use EvalAltResult as Error;
     match error {
         Error::ErrorParsing(kind, _) => parse_error_sentence(kind),
-        Error::ErrorMismatchDataType(wanted, is, _) if wanted == "i64" && is == "string" => {
+        Error::ErrorMismatchDataType(expected, actual, _) if expected == "i64" && actual == "string" => {
             "a list is looked up by number, a map #{} by any value".to_owned()
         }
-        Error::ErrorMismatchDataType(wanted, is, _) if wanted == "string" && is == "i64" => {
+        Error::ErrorMismatchDataType(expected, actual, _) if expected == "string" && actual == "i64" => {
             "ports and other keys of a map are texts: write \"8001\", or `${number}`".to_owned()
         }
-        Error::ErrorMismatchDataType(wanted, is, _)
-        | Error::ErrorMismatchOutputType(wanted, is, _) => {
-            format!("this needs {}, but is {}", type_in_words(wanted), type_in_words(is))
+        Error::ErrorMismatchDataType(expected, actual, _)
+        | Error::ErrorMismatchOutputType(expected, actual, _) => {
+            format!("this needs {}, but is {}", type_in_words(expected), type_in_words(actual))
         }
-        Error::ErrorIndexingType(what, _) => {
-            let what = type_in_words(what.split(' ').next().unwrap_or_default());
-            format!("only a list, a map or a text can be looked into, and this is {what}")
+        Error::ErrorIndexingType(type_name, _) => {
+            let type_name = type_in_words(type_name.split(' ').next().unwrap_or_default());
+            format!("only a list, a map or a text can be looked into, and this is {type_name}")
         }
         Error::ErrorArrayBounds(length, index, _) => {
             format!("there is no item {index}: the list has {length}, and the first is number 0")
@@ -350,12 +459,12 @@ fn runtime_error_sentence(error: &EvalAltResult) -> String {
         }
         Error::ErrorStackOverflow(_) => {
             format!(
-                "functions call each other more than {DEPTH_MAX} deep; does one call itself without end?"
+                "functions call each other more than {CALL_DEPTH_MAX} deep; does one call itself without end?"
             )
         }
-        Error::ErrorRuntime(what, _) => what.to_string(),
-        other => {
-            let text = other.to_string();
+        Error::ErrorRuntime(thrown, _) => thrown.to_string(),
+        unexplained => {
+            let text = unexplained.to_string();
             let text = text.split(" (line ").next().unwrap_or_default();
             lowercase_first(text)
         }
@@ -370,49 +479,50 @@ fn lowercase_first(text: &str) -> String {
 
 /// Returns the mistake for an error of the parser.
 pub(super) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
-    let mut scene = Scene::at(tokens, place(error.position()));
-    let missing = match error.err_type() {
+    let mut site = ErrorSite::new(tokens, to_place(error.position()));
+    let missing_token = match error.err_type() {
         ParseErrorType::MissingToken(token, _) => token.as_str(),
         _ => "",
     };
-    let line = tokens
+    let first_in_line = tokens
         .all
         .iter()
-        .find(|token| token.place.line == scene.place.line);
-    let is_outside = line.is_some_and(|first| first.depth == 0 && !first.closes());
+        .find(|token| token.place.line == site.place.line);
+    let is_top_level =
+        first_in_line.is_some_and(|first| first.depth == 0 && !first.is_closing_bracket());
     let sections: &[&str] = match error.err_type() {
         ParseErrorType::MismatchedType(..) => &["syntax", "default"],
-        _ if missing == ":" => &["syntax", "colon"],
-        _ if is_outside => &["outside", "syntax"],
+        _ if missing_token == ":" => &["syntax", "colon"],
+        _ if is_top_level => &["outside", "syntax"],
         _ => &["syntax"],
     };
-    if let Some(habit) = scene.foreign_habit(sections) {
-        return habit;
+    if let Some(mistake) = site.explain_foreign_idiom(sections) {
+        return mistake;
     }
     if let ParseErrorType::VariableUndefined(name) = error.err_type() {
-        return scene.unknown_variable(name);
+        return site.explain_unknown_variable(name);
     }
     // Rhai notices a missing sign at the next token, which may be many lines later.
-    let is_at_token =
-        tokens.all.get(scene.token_index).map(|token| token.place) == Some(scene.place);
+    let is_at_token = tokens.all.get(site.token_index).map(|token| token.place) == Some(site.place);
     let previous = if is_at_token {
-        scene.token_index.wrapping_sub(1)
+        site.token_index.wrapping_sub(1)
     } else {
-        scene.token_index
+        site.token_index
     };
     if let Some(previous) = tokens.all.get(previous)
-        && previous.place.line < scene.place.line
-        && (!missing.is_empty() || !is_at_token)
+        && previous.place.line < site.place.line
+        && (!missing_token.is_empty() || !is_at_token)
     {
-        scene.place = previous.place;
-        scene.place.column += previous.text.chars().count();
+        site.place = previous.place;
+        site.place.column += previous.text.chars().count();
     }
-    scene.mistake(&parse_error_sentence(match missing {
+    site.mistake(&parse_error_sentence(match missing_token {
         ";" if !is_at_token => &ParseErrorType::UnexpectedEOF,
         _ => error.err_type(),
     }))
 }
 
+/// Returns the sentence for an error of the parser, without looking at the script.
 fn parse_error_sentence(error: &ParseErrorType) -> String {
     use ParseErrorType as Error;
     match error {
@@ -423,8 +533,10 @@ fn parse_error_sentence(error: &ParseErrorType) -> String {
         Error::MissingToken(token, _) if token == "{" => {
             "a { is missing: a block is always in braces, like if done { return; }".to_owned()
         }
-        Error::MissingToken(token, why) if token == "in" => format!("the word in is missing {why}"),
-        Error::MissingToken(token, why) => format!("a {token} is missing {why}"),
+        Error::MissingToken(token, context) if token == "in" => {
+            format!("the word in is missing {context}")
+        }
+        Error::MissingToken(token, context) => format!("a {token} is missing {context}"),
         Error::WrongFnDefinition => {
             "a function cannot be inside another; is a } missing before it?".to_owned()
         }
@@ -442,6 +554,6 @@ fn parse_error_sentence(error: &ParseErrorType) -> String {
                 .to_owned()
         }
         Error::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
-        other => lowercase_first(&other.to_string()),
+        unexplained => lowercase_first(&unexplained.to_string()),
     }
 }

@@ -6,11 +6,11 @@
 //!
 //! | the script says | it runs |
 //! |---|---|
-//! | `a.b[i]`, `a.b.push(1)`, `a.b = 1` | `probe ?? a.b[i]`: the probe looks at the variable first, and is `()` or an [`Answer`] |
+//! | `a.b[i]`, `a.b.push(1)`, `a.b = 1` | `probe ?? a.b[i]`: the probe looks at the variable first, and is `()` or an [`Shortcut`] |
 //! | `f(1)`, `a[i + 1]`, `[a, b]` | `{ let probe = f(1); loop { probe } }`: the probe looks at the result, and ends the loop with it |
 //! | `fn f() { … }` | `fn f() { probe }`: the probe runs the body, which Rhai offers no way to replace |
 //!
-//! A probe takes its own steps back, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX). Probes also warn of an operand
+//! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX). Probes also warn of an operand
 //! that is `()`, notice changes of `this.books`, and give functions and closures their [`Variables`].
 
 use std::cell::OnceCell;
@@ -21,24 +21,24 @@ use rhai::{
     AST, Array, Dynamic, Engine, EvalAltResult, EvalContext, Expr, ImmutableString, Map, Position,
 };
 
-use super::functions::has_text;
+use super::functions::contains_text;
 use super::meter::Meter;
 use super::tokens::Tokens;
 use super::variables::Variables;
-use super::warnings::Missing;
-use super::{Mistake, RhaiResult, place};
+use super::warnings::MissingValue;
+use super::{Mistake, RhaiResult, to_place};
 use path::{Found, Path};
 
+mod instrumenter;
 mod path;
-mod writer;
 
 /// The beginning of the names of probes. Scripts must not contain it.
-pub(super) const PROBE: &str = "__probe";
+pub(super) const PROBE_PREFIX: &str = "__probe";
 /// The steps of a search that a probe does itself; fewer than Rhai would take.
 const SEARCH_STEPS: u64 = 3;
 
-/// A script with probes.
-pub(super) struct Probed {
+/// A compiled script with its probes in place.
+pub(super) struct ProbedScript {
     pub(super) code: AST,
     pub(super) entry_points: Vec<EntryPoint>,
 }
@@ -52,25 +52,25 @@ pub(super) struct EntryPoint {
 }
 
 /// What a probe does.
-enum Task {
+enum Action {
     /// Counts a copy of the value.
     Copy(Path),
-    /// Counts so many passes through the value.
-    Read(Path, u64),
+    /// Counts passes through the value.
+    Read { path: Path, passes: u64 },
     /// Counts finding or changing a part of the value, which takes time only in a text.
     Lookup(Path),
     /// Counts a method that does not look inside the items of a list or a map.
-    ShallowMethod(Path, ImmutableString),
+    ShallowMethod { path: Path, method: ImmutableString },
     /// Counts a copy of the result of an expression.
     Result,
     /// Searches a list or a map for a text or a number, because Rhai would copy the list or the map first.
     Search { container: Path, item: Path },
     /// Runs the body of a function.
-    Body(Body),
-    /// Captures a variable for a closure. It `is_busy` if the closure is given to a method of that variable.
+    FunctionBody(FunctionBody),
+    /// Captures a variable for a closure. It `is_receiver` if the closure is an argument of a method of that variable.
     Capture {
         name: ImmutableString,
-        is_busy: bool,
+        is_receiver: bool,
     },
     /// Lends `this` to the closure of that name, which is about to be given to a method.
     LendThis(ImmutableString),
@@ -78,10 +78,10 @@ enum Task {
     Define(ImmutableString),
 }
 
-/// What a probe that has found a value gives to Rhai, to save it from finding the value again. Rhai makes an answer read-only, so
-/// there are answers only where that has no effect.
+/// The value that a probe returns in place of its expression, to save Rhai from finding it again. Rhai makes that value read-only, so a
+/// probe has a shortcut only where this has no effect.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Answer {
+enum Shortcut {
     /// A copy of the value, for a new variable.
     Value,
     /// A copy of a number or a text, for a comparison.
@@ -99,50 +99,53 @@ enum BooksWrite {
 }
 
 /// The body of a function, with its probes.
-struct Body {
+struct FunctionBody {
     code: Expr,
     /// The stack that it takes, in levels of nesting.
     depth: u64,
     parameters: Vec<ImmutableString>,
-    /// Whether they may be curried.
+    /// Whether its parameters may be curried.
     is_curried: bool,
     /// The name of the function if it is a closure.
     closure: Option<ImmutableString>,
 }
 
-/// An expression as a warning names it if it is `()`.
+/// How a warning names an expression that is `()`, and where.
 #[derive(Clone)]
-struct Named {
-    missing: Missing,
+struct NamedValue {
+    missing: MissingValue,
     position: Position,
 }
 
 /// An operand that should not be `()`.
-struct Operand {
-    named: Named,
-    /// If it is a variable, the field that it was set to.
-    origin: Option<Named>,
+struct WatchedOperand {
+    value: NamedValue,
+    /// If it is a variable, the expression that it was set to.
+    source_value: Option<NamedValue>,
     operator: ImmutableString,
+    /// The warning, once it is needed.
     warning: OnceCell<Mistake>,
 }
 
 /// What the probes of a script share.
-pub(super) struct Shared {
+pub(super) struct ProbeEnvironment {
     pub(super) meter: Rc<Meter>,
     pub(super) variables: Rc<Variables>,
     pub(super) source: Rc<str>,
 }
 
+/// One probe in a script.
 struct Probe {
-    task: Task,
-    /// The number of steps that it adds.
+    action: Action,
+    /// The number of steps that Rhai counts for the probe itself.
     steps: u64,
     position: Position,
-    operand: Option<Box<Operand>>,
-    answer: Option<Answer>,
+    /// The operand that it watches for `()`.
+    operand: Option<Box<WatchedOperand>>,
+    shortcut: Option<Shortcut>,
     books_write: Option<BooksWrite>,
-    /// Whether its path is assigned to, and may be a copy that can only be read. Rhai would let such a map get new fields.
-    is_guarded: bool,
+    /// Whether it refuses an assignment to a read-only copy. Rhai would let such a map get new fields.
+    refuses_read_only: bool,
 }
 
 /// Returns a script with probes, and makes the engine run them.
@@ -153,23 +156,25 @@ pub(super) fn install(
     code: &AST,
     tokens: &Tokens<'_>,
     engine: &mut Engine,
-    shared: Shared,
-) -> Result<Probed, Mistake> {
-    let (probed, probes) = writer::write(code, tokens, &shared)?;
+    environment: ProbeEnvironment,
+) -> Result<ProbedScript, Mistake> {
+    let (probed, probes) = instrumenter::instrument(code, tokens, &environment)?;
     #[expect(deprecated, reason = "Rhai marks functions that may change this way")]
     engine.on_var(move |name, index, mut context| {
         // Only local variables have an index.
         if index > 0 {
             return Ok(None);
         }
-        let number = name.strip_prefix(PROBE);
-        if let Some(probe) = number.and_then(|number| probes.get(number.parse::<usize>().ok()?)) {
-            return probe.run(&shared, &mut context).map(Some);
+        let probe_id = name.strip_prefix(PROBE_PREFIX);
+        if let Some(probe) =
+            probe_id.and_then(|probe_id| probes.get(probe_id.parse::<usize>().ok()?))
+        {
+            return probe.run(&environment, &mut context).map(Some);
         }
-        let constant = shared.variables.constant(name);
+        let constant = environment.variables.constant(name);
         let constant = constant.filter(|_| !context.scope().contains(name));
         if let Some(value) = &constant {
-            shared.meter.copy(value, 1)?;
+            environment.meter.count_copies(value, 1)?;
         }
         Ok(constant)
     });
@@ -177,138 +182,146 @@ pub(super) fn install(
 }
 
 impl Probe {
+    /// Runs the probe when Rhai asks for the value of its variable.
     fn run(
         &self,
-        shared: &Shared,
+        environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let meter = &*shared.meter;
+        let meter = &*environment.meter;
         let steps = &mut context.global_runtime_state_mut().num_operations;
         *steps = steps.saturating_sub(self.steps);
         meter.rewind_to(*steps);
         meter.position.set(self.position);
-        match &self.task {
-            Task::Body(body) => Err(body.run(shared, context)),
-            _ => self.run_without_calls(shared, context),
+        match &self.action {
+            Action::FunctionBody(body) => Err(body.run(environment, context)),
+            _ => self.run_without_calls(environment, context),
         }
     }
 
-    /// Runs a probe that calls nothing. Its variables are not on the stack while functions call each other.
+    /// Runs a probe that calls no function. It is not inlined, which keeps its variables off the stack while functions call each other.
     #[inline(never)]
     fn run_without_calls(
         &self,
-        shared: &Shared,
+        environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let (meter, variables) = (&*shared.meter, &*shared.variables);
+        let (meter, variables) = (&*environment.meter, &*environment.variables);
         if self.books_write == Some(BooksWrite::AnyRow) {
             meter.note_books_write(None);
         }
-        let counted = match &self.task {
-            Task::Copy(path) => return self.copy(path, shared, context),
-            Task::Read(path, times) => {
-                self.count(path, context, |value| meter.read(value, *times).map(drop))
+        let result = match &self.action {
+            Action::Copy(path) => return self.count_path_copy(path, environment, context),
+            Action::Read { path, passes } => self.count_in_place(path, context, |value| {
+                meter.count_reads(value, *passes).map(drop)
+            }),
+            Action::Lookup(path) => {
+                self.count_in_place(path, context, |value| meter.count_lookup(value))
             }
-            Task::Lookup(path) => self.count(path, context, |value| meter.look_up(value)),
-            Task::ShallowMethod(path, name) => {
-                self.count(path, context, |value| meter.call_shallow(value, name))
-            }
-            Task::Result => {
+            Action::ShallowMethod { path, method } => self.count_in_place(path, context, |value| {
+                meter.count_shallow_method(value, method)
+            }),
+            Action::Result => {
                 let value = context
                     .scope_mut()
-                    .get_mut(PROBE)
+                    .get_mut(PROBE_PREFIX)
                     .map(take)
                     .unwrap_or_default();
-                self.observe(Some(&value), shared);
-                meter.copy(&value, 1)?;
+                self.observe(Some(&value), environment);
+                meter.count_copies(&value, 1)?;
                 Err(EvalAltResult::LoopBreak(true, value, self.position).into())
             }
-            Task::Search { container, item } => return search(container, item, meter, context),
-            Task::Capture { name, is_busy } => {
+            Action::Search { container, item } => {
+                return search_container(container, item, meter, context);
+            }
+            Action::Capture { name, is_receiver } => {
                 return variables.capture(
                     name,
                     self.position,
-                    *is_busy,
+                    *is_receiver,
                     context.scope_mut(),
                     meter,
                 );
             }
-            Task::Define(name) => variables.define(name, context.scope()),
-            Task::LendThis(closure) => variables.lend(closure, context.this_ptr(), meter),
-            Task::Body(_) => Ok(()),
+            Action::Define(name) => variables.define_constant(name, context.scope()),
+            Action::LendThis(closure) => variables.lend_this(closure, context.this_ptr(), meter),
+            Action::FunctionBody(_) => Ok(()),
         };
-        counted.map(|()| Dynamic::UNIT)
+        result.map(|()| Dynamic::UNIT)
     }
 
-    /// Counts the use of the value of a path, which Rhai does not copy.
-    fn count(
+    /// Calls `count` with the value of a path that Rhai uses without copying it.
+    fn count_in_place(
         &self,
         path: &Path,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
         count: impl FnOnce(&Dynamic) -> RhaiResult<()>,
     ) -> RhaiResult<()> {
-        if self.is_guarded && path.root(context).is_some_and(Dynamic::is_read_only) {
+        if self.refuses_read_only && path.root(context).is_some_and(Dynamic::is_read_only) {
             return Err(
                 EvalAltResult::ErrorAssignmentToConstant(String::new(), self.position).into(),
             );
         }
-        let counted = path.follow(context, |found| match found {
+        let result = path.follow(context, |found| match found {
             Found::Value(value) | Found::Container(value) => count(value),
             Found::ListProperty => Ok(()),
         });
-        counted.unwrap_or(Ok(()))
+        result.unwrap_or(Ok(()))
     }
 
-    /// Counts a copy of the value of a path. Returns the answer, or `()` if there is none.
-    fn copy(
+    /// Counts a copy of the value of a path. Returns the shortcut's value, or `()` if there is none.
+    fn count_path_copy(
         &self,
         path: &Path,
-        shared: &Shared,
+        environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let answer = path.follow(context, |found| {
+        let shortcut = path.follow(context, |found| {
             let Found::Value(value) = found else {
                 return None;
             };
-            self.observe(Some(value), shared);
-            Some(self.answer_with(value, &shared.meter))
+            self.observe(Some(value), environment);
+            Some(self.shortcut_value(value, &environment.meter))
         });
-        let Some(answer) = answer.flatten().transpose()? else {
-            self.observe(None, shared);
-            return count_parts(path, &shared.meter, context).map(|()| Dynamic::UNIT);
+        let Some(shortcut) = shortcut.flatten().transpose()? else {
+            self.observe(None, environment);
+            return count_parts(path, &environment.meter, context).map(|()| Dynamic::UNIT);
         };
-        if !answer.is_unit() {
+        if !shortcut.is_unit() {
             context.global_runtime_state_mut().num_operations += path.steps();
         }
-        Ok(answer)
+        Ok(shortcut)
     }
 
-    /// Counts a copy of a value, if there will be one. Returns the answer, or `()` if there is none.
-    fn answer_with(&self, value: &Dynamic, meter: &Meter) -> RhaiResult<Dynamic> {
-        if self.answer == Some(Answer::Presence) && !value.is_unit() {
+    /// Counts a copy of a value, if there will be one. Returns the shortcut's value, or `()` if there is none.
+    fn shortcut_value(&self, value: &Dynamic, meter: &Meter) -> RhaiResult<Dynamic> {
+        if self.shortcut == Some(Shortcut::Presence) && !value.is_unit() {
             return Ok(Dynamic::TRUE);
         }
         if !value.is_int() {
-            meter.copy(value, 1)?;
+            meter.count_copies(value, 1)?;
         }
-        Ok(match self.answer {
-            Some(Answer::Value) => value.clone(),
-            Some(Answer::Scalar) if value.is_int() || value.is_string() => value.clone(),
+        Ok(match self.shortcut {
+            Some(Shortcut::Value) => value.clone(),
+            Some(Shortcut::Scalar) if value.is_int() || value.is_string() => value.clone(),
             _ => Dynamic::UNIT,
         })
     }
 
-    /// Warns if the value of its expression is an operand and `()`, and notes it if it is the key of a row. `None` is an unknown value.
+    /// Looks at the value of its expression, if that is known: warns of an operand that is `()`, and notes the key of a row that is
+    /// written.
     #[inline]
-    fn observe(&self, value: Option<&Dynamic>, shared: &Shared) {
+    fn observe(&self, value: Option<&Dynamic>, environment: &ProbeEnvironment) {
         if let Some(operand) = &self.operand
             && value.is_some_and(Dynamic::is_unit)
         {
-            operand.warn(shared);
+            operand.add_warning(environment);
         }
         if self.books_write == Some(BooksWrite::RowOfKey) {
             let key = value.and_then(Dynamic::read_lock::<ImmutableString>);
-            shared.meter.note_books_write(key.map(|key| key.clone()));
+            environment
+                .meter
+                .note_books_write(key.map(|key| key.clone()));
         }
     }
 }
@@ -319,17 +332,17 @@ fn count_parts(
     meter: &Meter,
     context: &EvalContext<'_, '_, '_, '_, '_, '_>,
 ) -> RhaiResult<()> {
-    let counted = path.follow(context, |found| match found {
-        Found::Value(value) | Found::Container(value) => meter.copy(value, 1),
+    let result = path.follow(context, |found| match found {
+        Found::Value(value) | Found::Container(value) => meter.count_copies(value, 1),
         Found::ListProperty => Ok(()),
     });
-    counted.transpose()?;
+    result.transpose()?;
     path.indices()
         .try_for_each(|index| count_parts(index, meter, context))
 }
 
 /// Returns whether a list has a text or a number, or a map has a key; `()` for values of other types, which Rhai searches.
-fn search(
+fn search_container(
     container: &Path,
     item: &Path,
     meter: &Meter,
@@ -338,82 +351,89 @@ fn search(
     let Some(item) = item.scalar(context) else {
         return Ok(Dynamic::UNIT);
     };
-    let is_there = container.follow(context, |found| -> RhaiResult<Option<bool>> {
+    let is_found = container.follow(context, |found| -> RhaiResult<Option<bool>> {
         let Found::Value(container) = found else {
             return Ok(None);
         };
         let text = item.read_lock::<ImmutableString>();
         if let (Some(map), Some(key)) = (container.read_lock::<Map>(), &text) {
             return meter
-                .work(key.len() as u64)
+                .count_work(key.len() as u64)
                 .map(|()| Some(map.contains_key(key.as_str())));
         }
         let Some(list) = container.read_lock::<Array>() else {
             return Ok(None);
         };
-        meter.search(&list, text.as_ref().map_or(0, |text| text.len()))?;
+        meter.count_search(&list, text.as_ref().map_or(0, |text| text.len()))?;
         Ok(Some(match text {
-            Some(text) => has_text(&list, &text),
+            Some(text) => contains_text(&list, &text),
             None => list
                 .iter()
-                .any(|other| other.is_int() && other.as_int() == item.as_int()),
+                .any(|candidate| candidate.is_int() && candidate.as_int() == item.as_int()),
         }))
     });
-    let Some(is_there) = is_there.transpose()?.flatten() else {
+    let Some(is_found) = is_found.transpose()?.flatten() else {
         return Ok(Dynamic::UNIT);
     };
     context.global_runtime_state_mut().num_operations += SEARCH_STEPS;
-    Ok(is_there.into())
+    Ok(is_found.into())
 }
 
-impl Operand {
+impl WatchedOperand {
+    /// Adds the warning that it is `()`, once for each call.
     #[cold]
-    fn warn(&self, shared: &Shared) {
+    fn add_warning(&self, environment: &ProbeEnvironment) {
         let warning = self.warning.get_or_init(|| {
-            let tokens = Tokens::of(&shared.source);
+            let tokens = Tokens::of(&environment.source);
             let misspelt_origin = self
-                .origin
+                .source_value
                 .as_ref()
-                .filter(|origin| origin.missing.meant(&tokens).is_some());
-            let Named { missing, position } = misspelt_origin.unwrap_or(&self.named);
-            Mistake::new(place(*position), &missing.sentence(&self.operator, &tokens))
+                .filter(|origin| origin.missing.suggested_field(&tokens).is_some());
+            let NamedValue { missing, position } = misspelt_origin.unwrap_or(&self.value);
+            Mistake::new(
+                to_place(*position),
+                &missing.sentence(&self.operator, &tokens),
+            )
         });
-        let mut warnings = shared.meter.warnings.borrow_mut();
-        if warnings.iter().all(|known| known.place != warning.place) {
+        let mut warnings = environment.meter.warnings.borrow_mut();
+        if warnings
+            .iter()
+            .all(|earlier| earlier.place != warning.place)
+        {
             warnings.push(warning.clone());
         }
     }
 }
 
-impl Body {
-    /// Runs the function. Its result is an error, as that of `return` is.
+impl FunctionBody {
+    /// Runs the function. Its result is an error, because that is how Rhai passes on the value of `return`.
     fn run(
         &self,
-        shared: &Shared,
+        environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Box<EvalAltResult> {
-        let meter = &*shared.meter;
+        let meter = &*environment.meter;
         // All other arguments were counted where the function is called.
         for name in self.parameters.iter().filter(|_| self.is_curried) {
             if let Some(Err(error)) = context
                 .scope()
                 .get(name)
-                .map(|argument| meter.copy(argument, 1))
+                .map(|argument| meter.count_copies(argument, 1))
             {
                 return error;
             }
         }
         if self.closure.is_some() {
-            shared
+            environment
                 .variables
-                .enter(&self.parameters, context.scope_mut());
+                .bind_captured(&self.parameters, context.scope_mut());
         }
         let code = &(&self.code).into();
         let run = || match &self.closure {
-            Some(name) => shared.variables.run(name, code, context),
+            Some(name) => environment.variables.run_closure(name, code, context),
             None => context.eval_expression_tree(code),
         };
-        let error = match meter.nested(self.depth, run) {
+        let error = match meter.run_nested(self.depth, run) {
             Ok(value) => return EvalAltResult::Return(value, Position::NONE).into(),
             Err(error) => error,
         };

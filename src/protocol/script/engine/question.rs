@@ -6,18 +6,19 @@ use rhai::Dynamic;
 
 use super::tokens::Tokens;
 use super::variables::Variables;
-use super::{Hook, Mistake, Program, Signature, Turn};
+use super::{Hook, Mistake, Program, Returned, SCRIPT_START, Signature, Turn};
 use crate::base::time::SimTime;
-use crate::message::Place;
-use crate::protocol::script::values::{described, port_of, to_json};
+
+use crate::protocol::script::values::{describe_briefly, port_of, to_json};
 use crate::protocol::{Answer, Question};
 
-const QUESTION: &str = "QUESTION";
-const ANSWER: &str = "answer";
+const QUESTION_CONSTANT: &str = "QUESTION";
+const ANSWER_FUNCTION: &str = "answer";
 pub(in crate::protocol::script) const ON_REQUEST: &str = "on_request";
-const CHOICES: &str = "\"members\", \"set\", \"sum\" or \"same\"";
+/// The values of the constant, for a warning.
+const QUESTION_NAMES: &str = "\"members\", \"set\", \"sum\" or \"same\"";
 
-/// Returns the functions beside `answer` that the simulator calls for a question.
+/// Returns the functions besides `answer` that the simulator calls for a question.
 pub(super) fn hooks(question: Question) -> &'static [Hook] {
     match question {
         Question::Members => &[],
@@ -25,22 +26,24 @@ pub(super) fn hooks(question: Question) -> &'static [Hook] {
     }
 }
 
-/// Returns the question of a script, after its constants are defined. Any other `QUESTION` is an ordinary constant.
+/// Returns the question of a script, after its constants are defined. A `QUESTION` with any other value is an ordinary constant.
 pub(super) fn find(
     variables: &Variables,
     tokens: &Tokens<'_>,
     signatures: &[Signature],
     warnings: &mut Vec<Mistake>,
 ) -> Result<Option<Question>, Mistake> {
-    let place = || {
-        let declared = tokens
-            .declared("const")
-            .find(|token| token.text == QUESTION);
-        declared.map_or(Place { line: 1, column: 1 }, |token| token.place)
+    let constant_place = || {
+        let declaration = tokens
+            .declared_names("const")
+            .find(|token| token.text == QUESTION_CONSTANT);
+        declaration.map_or(SCRIPT_START, |token| token.place)
     };
-    let has_answer = signatures.iter().any(|function| function.is(ANSWER, 0));
+    let has_answer = signatures
+        .iter()
+        .any(|function| function.is_parameterless(ANSWER_FUNCTION));
     let name = variables
-        .constant(QUESTION)
+        .constant(QUESTION_CONSTANT)
         .map(|constant| constant.to_string());
     let question = Question::OF_SCRIPTS
         .into_iter()
@@ -49,13 +52,15 @@ pub(super) fn find(
         (Some(question), _) if !has_answer => {
             let sentence = format!(
                 "a script with this question needs fn answer(), which returns {}",
-                form_of_answer(question)
+                expected_answer_words(question)
             );
-            return Err(Mistake::new(place(), &sentence));
+            return Err(Mistake::new(constant_place(), &sentence));
         }
         (None, Some(_)) if has_answer => {
-            let sentence = format!("the constant {QUESTION} has no effect: it needs {CHOICES}");
-            warnings.push(Mistake::new(place(), &sentence));
+            let sentence = format!(
+                "the constant {QUESTION_CONSTANT} has no effect: it needs {QUESTION_NAMES}"
+            );
+            warnings.push(Mistake::new(constant_place(), &sentence));
         }
         _ => {}
     }
@@ -63,7 +68,7 @@ pub(super) fn find(
 }
 
 /// Returns what an answer to a question looks like.
-fn form_of_answer(question: Question) -> &'static str {
+fn expected_answer_words(question: Question) -> &'static str {
     match question {
         Question::Members => "a list of ports",
         Question::Set => "a list of numbers",
@@ -100,8 +105,8 @@ impl Program {
         now: SimTime,
     ) -> Option<AnswerCall> {
         let question = self.question?;
-        let (turn, done) = self.run(
-            ANSWER,
+        let (turn, returned) = self.run(
+            ANSWER_FUNCTION,
             Vec::new(),
             &mut state.clone(),
             Turn {
@@ -109,22 +114,22 @@ impl Program {
                 ..Turn::default()
             },
         );
-        let effect = turn
+        let effect_place = turn
             .sent
             .first()
             .map(|sent| sent.place)
             .or(turn.timers.first().map(|timer| timer.place));
-        let result = done.and_then(|(value, end)| match effect {
+        let result = returned.and_then(|Returned { value, place: end }| match effect_place {
             Some(place) => Err(Mistake::new(
                 place,
                 "the function answer only reads; send and wake belong into the other functions",
             )),
-            None => read(question, &value, port).map_err(|found| {
+            None => read_answer(question, &value, port).map_err(|actual| {
                 Mistake::new(
                     end,
                     &format!(
-                        "the function answer has to return {}, and it returned {found}",
-                        form_of_answer(question)
+                        "the function answer has to return {}, and it returned {actual}",
+                        expected_answer_words(question)
                     ),
                 )
             }),
@@ -137,35 +142,35 @@ impl Program {
     }
 }
 
-/// Returns the answer in the result of the node at a port, or else describes what does not fit.
-fn read(question: Question, value: &Dynamic, port: u16) -> Result<Answer, String> {
+/// Converts the value that the node at `port` has returned into an answer. The error describes the part that does not fit.
+fn read_answer(question: Question, value: &Dynamic, port: u16) -> Result<Answer, String> {
     // The keys of a map are texts.
-    let number = |item: &Dynamic| {
+    let read_number = |item: &Dynamic| {
         item.as_int()
             .ok()
             .or_else(|| item.as_immutable_string_ref().ok()?.parse().ok())
     };
     match question {
-        Question::Members => set_of(value, Some(port), port_of).map(Answer::Ports),
-        Question::Set => set_of(value, None, number).map(Answer::Values),
+        Question::Members => read_set(value, Some(port), port_of).map(Answer::Ports),
+        Question::Set => read_set(value, None, read_number).map(Answer::Values),
         Question::Sum => value
             .as_int()
             .map(Answer::Sum)
-            .map_err(|_| described(value)),
+            .map_err(|_| describe_briefly(value)),
         _ => Ok(Answer::Any(Rc::new(to_json(value)))),
     }
 }
 
-/// Returns the items of a list and one that is implied, in order and each once.
-fn set_of<T: Ord>(
+/// Returns the items of a list, and the `implied` one, sorted and without duplicates.
+fn read_set<T: Ord>(
     list: &Dynamic,
     implied: Option<T>,
-    read: impl Fn(&Dynamic) -> Option<T>,
+    read_item: impl Fn(&Dynamic) -> Option<T>,
 ) -> Result<Rc<[T]>, String> {
-    let items = list.as_array_ref().map_err(|_| described(list))?;
-    let items = items
-        .iter()
-        .map(|item| read(item).ok_or_else(|| format!("a list with {}", described(item))));
+    let items = list.as_array_ref().map_err(|_| describe_briefly(list))?;
+    let items = items.iter().map(|item| {
+        read_item(item).ok_or_else(|| format!("a list with {}", describe_briefly(item)))
+    });
     let mut items: Vec<T> = items.chain(implied.map(Ok)).collect::<Result<_, _>>()?;
     crate::base::sort::sort(&mut items);
     items.dedup();

@@ -11,33 +11,34 @@ use crate::base::rng::mix;
 /// A text of 100,000 bytes, and a list of 900 small maps.
 const LARGE: &str = r#"let s = ""; s.pad(100000, "x"); let a = []; a.pad(900, #{ k: 1 });"#;
 
-/// Returns the state after a call with that body, or its mistake. The stack is that of the page.
-fn run(body: &str) -> Result<String, String> {
+/// Returns the state after a call of `on_timer` with that body, or its mistake. The stack is as small as that of the page.
+fn run_body(body: &str) -> Result<String, String> {
     let source = format!(
         "fn f(a, b) {{ }} fn less(a, b) {{ a < b }} fn grow() {{ this.push(1); }}\nfn on_timer() {{ {body} }}"
     );
     let call = move || {
         let program = Program::compile("mine", &source).map_err(|mistake| mistake.sentence)?;
         let mut state = Dynamic::from(Map::new());
-        let (turn, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
         assert!(
             turn.work <= meter::WORK_MAX + STOPPED_WORK + CALL_WORK,
             "{source}"
         );
-        done.map(|()| state.to_string())
+        result
+            .map(|()| state.to_string())
             .map_err(|mistake| mistake.sentence)
     };
     let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(call);
-    let done = thread.expect("a thread").join();
-    done.unwrap_or_else(|_| panic!("it panics: {body}"))
+    let joined = thread.expect("a thread").join();
+    joined.unwrap_or_else(|_| panic!("it panics: {body}"))
 }
 
-/// The same in Rhai without probes and replacements.
-fn run_plainly(body: &str) -> Option<String> {
+/// Like [`run_body`], in Rhai without probes and replacements.
+fn run_in_plain_rhai(body: &str) -> Option<String> {
     let mut engine = Engine::new_raw();
     engine.set_optimization_level(OptimizationLevel::None);
-    engine.set_max_expr_depths(NESTED_MAX, NESTED_MAX);
-    engine.set_max_call_levels(DEPTH_MAX);
+    engine.set_max_expr_depths(NESTING_MAX, NESTING_MAX);
+    engine.set_max_call_levels(CALL_DEPTH_MAX);
     CorePackage::new().register_into_engine(&mut engine);
     LogicPackage::new().register_into_engine(&mut engine);
     BasicArrayPackage::new().register_into_engine(&mut engine);
@@ -69,8 +70,8 @@ fn hostile_calls_name_the_limit() {
     let deep = format!("{}this.on_timer(){};", "[".repeat(17), "]".repeat(17));
     let sum = format!("this.a = this.b{};", " + 1".repeat(3_000));
     let chain = format!("this{};", ".a".repeat(6_000));
-    let mut wrong = Vec::new();
-    for (body, says) in [
+    let mut failures = Vec::new();
+    for (body, expected) in [
         (
             r#"let p = Fn("f"); for i in 0..60 { p = Fn("f").curry(p, p); }"#,
             VALUE,
@@ -138,15 +139,18 @@ fn hostile_calls_name_the_limit() {
         (&sum, "nested too deep"),
         (&chain, "nested too deep"),
     ] {
-        let done = run(&body.replace("LARGE", LARGE));
-        if !done.as_ref().is_err_and(|why| why.contains(says)) {
-            wrong.push(format!(
+        let result = run_body(&body.replace("LARGE", LARGE));
+        if !result
+            .as_ref()
+            .is_err_and(|sentence| sentence.contains(expected))
+        {
+            failures.push(format!(
                 "{body:.99}: {:.200}",
-                done.unwrap_or_else(|why| why)
+                result.unwrap_or_else(|sentence| sentence)
             ));
         }
     }
-    assert_eq!(wrong, Vec::<String>::new());
+    assert_eq!(failures, Vec::<String>::new());
 }
 
 #[test]
@@ -162,10 +166,12 @@ fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
     ] {
         for depth in [1, 3, 6, 12, 18] {
             let (open, close) = (open.repeat(depth), close.repeat(depth));
-            let done = run(&format!("{value} {open}this.on_timer(){close}"));
+            let result = run_body(&format!("{value} {open}this.on_timer(){close}"));
             assert!(
-                done.as_ref().is_err_and(|why| why.contains("deep")),
-                "{open}: {done:?}"
+                result
+                    .as_ref()
+                    .is_err_and(|sentence| sentence.contains("deep")),
+                "{open}: {result:?}"
             );
         }
     }
@@ -241,9 +247,13 @@ fn closures_use_local_variables() {
             "1",
         ),
     ] {
-        assert_eq!(run(body), Ok(format!("#{{\"r\": {result}}}")), "{body}");
+        assert_eq!(
+            run_body(body),
+            Ok(format!("#{{\"r\": {result}}}")),
+            "{body}"
+        );
     }
-    for (body, says) in [
+    for (body, expected) in [
         (
             "let x = 1; this.a = [#{ f: || x }];",
             "variable x lives for one call, and cannot be kept in this",
@@ -288,10 +298,12 @@ fn closures_use_local_variables() {
         ),
         ("LARGE loop { a.some(|x| a.len() > 0); }", "128 MB"),
     ] {
-        let done = run(&body.replace("LARGE", LARGE));
+        let result = run_body(&body.replace("LARGE", LARGE));
         assert!(
-            done.as_ref().is_err_and(|why| why.contains(says)),
-            "{body}: {done:?}"
+            result
+                .as_ref()
+                .is_err_and(|sentence| sentence.contains(expected)),
+            "{body}: {result:?}"
         );
     }
 }
@@ -301,9 +313,9 @@ fn a_call_leaves_no_captured_value_behind() {
     let source = "fn on_message(m, from) { let f = (); f = || [f, m]; this.f = f; }";
     let program = Program::compile("mine", source).expect("a script");
     let (witness, mut state) = (Rc::new(()), Dynamic::from(Map::new()));
-    let given = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
-    let (_, done) = program.call("on_message", given, &mut state, Turn::default());
-    assert_eq!(done.expect_err("it is kept").place.line, 1);
+    let arguments = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
+    let (_, result) = program.call("on_message", arguments, &mut state, Turn::default());
+    assert_eq!(result.expect_err("it is kept").place.line, 1);
     assert_eq!(state.to_string(), r#"#{"f": ()}"#);
     assert_eq!(Rc::strong_count(&witness), 1);
 }
@@ -313,8 +325,9 @@ fn functions_see_the_constants_at_the_top() {
     let call = |source: &str| {
         let program = Program::compile("mine", source).map_err(|mistake| mistake.to_string())?;
         let mut state = Dynamic::from(Map::new());
-        let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
-        done.map(|()| state.to_string())
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        result
+            .map(|()| state.to_string())
             .map_err(|mistake| mistake.to_string())
     };
     let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + hidden(1));
@@ -322,7 +335,7 @@ fn functions_see_the_constants_at_the_top() {
         fn hidden(TTL) { TTL } fn twice() { 2 * TTL } const TTL = 8; const LIST = [2, twice()]; const MAP = #{ a: 1 };";
     let state = r#"#{"r": [11, 25, 17], "s": [true, false, 2, 2, 1]}"#;
     assert_eq!(call(source), Ok(state.to_owned()));
-    for (source, says) in [
+    for (source, expected) in [
         ("const A = 1; fn on_timer() { A = 2; }", "can only be read"),
         (
             "const A = [1]; fn on_timer() { A.push(2); }",
@@ -341,10 +354,12 @@ fn functions_see_the_constants_at_the_top() {
             "if it never changes (line 3, column 5)",
         ),
     ] {
-        let done = call(source);
+        let result = call(source);
         assert!(
-            done.as_ref().is_err_and(|why| why.contains(says)),
-            "{source}: {done:?}"
+            result
+                .as_ref()
+                .is_err_and(|sentence| sentence.contains(expected)),
+            "{source}: {result:?}"
         );
     }
 }
@@ -366,8 +381,8 @@ fn a_limit_names_the_line_that_exceeds_it() {
         );
         let program = Program::compile("mine", &source).expect(line);
         let mut state = Dynamic::from(Map::new());
-        let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
-        assert_eq!(done.expect_err(line).place.line, 6, "{line}");
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        assert_eq!(result.expect_err(line).place.line, 6, "{line}");
     }
 }
 
@@ -379,13 +394,13 @@ fn syntax_that_the_probes_do_not_know_is_refused() {
     syntax.expect("a new kind of expression");
     let source = "fn on_timer() {\n twice [this, this] }";
     let code = engine.compile(source).expect("a script");
-    let shared = Shared {
+    let environment = ProbeEnvironment {
         meter: Rc::default(),
         variables: Rc::default(),
         source: source.into(),
     };
-    let refused = probes::install(&code, &Tokens::of(source), &mut engine, shared).err();
-    assert_eq!(refused.map(|mistake| mistake.place.line), Some(2));
+    let mistake = probes::install(&code, &Tokens::of(source), &mut engine, environment).err();
+    assert_eq!(mistake.map(|mistake| mistake.place.line), Some(2));
 }
 
 #[test]
@@ -393,12 +408,12 @@ fn the_probes_know_each_kind_of_statement() {
     let body = "let a = [1]; const B = 2; ; a[0] += B; { f(1, 2); } if a[0] > 1 && B > 1 || false { } else { } while false { }
         do { } until true; for (x, i) in a { continue; } loop { break 1; } try { throw 1; } catch (e) { }
         switch a[0] { 1 => 'a', 2..5 if true => (), _ => `${B}` } let g = || a; this.r = #{ a: a }?.a ?? 0; return;";
-    assert_eq!(run(body), Ok(r#"#{"r": [3]}"#.to_owned()));
+    assert_eq!(run_body(body), Ok(r#"#{"r": [3]}"#.to_owned()));
 }
 
 #[test]
 fn a_closure_is_printed_by_its_number() {
-    let printed = run("let one = |x| x; let other = |x| 2 * x; this.r = other.name;");
+    let printed = run_body("let one = |x| x; let other = |x| 2 * x; this.r = other.name;");
     assert_eq!(printed, Ok(r#"#{"r": "anon$2"}"#.to_owned()));
 }
 
@@ -408,8 +423,8 @@ fn probes_do_not_count_as_steps() {
         format!("let a = [0]; for i in 0..{rounds} {{ a[0] = i; f(a, this); this.a = a.len(); }}")
     };
     // Without probes, 3,845 rounds fit into 50,000 steps.
-    assert_eq!(run(&body(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
-    assert!(run(&body(3_846)).is_err_and(|why| why.contains("50000 steps")));
+    assert_eq!(run_body(&body(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
+    assert!(run_body(&body(3_846)).is_err_and(|sentence| sentence.contains("50000 steps")));
 }
 
 #[test]
@@ -437,30 +452,30 @@ fn scripts_mean_what_they_mean_in_rhai() {
         "let a = []; for i in 0..20 { a.push(i); } a.sort(|a, b| (a * 7 + b * b) % 3 - 1); this.a = a;",
     ] {
         assert_eq!(
-            run(body),
-            run_plainly(body).ok_or_else(String::new),
+            run_body(body),
+            run_in_plain_rhai(body).ok_or_else(String::new),
             "{body}"
         );
     }
 }
 
-/// Makes random scripts from all functions of the engine.
-struct Author {
+/// A generator of random scripts that call all functions of the engine.
+struct ScriptGenerator {
     seed: u64,
-    /// Their names, and the types of their parameters.
+    /// The name of each function, and the types of its parameters.
     functions: Vec<(String, Vec<std::any::TypeId>)>,
 }
 
-impl Author {
-    fn pick<'a, T>(&mut self, all: &'a [T]) -> &'a T {
+impl ScriptGenerator {
+    fn pick<'a, T>(&mut self, choices: &'a [T]) -> &'a T {
         self.seed += 1;
-        &all[(mix(self.seed) % all.len() as u64) as usize]
+        &choices[(mix(self.seed) % choices.len() as u64) as usize]
     }
 
     /// Returns an expression, of that type if the type is known.
-    fn value(&mut self, kind: std::any::TypeId) -> &'static str {
+    fn random_value(&mut self, type_id: std::any::TypeId) -> &'static str {
         use std::any::TypeId as Type;
-        let kinds: [(Type, &[&str]); 9] = [
+        let values_by_type: [(Type, &[&str]); 9] = [
             (
                 Type::of::<i64>(),
                 &[
@@ -508,20 +523,26 @@ impl Author {
             ),
             (Type::of::<rhai::Blob>(), &["s.to_blob()"]),
         ];
-        let known = kinds.iter().find(|(name, _)| *name == kind);
-        let (_, values) = known.unwrap_or_else(|| self.pick(&kinds));
+        let entry = values_by_type
+            .iter()
+            .find(|(candidate, _)| *candidate == type_id);
+        let (_, values) = entry.unwrap_or_else(|| self.pick(&values_by_type));
         self.pick::<&str>(values)
     }
 
-    fn call(&mut self, (name, kinds): &(String, Vec<std::any::TypeId>)) -> String {
-        let given: Vec<&str> = kinds.iter().map(|kind| self.value(*kind)).collect();
-        match (name.split_once('$'), &given[..]) {
+    /// Returns a call of a function with random arguments: as a property, an operator, a method or a plain call.
+    fn random_call(&mut self, (name, parameter_types): &(String, Vec<std::any::TypeId>)) -> String {
+        let arguments: Vec<&str> = parameter_types
+            .iter()
+            .map(|type_id| self.random_value(*type_id))
+            .collect();
+        match (name.split_once('$'), &arguments[..]) {
             (Some((_, field)), [first, ..]) => format!("({first}).{field}"),
-            (_, [one, other]) if !name.starts_with(char::is_alphabetic) => {
+            (_, [left, right]) if !name.starts_with(char::is_alphabetic) => {
                 if name.ends_with('=') && !name.starts_with(['=', '!', '<', '>']) {
-                    format!("{{ let x = {one}; x {name} {other}; x }}")
+                    format!("{{ let x = {left}; x {name} {right}; x }}")
                 } else {
-                    format!("({one}) {name} ({other})")
+                    format!("({left}) {name} ({right})")
                 }
             }
             (_, [first, rest @ ..])
@@ -529,16 +550,16 @@ impl Author {
             {
                 format!("({first}).{name}({})", rest.join(", "))
             }
-            _ => format!("{name}({})", given.join(", ")),
+            _ => format!("{name}({})", arguments.join(", ")),
         }
     }
 
     /// Returns a body that calls a function repeatedly, and feeds the result back.
-    fn body(&mut self, function: usize) -> String {
-        let call = self.call(&self.functions[function].clone());
-        let any = std::any::TypeId::of::<Dynamic>();
-        let (index, value) = (self.value(any), self.value(any));
-        let keep = self.pick(&[
+    fn random_body(&mut self, function_index: usize) -> String {
+        let call = self.random_call(&self.functions[function_index].clone());
+        let any_type = std::any::TypeId::of::<Dynamic>();
+        let (index, value) = (self.random_value(any_type), self.random_value(any_type));
+        let feedback = self.pick(&[
             "a.push(r)",
             "a[0] = r",
             "m[`${i}`] = r",
@@ -547,7 +568,7 @@ impl Author {
             "m.l = [m.l, r]",
             "",
         ]);
-        let other = self
+        let extra_statement = self
             .pick(&[
                 format!("r = s[{index}]"),
                 format!("s[{index}] = {value}"),
@@ -561,7 +582,7 @@ impl Author {
         let rounds = self.pick(&[1, 1, 3, 12]);
         format!(
             "let s = \"a b\"; let a = [3, 1, 2]; let m = #{{ t: s, l: a }}; let p = Fn(\"f\"); let r = ();
-            for i in 0..{rounds} {{ r = {call}; {keep}; {other}; }} this.all = [r, s, a, m];"
+            for i in 0..{rounds} {{ r = {call}; {feedback}; {extra_statement}; }} this.all = [r, s, a, m];"
         )
     }
 }
@@ -571,36 +592,39 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     // Our `contains` compares values of any type, and `exit` has another result outside a call. The compiler decides Rhai's order of
     // functions, and of items whose comparison fails.
     const DIFFERENT: [&str; 5] = ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
-    let number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
-    let engine = engine(&Rc::default(), &Rc::default(), &Rc::default());
-    let function = |function: rhai::FuncInfo<'_>| {
+    let env_number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
+    let engine = new_engine(&Rc::default(), &Rc::default(), &Rc::default());
+    let signature_of = |function: rhai::FuncInfo<'_>| {
         Some((
             function.metadata.name.to_string(),
             function.metadata.param_types.to_vec(),
         ))
     };
-    let mut functions = engine.collect_fn_metadata(None, function, true);
+    let mut functions = engine.collect_fn_metadata(None, signature_of, true);
     functions.sort();
     functions.dedup();
     assert!(functions.len() > 250, "{}", functions.len());
     let count = functions.len();
-    let seed = mix(number("PROPTEST_RNG_SEED").unwrap_or(1)) >> 1;
-    let mut author = Author { seed, functions };
+    let seed = mix(env_number("PROPTEST_RNG_SEED").unwrap_or(1)) >> 1;
+    let mut generator = ScriptGenerator { seed, functions };
     let mut compared = 0;
-    for case in 0..number("PROPTEST_CASES").map_or(2 * count, |cases| cases as usize) {
-        let body = author.body(case % count);
-        match run(&body) {
+    for case in 0..env_number("PROPTEST_CASES").map_or(2 * count, |cases| cases as usize) {
+        let body = generator.random_body(case % count);
+        match run_body(&body) {
             Ok(_) if DIFFERENT.iter().any(|name| body.contains(name)) => {}
             // Closures have other names here.
-            Ok(state) if state.contains(CLOSURE) => {}
+            Ok(state) if state.contains(CLOSURE_PREFIX) => {}
             // Plain Rhai lacks our functions.
             Ok(state) => {
-                if let Some(plain) = run_plainly(&body) {
+                if let Some(plain) = run_in_plain_rhai(&body) {
                     assert_eq!(state, plain, "{body}");
                     compared += 1;
                 }
             }
-            Err(why) => assert!(!why.is_empty() && !why.contains(PROBE), "{body}: {why}"),
+            Err(sentence) => assert!(
+                !sentence.is_empty() && !sentence.contains(PROBE_PREFIX),
+                "{body}: {sentence}"
+            ),
         }
     }
     assert!(compared > count / 2, "{compared} of {count}");

@@ -1,4 +1,4 @@
-//! The words and signs of a script's text, which need not be valid Rhai.
+//! A lexer for the text of a script, which need not be valid Rhai.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ const SIGNS: [&str; 25] = [
     "===", "!==", "...", "..=", "??=", "||=", "#{", "==", "!=", "<=", ">=", "=>", "->", "&&", "||",
     "??", "?.", "++", "--", "+=", "-=", "*=", "/=", "**", "..",
 ];
-/// The words that are no values.
+/// The keywords that cannot name a value.
 const KEYWORDS: [&str; 16] = [
     "if", "else", "for", "in", "while", "loop", "do", "let", "const", "fn", "return", "break",
     "continue", "switch", "try", "throw",
@@ -30,13 +30,14 @@ pub(crate) struct Token<'a> {
 impl Token<'_> {
     /// Returns whether it can name a variable, a field or a function.
     pub(crate) fn is_name(&self) -> bool {
-        self.text.starts_with(is_of_word) && !self.is_number() && !KEYWORDS.contains(&self.text)
+        self.text.starts_with(is_word_char) && !self.is_number() && !KEYWORDS.contains(&self.text)
     }
 
     pub(crate) fn is_number(&self) -> bool {
         self.text.starts_with(|c: char| c.is_ascii_digit())
     }
 
+    /// Returns whether it is a text in quotes.
     pub(crate) fn is_text(&self) -> bool {
         self.text.len() > 1 && self.text.starts_with(['"', '\'', '`'])
     }
@@ -45,20 +46,21 @@ impl Token<'_> {
         matches!(self.text, "." | "?.")
     }
 
-    pub(crate) fn opens(&self) -> bool {
+    pub(crate) fn is_opening_bracket(&self) -> bool {
         matches!(self.text, "(" | "[" | "{" | "#{")
     }
 
-    pub(crate) fn closes(&self) -> bool {
+    pub(crate) fn is_closing_bracket(&self) -> bool {
         matches!(self.text, ")" | "]" | "}")
     }
 }
 
-fn is_of_word(c: char) -> bool {
+/// Returns whether a character can be part of a name or a number.
+fn is_word_char(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '$')
 }
 
-/// A text as tokens, without its comments.
+/// The tokens of a text, without its comments and spaces.
 #[derive(Debug)]
 pub(crate) struct Tokens<'a> {
     source: &'a str,
@@ -66,18 +68,20 @@ pub(crate) struct Tokens<'a> {
 }
 
 impl<'a> Tokens<'a> {
+    /// Splits a text into its tokens.
     pub(crate) fn of(source: &'a str) -> Self {
         let mut all = Vec::new();
-        let (mut at, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
-        while at < source.len() {
-            let text = &source[at..at + length(&source[at..])];
+        let (mut offset, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
+        while offset < source.len() {
+            let text = &source[offset..offset + token_length(&source[offset..])];
             let mut token = Token {
                 text,
-                at,
+                at: offset,
                 place,
                 depth,
             };
-            depth = (depth + usize::from(token.opens())).saturating_sub(token.closes().into());
+            depth = (depth + usize::from(token.is_opening_bracket()))
+                .saturating_sub(token.is_closing_bracket().into());
             token.depth = token.depth.min(depth);
             let is_comment = text.starts_with("//") || text.starts_with("/*");
             if !is_comment && !text.starts_with(char::is_whitespace) {
@@ -87,28 +91,28 @@ impl<'a> Tokens<'a> {
                 place.line += usize::from(c == '\n');
                 place.column = if c == '\n' { 1 } else { place.column + 1 };
             }
-            at += text.len();
+            offset += text.len();
         }
         Self { source, all }
     }
 
-    /// Returns the bytes of all tokens.
-    pub(crate) fn bytes(&self) -> usize {
+    /// Returns the bytes of all tokens together.
+    pub(crate) fn total_bytes(&self) -> usize {
         self.all.iter().map(|token| token.text.len()).sum()
     }
 
-    /// Returns the text of a token; nothing beyond either end.
+    /// Returns the text of a token; empty beyond either end.
     pub(crate) fn text(&self, index: usize) -> &'a str {
         self.all.get(index).map_or("", |token| token.text)
     }
 
-    /// Returns the text of the token before that one.
-    pub(crate) fn before(&self, index: usize) -> &'a str {
+    /// Returns the text of the token before that one; empty for the first.
+    pub(crate) fn text_before(&self, index: usize) -> &'a str {
         self.text(index.wrapping_sub(1))
     }
 
-    /// Returns some tokens as they are written.
-    pub(crate) fn written(&self, range: Range<usize>) -> &'a str {
+    /// Returns the source text of a range of tokens, with the spaces and comments between them.
+    pub(crate) fn source_text(&self, range: Range<usize>) -> &'a str {
         match self.all.get(range) {
             Some([first, .., last]) => &self.source[first.at..last.at + last.text.len()],
             Some([only]) => only.text,
@@ -117,63 +121,63 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the index of the last token that begins at a place or before it.
-    pub(crate) fn at(&self, place: Place) -> usize {
+    pub(crate) fn index_at(&self, place: Place) -> usize {
         let is_reached = |token: &Token<'_>| {
             (token.place.line, token.place.column) <= (place.line, place.column)
         };
         self.all.partition_point(is_reached).saturating_sub(1)
     }
 
-    /// Returns the indices at which these texts follow each other.
+    /// Returns each index at which a sequence of tokens with these texts begins.
     pub(crate) fn find<'b>(&'b self, texts: &'b [&str]) -> impl Iterator<Item = usize> + 'b {
-        let is_there = |start: &usize| {
+        let matches_at = |start: &usize| {
             let mut texts = texts.iter().zip(*start..);
             texts.all(|(text, index)| self.text(index) == *text)
         };
-        (0..self.all.len()).filter(is_there)
+        (0..self.all.len()).filter(matches_at)
     }
 
-    /// Returns the names that follow a word outside all brackets.
-    pub(crate) fn declared(&self, word: &'static str) -> impl Iterator<Item = &Token<'a>> {
+    /// Returns the names that a keyword like `fn` or `const` declares outside all brackets.
+    pub(crate) fn declared_names(&self, keyword: &'static str) -> impl Iterator<Item = &Token<'a>> {
         let pairs = self.all.windows(2);
-        let pairs = pairs.filter(move |pair| pair[0].text == word && pair[0].depth == 0);
+        let pairs = pairs.filter(move |pair| pair[0].text == keyword && pair[0].depth == 0);
         pairs.map(|pair| &pair[1]).filter(|name| name.is_name())
     }
 
-    /// Returns the index after a token, or after the bracket that closes it.
-    pub(crate) fn after(&self, index: usize) -> Option<usize> {
+    /// Returns the index after a token, or after its closing bracket if it opens one.
+    pub(crate) fn index_after(&self, index: usize) -> Option<usize> {
         let token = self.all.get(index)?;
-        if !token.opens() {
+        if !token.is_opening_bracket() {
             return Some(index + 1);
         }
         let mut later = self.all[index + 1..].iter();
-        Some(index + 2 + later.position(|other| other.depth == token.depth)?)
+        Some(index + 2 + later.position(|later_token| later_token.depth == token.depth)?)
     }
 
     /// Returns the index after each part of a value like `a.b[1].f()`.
-    pub(crate) fn chain(&self, start: usize) -> Vec<usize> {
-        let is_value = |token: &Token<'_>| {
+    pub(crate) fn chain_ends(&self, start: usize) -> Vec<usize> {
+        let begins_value = |token: &Token<'_>| {
             token.is_name()
                 || token.is_number()
                 || token.is_text()
-                || token.opens() && token.text != "{"
+                || token.is_opening_bracket() && token.text != "{"
         };
-        let is_start = self.all.get(start).is_some_and(is_value);
-        let first = self.after(start).filter(|_| is_start);
-        let next = |end: &usize| match self.text(*end) {
+        let has_value = self.all.get(start).is_some_and(begins_value);
+        let first_end = self.index_after(start).filter(|_| has_value);
+        let next_end = |end: &usize| match self.text(*end) {
             "." | "?." => Some(end + 2).filter(|end| *end <= self.all.len()),
-            "(" | "[" => self.after(*end),
+            "(" | "[" => self.index_after(*end),
             _ => None,
         };
-        std::iter::successors(first, next).collect()
+        std::iter::successors(first_end, next_end).collect()
     }
 }
 
-/// Returns code with ordinary spaces for all others, and without invisible characters. Comments and texts in quotes stay as they are.
+/// Replaces Unicode spaces in code by ordinary ones, and removes invisible characters. Comments and texts in quotes stay as they are.
 pub(super) fn with_plain_spaces(mut code: &str) -> String {
     let mut plain = String::with_capacity(code.len());
     while let Some(first) = code.chars().next() {
-        let (piece, rest) = code.split_at(length(code));
+        let (piece, rest) = code.split_at(token_length(code));
         if first.is_ascii() || !is_blank(first) && !is_joiner(first) {
             plain.push_str(piece);
         } else if first.is_whitespace() {
@@ -184,32 +188,34 @@ pub(super) fn with_plain_spaces(mut code: &str) -> String {
     plain
 }
 
-/// Returns the bytes of the first token, comment or space of a text that is not empty.
-fn length(rest: &str) -> usize {
-    let line = || rest.find('\n').unwrap_or(rest.len());
-    let word = |text: &str| text.find(|c| !is_of_word(c)).unwrap_or(text.len());
+/// Returns the length in bytes of the token, comment or space at the beginning of a text that is not empty.
+fn token_length(rest: &str) -> usize {
+    let line_length = || rest.find('\n').unwrap_or(rest.len());
+    let word_length = |text: &str| text.find(|c| !is_word_char(c)).unwrap_or(text.len());
     let first = rest.chars().next().unwrap_or_default();
     match first {
-        '/' if rest.starts_with("//") => line(),
-        '/' if rest.starts_with("/*") => rest[2..].find("*/").map_or(rest.len(), |at| at + 4),
-        '`' => rest[1..].find('`').map_or(rest.len(), |at| at + 2),
+        '/' if rest.starts_with("//") => line_length(),
+        '/' if rest.starts_with("/*") => {
+            rest[2..].find("*/").map_or(rest.len(), |offset| offset + 4)
+        }
+        '`' => rest[1..].find('`').map_or(rest.len(), |offset| offset + 2),
         '"' | '\'' => {
             let mut is_escaped = false;
-            let end = rest[1..line()].find(|c| {
-                let ends = !is_escaped && c == first;
+            let end = rest[1..line_length()].find(|c| {
+                let is_closing_quote = !is_escaped && c == first;
                 is_escaped = !is_escaped && c == '\\';
-                ends
+                is_closing_quote
             });
-            end.map_or(1, |at| at + 2)
+            end.map_or(1, |offset| offset + 2)
         }
         '0'..='9' => {
-            let whole = word(rest);
-            let fraction = rest[whole..].strip_prefix('.');
+            let integer_length = word_length(rest);
+            let fraction = rest[integer_length..].strip_prefix('.');
             let fraction =
                 fraction.filter(|digits| digits.starts_with(|c: char| c.is_ascii_digit()));
-            whole + fraction.map_or(0, |digits| 1 + word(digits))
+            integer_length + fraction.map_or(0, |digits| 1 + word_length(digits))
         }
-        _ if is_of_word(first) => word(rest),
+        _ if is_word_char(first) => word_length(rest),
         _ if first.is_whitespace() => first.len_utf8(),
         _ => {
             let sign = SIGNS.iter().find(|sign| rest.starts_with(**sign));

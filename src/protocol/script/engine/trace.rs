@@ -1,4 +1,4 @@
-//! A call once more, in a copy of its script that reports its lines and conditions, and in which a condition can be forced.
+//! Repeats a call in a copy of its script that reports its lines and conditions, and in which a condition can be reversed.
 
 use std::collections::BTreeSet;
 
@@ -6,17 +6,17 @@ use serde_json::Value;
 
 use super::tokens::Tokens;
 use super::{Call, Program, Turn};
-use crate::protocol::script::marked::with_line_reports;
+use crate::protocol::script::line_reports::with_line_reports;
 use crate::protocol::script::values::{port_of, to_json};
 
 /// The function around each condition. The engine has it for all scripts, and only such copies call it.
-pub(super) const IF: &str = "__if";
+pub(super) const REPORT_CONDITION: &str = "__if";
 
 /// The condition of an `if`, with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Condition {
-    /// Its place among those of the script.
-    nth: i64,
+    /// Its number among the conditions of the script, from 1.
+    number: i64,
     pub(crate) line: usize,
     pub(crate) is_true: bool,
 }
@@ -36,13 +36,17 @@ pub(crate) struct Trace {
 }
 
 impl Turn {
-    /// Notes the result of a condition, and returns the one that counts.
-    pub(super) fn decide(&mut self, nth: i64, line: i64, is_true: bool) -> bool {
+    /// Notes the result of a condition. Returns that result, or the opposite if this is the reversed condition.
+    pub(super) fn note_condition(&mut self, number: i64, line: i64, is_true: bool) -> bool {
         let line = usize::try_from(line).unwrap_or_default();
-        let condition = Condition { nth, line, is_true };
-        self.conditions.retain(|known| *known != condition);
+        let condition = Condition {
+            number,
+            line,
+            is_true,
+        };
+        self.conditions.retain(|earlier| *earlier != condition);
         self.conditions.insert(0, condition);
-        is_true != (self.reversed == Some(condition))
+        is_true != (self.reversed_condition == Some(condition))
     }
 }
 
@@ -54,15 +58,16 @@ impl Call {
 }
 
 impl Program {
-    /// Returns the copy that reports; `None` if the text cannot be read well enough for that.
-    pub(super) fn traced(&self) -> Option<&Self> {
+    /// Returns the copy of the script that reports its lines and conditions; `None` if the rewritten text does not compile.
+    pub(super) fn traced_copy(&self) -> Option<&Self> {
         let build = |source: &str| {
-            Self::build(&self.name, &with_line_reports(source))
+            Self::compile_without_limits(&self.name, &with_line_reports(source))
                 .ok()
                 .map(Box::new)
         };
-        let build = || build(&with_conditions(&self.source)).or_else(|| build(&self.source));
-        self.traced.get_or_init(build).as_deref()
+        let build_best =
+            || build(&with_condition_reports(&self.source)).or_else(|| build(&self.source));
+        self.traced_copy.get_or_init(build_best).as_deref()
     }
 
     /// Returns the numbers of the lines that run in a call, in order.
@@ -71,16 +76,17 @@ impl Program {
         self.trace(call).lines
     }
 
+    /// Repeats a call, and returns what happens in it.
     pub(crate) fn trace(&self, call: &Call) -> Trace {
-        let Some(traced) = self.traced() else {
+        let Some(traced) = self.traced_copy() else {
             return Trace {
                 lines: BTreeSet::from([self.place_of(&call.function).line]),
                 ..Trace::default()
             };
         };
         let mut call = call.clone();
-        call.turn.reversed = self.reversed.get();
-        let (turn, _) = traced.call(&call.function, call.given, &mut call.state, call.turn);
+        call.turn.reversed_condition = self.reversed_condition.get();
+        let (turn, _) = traced.call(&call.function, call.arguments, &mut call.state, call.turn);
         let sends = turn.sent.iter();
         Trace {
             sends: sends
@@ -93,20 +99,20 @@ impl Program {
         }
     }
 
-    /// Does something. In its calls a condition has the opposite result, whenever it would have the given one.
-    pub(crate) fn reversing<T>(&self, condition: Condition, act: impl FnOnce() -> T) -> T {
-        self.reversed.set(Some(condition));
-        let done = act();
-        self.reversed.set(None);
-        done
+    /// Runs `action`. In its calls, `condition` gets the opposite result whenever it would have the given one.
+    pub(crate) fn reversing<T>(&self, condition: Condition, action: impl FnOnce() -> T) -> T {
+        self.reversed_condition.set(Some(condition));
+        let result = action();
+        self.reversed_condition.set(None);
+        result
     }
 
-    /// Does something. Its calls leave a field of `this` as it was.
-    pub(crate) fn keeping<T>(&self, field: &str, act: impl FnOnce() -> T) -> T {
+    /// Runs `action`. After each of its calls, a field of `this` is restored to what it was before.
+    pub(crate) fn keeping<T>(&self, field: &str, action: impl FnOnce() -> T) -> T {
         self.kept_field.replace(Some(field.into()));
-        let done = act();
+        let result = action();
         self.kept_field.take();
-        done
+        result
     }
 }
 
@@ -117,7 +123,8 @@ pub(super) struct KeptField {
 }
 
 impl KeptField {
-    pub(super) fn of(name: rhai::Identifier, state: &rhai::Dynamic) -> Self {
+    /// Saves a field of a state.
+    pub(super) fn save(name: rhai::Identifier, state: &rhai::Dynamic) -> Self {
         let value = state
             .as_map_ref()
             .ok()
@@ -125,6 +132,7 @@ impl KeptField {
         Self { name, value }
     }
 
+    /// Puts the saved value back, or removes the field if it did not exist.
     pub(super) fn restore(self, state: &mut rhai::Dynamic) {
         let Ok(mut state) = state.as_map_mut() else {
             return;
@@ -136,28 +144,29 @@ impl KeptField {
     }
 }
 
-/// Returns a script with a call of [`IF`] around each condition. Its lines keep their numbers.
-fn with_conditions(source: &str) -> String {
+/// Returns a script with a call of [`REPORT_CONDITION`] around each condition. Its lines keep their numbers.
+fn with_condition_reports(source: &str) -> String {
     let tokens = Tokens::of(source);
-    let mut out = String::new();
-    let (mut copied, mut nth) = (0, 0);
+    let mut rewritten = String::new();
+    let (mut copied_bytes, mut number) = (0, 0);
     // The depths of the conditions that have begun.
-    let mut open = Vec::new();
+    let mut open_depths = Vec::new();
     for token in &tokens.all {
-        let ends = matches!(token.text, "{" | "=>") && open.last() == Some(&token.depth);
-        if ends {
-            open.pop();
-            out = out + &source[copied..token.at] + ")";
-            copied = token.at;
+        let ends_condition =
+            matches!(token.text, "{" | "=>") && open_depths.last() == Some(&token.depth);
+        if ends_condition {
+            open_depths.pop();
+            rewritten = rewritten + &source[copied_bytes..token.at] + ")";
+            copied_bytes = token.at;
         } else if token.text == "if" {
-            open.push(token.depth);
-            nth += 1;
-            let call = format!("if {IF}({nth}, {},", token.place.line);
-            out = out + &source[copied..token.at] + &call;
-            copied = token.at + token.text.len();
+            open_depths.push(token.depth);
+            number += 1;
+            let call = format!("if {REPORT_CONDITION}({number}, {},", token.place.line);
+            rewritten = rewritten + &source[copied_bytes..token.at] + &call;
+            copied_bytes = token.at + token.text.len();
         }
     }
-    out + &source[copied..]
+    rewritten + &source[copied_bytes..]
 }
 
 #[cfg(test)]
@@ -175,11 +184,12 @@ mod tests {
     if this.sum > 99 { send(\"8002\", \"if\"); }
 }";
 
-    fn sum(program: &Program) -> (i64, Vec<Call>) {
+    /// Calls `on_timer`. Returns `this.sum` afterwards, and the recorded calls.
+    fn sum_and_calls(program: &Program) -> (i64, Vec<Call>) {
         let mut state = Dynamic::from_map(Map::new());
         let calls = program.watched(|| {
-            let (_, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
-            assert_eq!(done, Ok(()));
+            let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+            assert_eq!(result, Ok(()));
         });
         (to_json(&state)["sum"].as_i64().expect("a sum"), calls)
     }
@@ -187,11 +197,12 @@ mod tests {
     #[test]
     fn a_trace_has_each_result_of_each_condition() {
         let program = Program::compile("mine", SOURCE).expect("a script");
-        let trace = program.trace(&sum(&program).1[0]);
-        let met = trace
+        let (_, calls) = sum_and_calls(&program);
+        let trace = program.trace(&calls[0]);
+        let conditions = trace
             .conditions
             .iter()
-            .map(|condition| (condition.nth, condition.line, condition.is_true));
+            .map(|condition| (condition.number, condition.line, condition.is_true));
         let expected = [
             (4, 7, false),
             (3, 5, true),
@@ -199,15 +210,23 @@ mod tests {
             (2, 4, false),
             (1, 4, true),
         ];
-        assert_eq!(met.collect::<Vec<_>>(), expected);
+        assert_eq!(conditions.collect::<Vec<_>>(), expected);
         assert_eq!((trace.sends, &trace.state["sum"]), (vec![], &31.into()));
     }
 
     #[test]
     fn a_condition_is_reversed_only_where_it_has_that_result() {
         let program = Program::compile("mine", SOURCE).expect("a script");
-        let (nth, line, is_true) = (1, 4, true);
-        let reversed = program.reversing(Condition { nth, line, is_true }, || sum(&program).0);
-        assert_eq!((reversed, sum(&program).0), (33, 31));
+        let (number, line, is_true) = (1, 4, true);
+        let (reversed_sum, _) = program.reversing(
+            Condition {
+                number,
+                line,
+                is_true,
+            },
+            || sum_and_calls(&program),
+        );
+        let (plain_sum, _) = sum_and_calls(&program);
+        assert_eq!((reversed_sum, plain_sum), (33, 31));
     }
 }

@@ -13,18 +13,20 @@ use rhai::{
 };
 
 use super::meter::Meter;
-use super::{Mistake, RhaiResult, place};
+use super::{Mistake, RhaiResult, to_place};
 
 /// The bytes of a cell.
 const CELL_BYTES: u64 = 100;
 
-/// What a closure has of a variable.
+/// What a closure holds in place of a captured variable: the index of its cell.
 #[derive(Clone)]
-struct Captured(usize);
+struct Captured {
+    cell_index: usize,
+}
 
 /// A captured variable.
 #[derive(Debug)]
-struct Cell {
+struct VariableCell {
     value: Dynamic,
     name: ImmutableString,
     position: Position,
@@ -34,14 +36,18 @@ struct Cell {
 #[derive(Debug, Default)]
 pub(super) struct Variables {
     constants: RefCell<BTreeMap<ImmutableString, Dynamic>>,
-    cells: RefCell<Vec<Cell>>,
-    /// Copies of `this` for closures, by their names. Rhai gives them none.
-    lent: RefCell<BTreeMap<ImmutableString, Dynamic>>,
+    cells: RefCell<Vec<VariableCell>>,
+    /// Read-only copies of `this`, by the names of the closures that get them. Rhai gives closures no `this`.
+    lent_this: RefCell<BTreeMap<ImmutableString, Dynamic>>,
 }
 
 impl Variables {
     /// Makes a constant of the scope known to all functions.
-    pub(super) fn define(&self, name: &ImmutableString, scope: &Scope<'_>) -> RhaiResult<()> {
+    pub(super) fn define_constant(
+        &self,
+        name: &ImmutableString,
+        scope: &Scope<'_>,
+    ) -> RhaiResult<()> {
         let mut value = scope.get(name).cloned().unwrap_or_default();
         self.refuse_closures(&mut value, "a constant")?;
         self.constants.borrow_mut().insert(name.clone(), value);
@@ -53,125 +59,131 @@ impl Variables {
         self.constants.borrow().get(name).cloned()
     }
 
-    /// Returns what a closure gets of a variable. If it `is_busy` while the closure runs, that is a copy that can only be read.
+    /// Captures a variable, and returns the [`Captured`] for the closure. If the variable `is_receiver` of the method that runs the
+    /// closure, the cell gets a read-only copy.
     pub(super) fn capture(
         &self,
         name: &ImmutableString,
         position: Position,
-        is_busy: bool,
+        is_receiver: bool,
         scope: &mut Scope<'_>,
         meter: &Meter,
     ) -> RhaiResult<Dynamic> {
-        meter.allocate(CELL_BYTES)?;
-        let value = match scope.get_mut(name).filter(|_| !is_busy) {
+        meter.count_allocation(CELL_BYTES)?;
+        let value = match scope.get_mut(name).filter(|_| !is_receiver) {
             Some(variable) => {
                 *variable = variable.take().into_shared();
                 variable.clone()
             }
             None => {
                 let copy = scope.get(name).map(Dynamic::flatten_clone);
-                let unknown = || EvalAltResult::ErrorVariableNotFound(name.to_string(), position);
-                let copy = copy.or_else(|| self.constant(name)).ok_or_else(unknown)?;
-                meter.copy(&copy, 1)?;
+                let not_found = || EvalAltResult::ErrorVariableNotFound(name.to_string(), position);
+                let copy = copy.or_else(|| self.constant(name)).ok_or_else(not_found)?;
+                meter.count_copies(&copy, 1)?;
                 copy.into_read_only().into_shared()
             }
         };
         let mut cells = self.cells.borrow_mut();
-        cells.push(Cell {
+        cells.push(VariableCell {
             value,
             name: name.clone(),
             position,
         });
-        Ok(Dynamic::from(Captured(cells.len() - 1)))
+        Ok(Dynamic::from(Captured {
+            cell_index: cells.len() - 1,
+        }))
     }
 
     /// Gives a closure a copy of `this` that can only be read.
-    pub(super) fn lend(
+    pub(super) fn lend_this(
         &self,
         closure: &ImmutableString,
         this: Option<&Dynamic>,
         meter: &Meter,
     ) -> RhaiResult<()> {
-        let mut lent = self.lent.borrow_mut();
-        lent.remove(closure);
+        let mut lent_this = self.lent_this.borrow_mut();
+        lent_this.remove(closure);
         if let Some(this) = this {
-            meter.copy(this, 1)?;
-            lent.insert(closure.clone(), this.clone().into_read_only());
+            meter.count_copies(this, 1)?;
+            lent_this.insert(closure.clone(), this.clone().into_read_only());
         }
         Ok(())
     }
 
     /// Runs the body of a closure, with the copy of `this` that it was lent.
     #[inline(never)]
-    pub(super) fn run(
+    pub(super) fn run_closure(
         &self,
         closure: &ImmutableString,
         code: &Expression<'_>,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let take = || self.lent.borrow_mut().remove(closure);
-        let Some(mut this) = context.this_ptr().is_none().then(take).flatten() else {
+        let take_lent_this = || self.lent_this.borrow_mut().remove(closure);
+        let Some(mut this) = context.this_ptr().is_none().then(take_lent_this).flatten() else {
             return context.eval_expression_tree(code);
         };
         let (engine, mut caches) = (context.engine(), Caches::new());
         let mut global = Box::new(context.global_runtime_state().clone());
         let scope = context.scope_mut();
-        let done = EvalContext::new(engine, &mut global, &mut caches, scope, Some(&mut this))
+        let result = EvalContext::new(engine, &mut global, &mut caches, scope, Some(&mut this))
             .eval_expression_tree(code);
-        self.lent.borrow_mut().insert(closure.clone(), this);
-        done
+        self.lent_this.borrow_mut().insert(closure.clone(), this);
+        result
     }
 
-    /// Turns those parameters of a closure that it has captured into their variables.
-    pub(super) fn enter(&self, parameters: &[ImmutableString], scope: &mut Scope<'_>) {
+    /// Replaces each [`Captured`] among the parameters of a closure by the variable in its cell.
+    pub(super) fn bind_captured(&self, parameters: &[ImmutableString], scope: &mut Scope<'_>) {
         for name in parameters {
             let Some(value) = scope.get_mut(name) else {
                 continue;
             };
-            let Some(number) = value.read_lock::<Captured>().map(|captured| captured.0) else {
+            let Some(cell_index) = value
+                .read_lock::<Captured>()
+                .map(|captured| captured.cell_index)
+            else {
                 break;
             };
             let cell = self
                 .cells
                 .borrow()
-                .get(number)
+                .get(cell_index)
                 .map(|cell| cell.value.clone());
             *value = cell.unwrap_or_default();
         }
     }
 
-    /// Replaces the closures with captured variables in a value by `()`. Returns the mistake of keeping the first in `holder`.
+    /// Replaces each closure with captured variables in a value by `()`. Returns the mistake for the first; `holder` names the value in it.
     pub(super) fn remove_closures(&self, value: &mut Dynamic, holder: &str) -> Option<Mistake> {
         let cells = self.cells.borrow();
         if cells.is_empty() {
             return None;
         }
-        let mut first = None;
+        let mut first_cell_index = None;
         value.deep_scan(|part| {
-            let number = part
-                .read_lock::<FnPtr>()
-                .and_then(|closure| Some(closure.curry().first()?.read_lock::<Captured>()?.0));
-            if let Some(number) = number {
-                first.get_or_insert(number);
+            let cell_index = part.read_lock::<FnPtr>().and_then(|closure| {
+                Some(closure.curry().first()?.read_lock::<Captured>()?.cell_index)
+            });
+            if let Some(cell_index) = cell_index {
+                first_cell_index.get_or_insert(cell_index);
                 *part = Dynamic::UNIT;
             }
         });
-        let Cell { name, position, .. } = cells.get(first?)?;
+        let VariableCell { name, position, .. } = cells.get(first_cell_index?)?;
         let sentence = format!(
             "a closure that uses the variable {name} lives for one call, and cannot be kept in {holder}; keep the value of {name} instead"
         );
-        Some(Mistake::new(place(*position), &sentence))
+        Some(Mistake::new(to_place(*position), &sentence))
     }
 
     /// Fails if a value has a closure with captured variables.
     pub(super) fn refuse_closures(&self, value: &mut Dynamic, holder: &str) -> RhaiResult<()> {
-        let kept = self.remove_closures(value, holder);
-        kept.map_or(Ok(()), |mistake| Err(mistake.sentence.into()))
+        let mistake = self.remove_closures(value, holder);
+        mistake.map_or(Ok(()), |mistake| Err(mistake.sentence.into()))
     }
 
-    /// Ends a call.
+    /// Drops the cells and the copies of `this` at the end of a call.
     pub(super) fn finish(&self) {
         self.cells.borrow_mut().clear();
-        self.lent.borrow_mut().clear();
+        self.lent_this.borrow_mut().clear();
     }
 }

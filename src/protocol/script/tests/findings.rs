@@ -1,19 +1,20 @@
-//! What a run knows of a script beside its log: books, warnings, the invariant and the claim to flood.
+//! Tests of what a run learns from a script outside its log: books, warnings, the invariant and the claim to flood.
 
 use super::*;
 use crate::invariants::Invariant;
 
 /// Returns the number of rows that each node shows, after checking them and the coverage against `this.books`.
-fn shown(run: &Simulation) -> Vec<usize> {
+fn shown_row_counts(run: &Simulation) -> Vec<usize> {
     let ids = run.members().ids();
-    let holds = |id: &NodeId| {
+    let newest_favourites_at = |id: &NodeId| {
         ids.iter()
             .filter(|origin| run.holds_newest(*id, **origin))
             .count()
     };
+    let (covered_pairs, _) = run.coverage().pairs();
     assert_eq!(
-        run.coverage().pairs().0,
-        ids.iter().map(holds).sum::<usize>() as u64
+        covered_pairs,
+        ids.iter().map(newest_favourites_at).sum::<usize>() as u64
     );
     let rows = run.members().values().map(|member| {
         let rows = member.node.books().len() + 1;
@@ -27,29 +28,29 @@ fn shown(run: &Simulation) -> Vec<usize> {
 
 #[test]
 fn a_node_shows_what_its_script_believes() {
-    let mut run = room(1, "mine", SOLUTION, "new 5");
+    let mut run = scripted_room(1, "mine", SOLUTION, "new 5");
     run.tell("run 8s\nkill 8001\nrestart 8001")
         .expect("a restart");
-    assert_eq!(shown(&run), [1, 5, 5, 5, 5]);
+    assert_eq!(shown_row_counts(&run), [1, 5, 5, 5, 5]);
     assert!(!run.coverage().is_complete());
     run.tell("run until converged").expect("it learns again");
-    assert_eq!(shown(&run), [5; 5]);
+    assert_eq!(shown_row_counts(&run), [5; 5]);
     run.tell("run 8s\nkill 8002\nrestart 8002\nprotocol flooding")
         .expect("another protocol");
-    assert_eq!(shown(&run), [5; 5]);
+    assert_eq!(shown_row_counts(&run), [5; 5]);
     assert_eq!(run.script_warnings(), []);
 }
 
 #[test]
 fn a_field_that_a_rumor_does_not_carry_gets_a_warning() {
     let code = SOLUTION.replace("m.ttl -= 1;", "m.ttl -= 1; m.path = [from];");
-    let mut run = room(1, "mine", &code, "new 3");
+    let mut run = scripted_room(1, "mine", &code, "new 3");
     run.tell("run 3s").expect("time passes");
-    let warnings = run.script_warnings().iter().map(|found| &found.mistake);
-    let told: Vec<_> = warnings
+    let warnings = run.script_warnings().iter().map(|finding| &finding.mistake);
+    let lines_and_sentences: Vec<_> = warnings
         .map(|warning| (warning.place.line, &warning.sentence[..26]))
         .collect();
-    assert_eq!(told, [(21, "the field path is not sent")]);
+    assert_eq!(lines_and_sentences, [(21, "the field path is not sent")]);
 }
 
 #[test]
@@ -65,17 +66,25 @@ fn every_way_to_change_the_books_is_seen_at_once() {
         let text = format!(
             "fn without() {{ remove(this, \"8002\"); }} fn on_news() {{ {forget} }} fn on_timer() {{ }}"
         );
-        let mut run = room(1, "mine", &text, "new 2\nrun 8s");
+        let mut run = scripted_room(1, "mine", &text, "new 2\nrun 8s");
         run.tell("run 1s").expect("time passes");
-        assert_eq!(shown(&run), [2, 2], "what a node knew before the script");
+        assert_eq!(
+            shown_row_counts(&run),
+            [2, 2],
+            "what a node knew before the script"
+        );
         run.tell("book 8001 Emma").expect("news");
-        assert_eq!((shown(&run), run.mistakes()), (vec![1, 2], 0), "{forget}");
+        assert_eq!(
+            (shown_row_counts(&run), run.mistakes()),
+            (vec![1, 2], 0),
+            "{forget}"
+        );
     }
 }
 
 #[test]
 fn books_of_another_shape_are_a_warning() {
-    for (code, says) in [
+    for (code, expected) in [
         (
             "this.books = [];",
             "the card and convergence need this.books",
@@ -89,13 +98,13 @@ fn books_of_another_shape_are_a_warning() {
             "the card cannot show this.books[\"ada\"]: its key is no port",
         ),
     ] {
-        let mut run = room(1, "mine", &format!("fn on_timer() {{\n{code}\n}}"), "new 2");
+        let mut run = scripted_room(1, "mine", &format!("fn on_timer() {{\n{code}\n}}"), "new 2");
         run.tell("run 4s").expect("time passes");
         let [Finding { mistake, .. }] = run.script_warnings() else {
             panic!("{code}: {:?}", run.script_warnings());
         };
         assert!(
-            mistake.sentence.starts_with(says) && mistake.place.line == 2,
+            mistake.sentence.starts_with(expected) && mistake.place.line == 2,
             "{mistake}"
         );
         assert_eq!(run.mistakes(), 0);
@@ -105,35 +114,35 @@ fn books_of_another_shape_are_a_warning() {
 #[test]
 fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
     let typo = SOLUTION.replace("known.version", "known.verison");
-    let mut run = room(1, "mine", &typo, "new 4");
+    let mut run = scripted_room(1, "mine", &typo, "new 4");
     run.tell("run 8s").expect("time passes");
     let warnings = run.script_warnings().iter();
     let warnings: Vec<String> = warnings
         .map(|finding| finding.mistake.to_string())
         .collect();
-    let says = "the field verison is missing, but > needs a value; did you mean version? (line 15, column 41)";
-    assert_eq!(warnings, [says]);
-    assert_eq!((run.mistakes(), noted(&run)), (0, Vec::new()));
+    let expected = "the field verison is missing, but > needs a value; did you mean version? (line 15, column 41)";
+    assert_eq!(warnings, [expected]);
+    assert_eq!((run.mistakes(), logged_notes(&run)), (0, Vec::new()));
 }
 
 #[test]
 fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
     let run = |rule: &str| {
         let text = format!("fn invariant() {{\n{rule}\n}}\n{SOLUTION}");
-        let mut run = room(1, "mine", &text, "new 3");
+        let mut run = scripted_room(1, "mine", &text, "new 3");
         run.tell("run 8s").expect("time passes");
         let entries = run
             .journal()
             .entries()
             .map(|entry| (entry.at, entry.what.clone()));
-        let events = entries.filter(|(_, what)| !matches!(what, EventKind::Commanded(_)));
+        let events = entries.filter(|(_, kind)| !matches!(kind, EventKind::Commanded(_)));
         (events.collect::<Vec<_>>(), run.broken_invariant().cloned())
     };
-    let (events, holds) = run(
+    let (events, violation) = run(
         "send(this.peers[0], 1); print(new_id()); random(6); wake(1); this.seen.contains(1) || true",
     );
-    assert_eq!(holds, None);
-    for (rule, says, line) in [
+    assert_eq!(violation, None);
+    for (rule, expected, line) in [
         ("this.books.len() < 3", "the invariant is false", 2),
         (
             "if now() < 5 { return; }\nreturn `${this.peers.len() > 0}`;",
@@ -151,14 +160,14 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
             2,
         ),
     ] {
-        let (same, broken) = run(rule);
-        let Finding { node, at, mistake } = broken.expect(rule);
+        let (events_with_rule, violation) = run(rule);
+        let Finding { node, at, mistake } = violation.expect(rule);
         assert!(
-            mistake.sentence.starts_with(says) && mistake.place.line == line,
+            mistake.sentence.starts_with(expected) && mistake.place.line == line,
             "{rule}: {mistake}"
         );
         assert!(
-            same == events && node.port().is_some() && at.as_micros() < 4_000_000,
+            events_with_rule == events && node.port().is_some() && at.as_micros() < 4_000_000,
             "{rule}"
         );
     }
@@ -176,7 +185,7 @@ fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
             ("mine", "const FLOODS = true;"),
             ("flooding", ""),
         ] {
-            let mut run = room(
+            let mut run = scripted_room(
                 1,
                 name,
                 &format!("{claim}{text}"),
@@ -185,8 +194,8 @@ fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
             run.tell("run 4s").expect("time passes");
             let standing = run.invariants().standing(rule);
             let is_claimed = name != "mine" || !claim.is_empty();
-            let found = (standing.violation.is_some(), standing.excuse.is_some());
-            assert_eq!(found, (is_claimed, !is_claimed), "{rule:?} {name} {claim}");
+            let actual = (standing.violation.is_some(), standing.excuse.is_some());
+            assert_eq!(actual, (is_claimed, !is_claimed), "{rule:?} {name} {claim}");
         }
     }
 }
@@ -195,22 +204,25 @@ fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
 fn a_timer_carries_any_value_and_each_copy_of_a_run_its_own() {
     let text = r#"fn on_start(b) { wake(300, #{ to: ["a"] }); wake(200, "ping"); wake(100, -1); wake(400); }
         fn on_wake(what) { print([what]); }"#;
-    let mut run = room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", text, "new 1");
     run.tell("run 150ms").expect("time passes");
     let mut copy = (*run).clone();
     run.tell("run 1s").expect("time passes");
     assert_eq!(
-        noted(&run),
+        logged_notes(&run),
         ["[-1]", "[\"ping\"]", "[#{\"to\": [\"a\"]}]", "[()]"]
     );
     copy.run_until(run.now(), u64::MAX);
-    assert_eq!(noted(&copy), noted(&run));
+    assert_eq!(logged_notes(&copy), logged_notes(&run));
     let text =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { wake(99999, a); } }";
-    let mut run = room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", text, "new 1");
     run.tell("run 9s").expect("time passes");
-    let last = run.latest_mistake().expect("too much").sentence;
-    assert!(last.ends_with("give wake smaller values"), "{last}");
+    let last_sentence = run.latest_mistake().expect("too much").sentence;
+    assert!(
+        last_sentence.ends_with("give wake smaller values"),
+        "{last_sentence}"
+    );
 }
 
 #[test]
@@ -218,7 +230,7 @@ fn shuffle_gives_every_order_about_equally_often() {
     let text = r#"fn on_start(b) { let all = #{};
         for i in 0..600 { let a = [1, 2, 3]; a.shuffle(); all[`${a}`] = (all[`${a}`] ?? 0) + 1; }
         print([all.len(), all.values().all(|n| n > 65), shuffle([parse_int(" -7"), -7]), parse_int("ff", 16)]); }"#;
-    let mut run = room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", text, "new 1");
     run.tell("run 1s").expect("time passes");
-    assert_eq!(noted(&run), ["[6, true, [-7, -7], 255]"]);
+    assert_eq!(logged_notes(&run), ["[6, true, [-7, -7], 255]"]);
 }

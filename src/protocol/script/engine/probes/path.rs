@@ -17,13 +17,21 @@ pub(super) enum Link<'a> {
 /// The part of a chain after a dot or an opening bracket.
 struct Tail<'a> {
     expr: &'a mut Expr,
+    /// Whether it follows a bracket, and not a dot.
     is_index: bool,
     /// Whether it is a single index, even if that is a chain itself.
     is_last: bool,
 }
 
+/// Returns the name of a field. Rhai keeps it after those of its getter and its setter.
+pub(super) fn property_name<Accessor>(
+    (_, _, name): &(Accessor, Accessor, ImmutableString),
+) -> &ImmutableString {
+    name
+}
+
 /// Returns the root of a chain and its links. Any other expression is a root without links.
-pub(super) fn split(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
+pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
     let (root, mut tail) = split_first(chain);
     let mut links = Vec::new();
     while let Some(Tail {
@@ -38,7 +46,7 @@ pub(super) fn split(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
             split_first(expr)
         };
         links.push(match (part, is_index) {
-            (Expr::Property(field, _), false) => Link::Field(field.2.clone()),
+            (Expr::Property(property, _), false) => Link::Field(property_name(property).clone()),
             (Expr::MethodCall(call, position), false) => Link::Method(call, *position),
             (index, _) => Link::Index(index),
         });
@@ -47,11 +55,12 @@ pub(super) fn split(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
     (root, links)
 }
 
+/// Returns the first part of a chain, and the rest if there is one.
 fn split_first(chain: &mut Expr) -> (&mut Expr, Option<Tail<'_>>) {
     let (sides, is_index, is_last) = match chain {
         Expr::Dot(sides, ..) => (&mut **sides, false, false),
         Expr::Index(sides, flags, _) => (&mut **sides, true, flags.contains(ASTFlags::BREAK)),
-        other => return (other, None),
+        single => return (single, None),
     };
     let expr = &mut sides.rhs;
     (
@@ -72,6 +81,7 @@ pub(super) struct Path {
     keys: Vec<Key>,
 }
 
+/// A step from a value to one of its parts.
 enum Key {
     Field(ImmutableString),
     /// A number or a text in brackets.
@@ -87,16 +97,20 @@ pub(super) enum Found<'a> {
     Value(&'a Dynamic),
     /// A list of which a property is read, like `len`.
     ListProperty,
-    /// A value on the way, with which only Rhai can go on.
+    /// A value on the way, into which only Rhai can look.
     Container(&'a Dynamic),
 }
 
 impl Path {
     /// Returns the path of a variable or of `this`.
-    pub(super) fn of_root(root: &Expr) -> Option<Self> {
+    pub(super) fn from_root(root: &Expr) -> Option<Self> {
         let (variable, is_in_scope) = match root {
-            Expr::Variable(parts, index, _) => {
-                (Some(parts.1.clone()), index.is_some() || parts.0.is_some())
+            Expr::Variable(parts, short_index, _) => {
+                let (long_index, name) = &**parts;
+                (
+                    Some(name.clone()),
+                    short_index.is_some() || long_index.is_some(),
+                )
             }
             Expr::ThisPtr(_) => (None, true),
             _ => return None,
@@ -109,20 +123,20 @@ impl Path {
     }
 
     /// Returns the path of an expression that consists of variables, fields and indices.
-    pub(super) fn of(expr: &mut Expr) -> Option<Self> {
-        let (root, mut links) = split(expr);
-        Self::of_root(root)?.along(&mut links)
+    pub(super) fn from_expr(expr: &mut Expr) -> Option<Self> {
+        let (root, mut links) = split_chain(expr);
+        Self::from_root(root)?.extended_by(&mut links)
     }
 
-    /// Returns it continued by links, if all of them are keys.
-    pub(super) fn along(mut self, links: &mut [Link<'_>]) -> Option<Self> {
+    /// Returns the path extended by `links`, if all of them are keys.
+    pub(super) fn extended_by(mut self, links: &mut [Link<'_>]) -> Option<Self> {
         for link in links {
             self.keys.push(match link {
                 Link::Field(name) => Key::Field(name.clone()),
                 Link::Index(index) if self.is_in_scope => match &mut **index {
                     Expr::IntegerConstant(number, _) => Key::Literal((*number).into()),
                     Expr::StringConstant(text, _) => Key::Literal(text.clone().into()),
-                    index => Key::Path(Self::of(index).filter(|path| path.is_in_scope)?),
+                    index => Key::Path(Self::from_expr(index).filter(|path| path.is_in_scope)?),
                 },
                 Link::Index(_) | Link::Method(..) => return None,
             });
@@ -130,7 +144,7 @@ impl Path {
         Some(self)
     }
 
-    /// Continues it by a field.
+    /// Extends the path by a field.
     pub(super) fn push_field(&mut self, name: ImmutableString) {
         self.keys.push(Key::Field(name));
     }
@@ -145,7 +159,7 @@ impl Path {
         self.keys.len() == 1 && self.overlaps_books()
     }
 
-    /// Returns whether `this.books` is its value, inside it or around it.
+    /// Returns whether its value can be `this.books`, a part of that, or the whole of `this`.
     pub(super) fn overlaps_books(&self) -> bool {
         let is_other_field = matches!(self.keys.first(), Some(Key::Field(name)) if name != "books");
         self.variable.is_none() && !is_other_field
@@ -193,13 +207,13 @@ impl Path {
         }
     }
 
-    /// Follows it as far as possible, and calls `look` with what is there; not for a constant.
+    /// Follows the path as far as possible, and calls `visit` with what is there. Returns `None` if its variable is a constant.
     pub(super) fn follow<T>(
         &self,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-        look: impl FnOnce(Found<'_>) -> T,
+        visit: impl FnOnce(Found<'_>) -> T,
     ) -> Option<T> {
-        Some(follow(self.root(context)?, &self.keys, context, look))
+        Some(follow_keys(self.root(context)?, &self.keys, context, visit))
     }
 
     /// Returns its value, if that is a number or a text.
@@ -213,26 +227,27 @@ impl Path {
     }
 }
 
-fn follow<T>(
+/// Follows `keys` into a value as far as possible, and calls `visit` with what is there.
+fn follow_keys<T>(
     value: &Dynamic,
     keys: &[Key],
     context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-    look: impl FnOnce(Found<'_>) -> T,
+    visit: impl FnOnce(Found<'_>) -> T,
 ) -> T {
     let [key, rest @ ..] = keys else {
-        return look(Found::Value(value));
+        return visit(Found::Value(value));
     };
     let index = match key {
         Key::Field(name) => {
             return match value.read_lock::<Map>() {
-                Some(map) => follow(
+                Some(map) => follow_keys(
                     map.get(name.as_str()).unwrap_or(&Dynamic::UNIT),
                     rest,
                     context,
-                    look,
+                    visit,
                 ),
-                None if value.is_array() => look(Found::ListProperty),
-                None => look(Found::Container(value)),
+                None if value.is_array() => visit(Found::ListProperty),
+                None => visit(Found::Container(value)),
             };
         }
         Key::Literal(index) => index.clone(),
@@ -242,25 +257,25 @@ fn follow<T>(
         index.read_lock::<ImmutableString>(),
         value.read_lock::<Map>(),
     ) {
-        return follow(
+        return follow_keys(
             map.get(name.as_str()).unwrap_or(&Dynamic::UNIT),
             rest,
             context,
-            look,
+            visit,
         );
     }
     let list = value.read_lock::<Array>();
     match list
         .as_ref()
-        .and_then(|list| item(list, index.as_int().ok()?))
+        .and_then(|list| list_item(list, index.as_int().ok()?))
     {
-        Some(item) => follow(item, rest, context, look),
-        None => look(Found::Container(value)),
+        Some(item) => follow_keys(item, rest, context, visit),
+        None => visit(Found::Container(value)),
     }
 }
 
 /// Returns an item of a list; negative indices count from its end.
-fn item(list: &Array, index: i64) -> Option<&Dynamic> {
+fn list_item(list: &Array, index: i64) -> Option<&Dynamic> {
     let distance = usize::try_from(index.unsigned_abs()).ok()?;
     list.get(if index < 0 {
         list.len().checked_sub(distance)?

@@ -1,4 +1,4 @@
-//! What students of JavaScript and Python type, and where its message leads them.
+//! Tests that the advice for idioms of JavaScript and Python leads to working code.
 
 use rhai::{Dynamic, Map};
 
@@ -7,8 +7,8 @@ use crate::protocol::script::{Mistake, Program, Turn};
 
 /// A line is `TYPED ==> RESULT` if following the message once gives `r` that value, or `TYPED ## PART OF THE MESSAGE`.
 const CASES: &str = include_str!("cases.txt");
-/// The first line of a script whose second is typed.
-const BEFORE: &str = concat!(
+/// The first line of each script. The line of a case follows it.
+const PRELUDE: &str = concat!(
     r#"fn news(book) { this.port + book } fn on_timer() { this.port = "8001"; this.peers = ["8002", "8003"]; "#,
     r#"this.seen = ["a"]; this.books = #{ "8001": #{ version: 1 } }; "#,
     r#"let m = #{ uuid: "a", port: "8002", ttl: 3 }; let known = this.books["8002"]; "#,
@@ -19,71 +19,76 @@ const BEFORE: &str = concat!(
 fn run(source: &str) -> Result<String, Mistake> {
     let program = Program::compile("mine", source)?;
     let mut state = Dynamic::from(Map::new());
-    let (turn, done) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
-    done?;
+    let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+    result?;
     let warning = program.warnings().first().or(turn.warnings.first());
     warning.cloned().map_or(Ok(()), Err)?;
     let state = state.as_map_ref().expect("a map");
     Ok(format!("{:?}", state["r"]))
 }
 
-/// Returns a script whose second line is that one. After `}}` it goes on outside all functions.
-fn script(line: &str) -> String {
+/// Returns a script with `line` as its second line. If that begins with `}}`, the rest stands outside all functions.
+fn script_with_line(line: &str) -> String {
     match line.strip_prefix("}} ") {
-        Some(line) => format!("{BEFORE} this.r = this.f(); }}\n{line}"),
-        None => format!("{BEFORE}\n{line}\nthis.r = r; }}"),
+        Some(line) => format!("{PRELUDE} this.r = this.f(); }}\n{line}"),
+        None => format!("{PRELUDE}\n{line}\nthis.r = r; }}"),
     }
 }
 
 /// Returns a line in which the advice of a mistake has been followed.
-fn mended(line: &str, mistake: &Mistake) -> Option<String> {
+fn follow_advice(line: &str, mistake: &Mistake) -> Option<String> {
     let (_, advice) = mistake.sentence.rsplit_once("write ")?;
-    let (meant, typed) = advice.split_once(" instead of ")?;
-    let from = mistake.place.column - 1 + 3 * usize::from(line.starts_with("}} "));
-    let at = from + line[from..].find(typed)?;
+    let (replacement, typed) = advice.split_once(" instead of ")?;
+    let column_offset = mistake.place.column - 1
+        + if line.starts_with("}} ") {
+            "}} ".len()
+        } else {
+            0
+        };
+    let offset = column_offset + line[column_offset..].find(typed)?;
     Some(format!(
-        "{}{meant}{}",
-        &line[..at],
-        &line[at + typed.len()..]
+        "{}{replacement}{}",
+        &line[..offset],
+        &line[offset + typed.len()..]
     ))
 }
 
 #[test]
-fn each_habit_leads_to_working_code_in_one_step() {
-    let mut wrong = Vec::new();
+fn each_idiom_leads_to_working_code_in_one_step() {
+    let mut failures = Vec::new();
     for case in CASES.lines().filter(|line| !line.is_empty()) {
-        let told = case.split_once(" ## ");
-        let (line, wanted) = told.or(case.split_once(" ==> ")).expect(case);
+        let message_case = case.split_once(" ## ");
+        let (line, expected) = message_case.or(case.split_once(" ==> ")).expect(case);
         let line = &line.replace("\\n", "\n");
-        let mistake = match run(&script(line)) {
+        let mistake = match run(&script_with_line(line)) {
             Ok(result) => {
-                wrong.push(format!("{case}\n    no mistake: {result}"));
+                failures.push(format!("{case}\n    no mistake: {result}"));
                 continue;
             }
             Err(mistake) => mistake,
         };
-        let after = mended(line, &mistake).map(|line| run(&script(&line)));
-        let is_right = match told {
-            Some(_) => mistake.sentence.contains(wanted),
-            None => after == Some(Ok(wanted.to_owned())),
+        let mended_result = follow_advice(line, &mistake).map(|line| run(&script_with_line(&line)));
+        let is_right = match message_case {
+            Some(_) => mistake.sentence.contains(expected),
+            None => mended_result == Some(Ok(expected.to_owned())),
         };
         // The page begins each sentence with a capital letter.
-        let first = capital(mistake.sentence.split(' ').next().unwrap_or_default());
+        let first_word = capital(mistake.sentence.split(' ').next().unwrap_or_default());
         let is_english = "A Blocks Call Comments Division Each For Functions Give Go In Keys Nothing Only Parameters \
             Ports Put Take Texts The There This Time Values Variables Write"
             .split(' ')
-            .any(|word| word == first);
+            .any(|word| word == first_word);
         if !is_right || !is_english || mistake.place.line != 2 {
-            wrong.push(format!("{case}\n    {mistake}\n    {after:?}"));
+            failures.push(format!("{case}\n    {mistake}\n    {mended_result:?}"));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
 fn the_words_of_other_languages_are_free_as_names() {
     let line = r#"let self = 1; let None = 2; let or = #{ length: 3, has: || 4 }; r = self + None + or.length + or.has(); // don't {}"#;
-    assert_eq!(run(&script(line)), Ok("10".to_owned()));
+    assert_eq!(run(&script_with_line(line)), Ok("10".to_owned()));
 }
 
 #[test]
@@ -94,7 +99,7 @@ fn a_changed_copy_that_is_used_gives_no_warning() {
         r#"for x in xs { n += ids.len(); ids.push("b"); }"#,
         r#"let ids = []; ids.push("b");"#,
     ] {
-        let result = run(&script(&format!("let ids = this.seen; {rest}")));
+        let result = run(&script_with_line(&format!("let ids = this.seen; {rest}")));
         assert!(result.is_ok(), "{rest}: {result:?}");
     }
 }

@@ -1,9 +1,9 @@
-//! Scripts that report which of their lines run.
+//! Rewrites a script so that it reports which of its lines run.
 
 use super::Tokens;
 
-/// The function that reports a line. The engine has it for all scripts, and only marked ones call it.
-pub(super) const RAN: &str = "__ran";
+/// The function that reports a line. The engine has it for all scripts, and only rewritten ones call it.
+pub(super) const REPORT_LINE: &str = "__ran";
 /// The words that continue a statement after a block.
 const CONTINUATIONS: [&str; 3] = ["else", "catch", "until"];
 
@@ -12,25 +12,26 @@ const CONTINUATIONS: [&str; 3] = ["else", "catch", "until"];
 /// This goes by braces and semicolons. Where it takes a part of an expression for a statement, the result cannot be compiled.
 pub(super) fn with_line_reports(source: &str) -> String {
     let tokens = Tokens::of(source);
-    let (mut marked, mut copied) = (String::with_capacity(source.len() * 2), 0);
+    let (mut rewritten, mut copied_bytes) = (String::with_capacity(source.len() * 2), 0);
     for (index, token) in tokens.all.iter().enumerate() {
-        let report_at = if token.text == "{" && token.depth == 0 {
+        let report_offset = if token.text == "{" && token.depth == 0 {
             token.at + 1
         } else if begins_line_with_statement(&tokens, index) {
             token.at
         } else {
             continue;
         };
-        marked += &format!(
-            "{}{RAN}({}); ",
-            &source[copied..report_at],
+        rewritten += &format!(
+            "{}{REPORT_LINE}({}); ",
+            &source[copied_bytes..report_offset],
             token.place.line
         );
-        copied = report_at;
+        copied_bytes = report_offset;
     }
-    marked + &source[copied..]
+    rewritten + &source[copied_bytes..]
 }
 
+/// Returns whether the token with that index is the first of its line and begins a statement inside a function.
 fn begins_line_with_statement(tokens: &Tokens<'_>, index: usize) -> bool {
     let (token, Some(previous)) = (&tokens.all[index], tokens.all[..index].last()) else {
         return false;
@@ -40,13 +41,13 @@ fn begins_line_with_statement(tokens: &Tokens<'_>, index: usize) -> bool {
         .starts_with(|c: char| c.is_alphabetic() || matches!(c, '_' | '#'));
     let mut rest_of_line = tokens.all[index..]
         .iter()
-        .take_while(|other| other.place.line == token.place.line);
+        .take_while(|later| later.place.line == token.place.line);
     token.depth > 0
         && previous.place.line < token.place.line
         && matches!(previous.text, "{" | ";" | "}")
         && is_word
         && !CONTINUATIONS.contains(&token.text)
-        && rest_of_line.all(|other| other.text != "=>")
+        && rest_of_line.all(|later| later.text != "=>")
 }
 
 #[cfg(test)]
@@ -54,24 +55,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn statements_are_marked_and_expressions_are_not() {
+    fn statements_are_reported_and_expressions_are_not() {
         let source = "// { a comment\nfn on_timer() {\n    let m = #{\n        a: 1,\n        b: \"; }\"\n    };\n    \
             if m.a > 1 {\n        f(m);\n    }\n    else { g(); }\n    switch m \
             {\n        1 => f(1),\n        _ => ()\n    }\n    #{ a: 1 }\n}\nfn f(m) { }\n";
-        let marked = with_line_reports(source);
-        let lines: Vec<usize> = marked
-            .split(RAN)
+        let rewritten = with_line_reports(source);
+        let lines: Vec<usize> = rewritten
+            .split(REPORT_LINE)
             .skip(1)
             .filter_map(|part| part[1..].split(')').next()?.parse().ok())
             .collect();
-        assert_eq!(lines, [2, 3, 7, 8, 11, 15, 17], "{marked}");
-        assert_eq!(marked.lines().count(), source.lines().count());
+        assert_eq!(lines, [2, 3, 7, 8, 11, 15, 17], "{rewritten}");
+        assert_eq!(rewritten.lines().count(), source.lines().count());
     }
 
     #[test]
     fn texts_and_comments_are_left_alone_and_words_count_whole() {
         let source = "fn f() { /* } */\nlet text = `a;\nb`;\ncatch_up(\"=>\");\n}";
-        let wanted = "fn f() {__ran(1);  /* } */\n__ran(2); let text = `a;\nb`;\n__ran(4); catch_up(\"=>\");\n}";
-        assert_eq!(with_line_reports(source), wanted);
+        let expected = "fn f() {__ran(1);  /* } */\n__ran(2); let text = `a;\nb`;\n__ran(4); catch_up(\"=>\");\n}";
+        assert_eq!(with_line_reports(source), expected);
     }
 }

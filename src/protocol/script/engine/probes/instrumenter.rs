@@ -1,0 +1,802 @@
+//! Adds the probes to the syntax tree of a script.
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::mem::{replace, take};
+use std::rc::Rc;
+
+use rhai::{
+    AST, ASTFlags, ASTNode, BinaryExpr, Dynamic, Engine, Expr, FlowControl, FnCallExpr, FnPtr,
+    Ident, ImmutableString, Module, OpAssignment, Position, ScriptFuncDef, Stmt, StmtBlock,
+};
+
+use super::path::{CHAIN_DEPTH, Link, Path, property_name, split_chain};
+use super::{
+    Action, BooksWrite, EntryPoint, FunctionBody, NamedValue, PROBE_PREFIX, Probe,
+    ProbeEnvironment, ProbedScript, Shortcut, WatchedOperand,
+};
+use crate::base::sort;
+use crate::protocol::script::engine::meter::Meter;
+use crate::protocol::script::engine::tokens::Tokens;
+use crate::protocol::script::engine::warnings::MissingValue;
+use crate::protocol::script::engine::{CLOSURE_PREFIX, Mistake, to_place};
+
+/// The size up to which a constant costs no more than its step.
+const FREE_LITERAL_BYTES_MAX: u64 = 200;
+/// The stack that a call of a function takes, in levels of nesting.
+const CALL_DEPTH: u64 = 4;
+/// The functions whose results are small. If a script defines one of these itself, its result is counted inside it.
+const SMALL_RESULT_FUNCTIONS: [&str; 10] = [
+    "send", "wake", "print", "push", "contains", "len", "is_empty", "new_id", "now", "random",
+];
+/// The methods that only read, and that do not look inside the items of a list or a map or count that themselves.
+const SHALLOW_READS: [&str; 6] = ["len", "is_empty", "contains", "get", "keys", "values"];
+/// The methods of that kind that change the list or the map.
+const SHALLOW_WRITES: [&str; 5] = ["push", "pop", "shift", "remove", "set"];
+/// The operators for which an operand that is `()` is a mistake.
+const VALUE_OPERATORS: [&str; 9] = ["<", ">", "<=", ">=", "+", "-", "*", "/", "%"];
+const COMPARISONS: [&str; 6] = ["==", "!=", "<", ">", "<=", ">="];
+
+/// The steps that Rhai counts for a probe that stands before an expression, as a statement, or as the body of a function.
+const PROBE_STEPS: u64 = 2;
+/// The same for a probe after an expression, with its block and its loop.
+const RESULT_PROBE_STEPS: u64 = 5;
+/// The stack that a statement takes, in levels of nesting.
+const STATEMENT_DEPTH: u64 = 2;
+/// The same for an operator.
+const OPERATOR_DEPTH: u64 = 2;
+/// The same for a list, a map or a text in backquotes.
+const LITERAL_DEPTH: u64 = 3;
+
+/// The index of a probe.
+type ProbeId = usize;
+
+/// Returns a script with probes added, and those probes in the order of their IDs.
+pub(super) fn instrument(
+    code: &AST,
+    tokens: &Tokens<'_>,
+    environment: &ProbeEnvironment,
+) -> Result<(ProbedScript, Vec<Probe>), Mistake> {
+    let closures = numbered_closures(code);
+    let mut instrumenter = Instrumenter {
+        script_functions: code
+            .iter_fn_def()
+            .map(|function| function.name.clone())
+            .collect(),
+        closure_parameters: closures
+            .values()
+            .flat_map(|closure| closure.params.iter().cloned())
+            .collect(),
+        closures,
+        has_curry: environment.source.contains("curry"),
+        meter: &environment.meter,
+        tokens,
+        probes: Vec::new(),
+        depth: 0,
+        deepest_nesting: 0,
+        is_capturing: false,
+        lends_this: false,
+        is_in_closure: false,
+        receivers: Vec::new(),
+        variable_sources: BTreeMap::new(),
+        unknown_syntax: None,
+    };
+    let (mut functions, mut entry_points) = (Module::new(), Vec::new());
+    for function in code.iter_fn_def() {
+        let (function, entry_point) = instrumenter.visit_function(function);
+        entry_points.extend(function.this_type.is_none().then_some(entry_point));
+        functions.set_script_fn(function);
+    }
+    let code = AST::new(instrumenter.visit_top_level(code.statements()), functions);
+    match instrumenter.unknown_syntax {
+        Some(position) => Err(Mistake::new(
+            to_place(position),
+            "scripts cannot use this part of Rhai",
+        )),
+        None => Ok((ProbedScript { code, entry_points }, instrumenter.probes)),
+    }
+}
+
+/// Returns the closures by Rhai's names for them, each renamed to its number in the text. Rhai's names are hashes that differ between
+/// targets, and a script can print them.
+fn numbered_closures(code: &AST) -> BTreeMap<ImmutableString, ScriptFuncDef> {
+    let closures = code
+        .iter_fn_def()
+        .filter(|function| function.name.starts_with(CLOSURE_PREFIX));
+    let mut closures: Vec<&ScriptFuncDef> = closures.map(|closure| &**closure).collect();
+    sort::sort_by_key(&mut closures, |closure| closure.body.start_position());
+    let rename = |(closure, number): (&ScriptFuncDef, u32)| {
+        let name = format!("{CLOSURE_PREFIX}{number}").into();
+        (
+            closure.name.clone(),
+            ScriptFuncDef {
+                name,
+                ..closure.clone()
+            },
+        )
+    };
+    closures.into_iter().zip(1..).map(rename).collect()
+}
+
+/// Returns how a warning names an expression if its value is `()`; `None` for literals and operators.
+fn name_of_value(expr: &Expr) -> Option<NamedValue> {
+    let start = expr.start_position();
+    let (mut last_link, mut is_index) = (expr, false);
+    while let Expr::Dot(sides, flags, _) | Expr::Index(sides, flags, _) = last_link {
+        is_index = matches!(last_link, Expr::Index(..));
+        last_link = &sides.rhs;
+        if is_index && flags.contains(ASTFlags::BREAK) {
+            break;
+        }
+    }
+    let (missing, position) = match last_link {
+        _ if is_index => (MissingValue::Other, start),
+        Expr::Property(property, position) => (
+            MissingValue::Field(property_name(property).to_string()),
+            *position,
+        ),
+        Expr::Variable(variable, _, position) => {
+            let (_, name) = &**variable;
+            (MissingValue::Variable(name.to_string()), *position)
+        }
+        Expr::MethodCall(_, position) => (MissingValue::Other, *position),
+        Expr::FnCall(call, position) if call.op_token.is_none() => (MissingValue::Other, *position),
+        _ => return None,
+    };
+    Some(NamedValue { missing, position })
+}
+
+/// A chain whose indices and arguments have their probes.
+struct Chain {
+    /// Its root with the fields that follow, if the root is a variable or `this`.
+    path: Option<Path>,
+    /// The links after those.
+    rest: Vec<ChainLink>,
+}
+
+/// A link of a [`Chain`] after its path.
+enum ChainLink {
+    Field,
+    /// An index, with the probe that sees its value.
+    Index(Option<ProbeId>),
+    Method(ImmutableString),
+}
+
+impl Chain {
+    /// Returns whether the rest is an index with nothing but fields after it.
+    fn is_lookup(&self) -> bool {
+        matches!(&self.rest[..], [ChainLink::Index(_), fields @ ..] if fields.iter().all(|link| matches!(link, ChainLink::Field)))
+    }
+}
+
+/// Walks through the syntax tree of a script and adds the probes.
+struct Instrumenter<'a> {
+    /// The names of the script's functions.
+    script_functions: Vec<ImmutableString>,
+    /// The parameters of all closures. The variables that they capture are among these, and may be shared cells.
+    closure_parameters: Vec<ImmutableString>,
+    /// See [`numbered_closures`].
+    closures: BTreeMap<ImmutableString, ScriptFuncDef>,
+    /// Whether the script may curry functions.
+    has_curry: bool,
+    meter: &'a Meter,
+    tokens: &'a Tokens<'a>,
+    probes: Vec<Probe>,
+    /// The nesting of the current part.
+    depth: u64,
+    /// The deepest nesting in the current function so far.
+    deepest_nesting: u64,
+    /// Whether the next call gives a closure its captured variables.
+    is_capturing: bool,
+    /// Whether the closures in the current part get `this`.
+    lends_this: bool,
+    is_in_closure: bool,
+    /// The variables whose methods get the current part as an argument.
+    receivers: Vec<ImmutableString>,
+    /// The expression to which each variable of the current function was set.
+    variable_sources: BTreeMap<ImmutableString, Option<NamedValue>>,
+    /// The position of a statement or an expression of an unknown kind. Whatever it contains would run without probes.
+    unknown_syntax: Option<Position>,
+}
+
+impl Instrumenter<'_> {
+    // -- probes --
+
+    /// Returns a new probe, and the expression that runs it.
+    fn new_probe(&mut self, action: Action, steps: u64, position: Position) -> (ProbeId, Expr) {
+        let id = self.probes.len();
+        self.probes.push(Probe {
+            action,
+            steps,
+            position,
+            operand: None,
+            shortcut: None,
+            books_write: None,
+            refuses_read_only: false,
+        });
+        (
+            id,
+            Expr::Variable(
+                Box::new((None, format!("{PROBE_PREFIX}{id}").into())),
+                None,
+                position,
+            ),
+        )
+    }
+
+    /// Puts a probe before an expression.
+    fn probe_before(&mut self, expr: &mut Expr, action: Action) -> ProbeId {
+        let position = expr.position();
+        let (id, probe) = self.new_probe(action, PROBE_STEPS, expr.start_position());
+        *expr = Expr::Coalesce(
+            Box::new([probe, take(expr)].into_iter().collect()),
+            position,
+        );
+        id
+    }
+
+    /// Puts a probe after an expression, which counts its result.
+    fn probe_after(&mut self, expr: &mut Expr) -> ProbeId {
+        let (name, position) = (PROBE_PREFIX.into(), expr.position());
+        let result = Box::new((
+            Ident {
+                name,
+                pos: position,
+            },
+            take(expr),
+            None,
+        ));
+        let (id, probe) = self.new_probe(Action::Result, RESULT_PROBE_STEPS, position);
+        let single_pass = FlowControl {
+            expr: Expr::Unit(position),
+            body: StmtBlock::new([Stmt::Expr(probe.into())], position, position),
+            branch: StmtBlock::NONE,
+        };
+        let statements = [
+            Stmt::Var(result, ASTFlags::empty(), position),
+            Stmt::While(single_pass.into(), position),
+        ];
+        *expr = Expr::Stmt(StmtBlock::new(statements, position, position).into());
+        id
+    }
+
+    /// Gives a probe a shortcut, if it copies a path and the shortcut saves work.
+    fn allow_shortcut(&mut self, id: Option<ProbeId>, shortcut: Shortcut) {
+        if let Some(probe) = id.map(|id| &mut self.probes[id])
+            && matches!(&probe.action, Action::Copy(path) if !path.is_root() || shortcut == Shortcut::Presence)
+        {
+            probe.shortcut = Some(shortcut);
+        }
+    }
+
+    /// Runs `instrument` for a part that takes `levels` more levels of the stack.
+    fn with_deeper_stack<T>(&mut self, levels: u64, instrument: impl FnOnce(&mut Self) -> T) -> T {
+        self.depth += levels;
+        self.deepest_nesting = self.deepest_nesting.max(self.depth);
+        let result = instrument(self);
+        self.depth -= levels;
+        result
+    }
+
+    /// Returns whether the script defines a function of that name.
+    fn is_script_function(&self, function: &str) -> bool {
+        self.script_functions.iter().any(|name| name == function)
+    }
+
+    /// Returns whether a name can only mean a function of the script.
+    fn is_only_script_function(&self, function: &str) -> bool {
+        self.is_script_function(function) && !self.meter.is_built_in(function)
+    }
+
+    // -- statements --
+
+    /// Returns the statements outside all functions, with probes.
+    fn visit_top_level(&mut self, statements: &[Stmt]) -> Vec<Stmt> {
+        self.is_in_closure = false;
+        let mut probed = Vec::new();
+        for mut statement in statements.iter().cloned() {
+            self.visit_statement(&mut statement);
+            let definition = match &statement {
+                Stmt::Var(parts, flags, position) if flags.contains(ASTFlags::CONSTANT) => {
+                    let (constant, ..) = &**parts;
+                    Some(self.new_probe(
+                        Action::Define(constant.name.clone()),
+                        PROBE_STEPS,
+                        *position,
+                    ))
+                }
+                _ => None,
+            };
+            probed.push(statement);
+            probed.extend(definition.map(|(_, probe)| Stmt::Expr(probe.into())));
+        }
+        probed
+    }
+
+    /// Returns a function whose body is a probe, which runs the real body with its probes.
+    fn visit_function(&mut self, function: &Rc<ScriptFuncDef>) -> (ScriptFuncDef, EntryPoint) {
+        let mut body = body_of(function);
+        let closure = self
+            .closures
+            .get(&function.name)
+            .map(|closure| closure.name.clone());
+        // Rhai takes no step to call an empty function.
+        let steps = PROBE_STEPS + u64::from(body.is_empty());
+        (self.deepest_nesting, self.is_in_closure) = (0, closure.is_some());
+        self.variable_sources.clear();
+        self.visit_block(&mut body);
+        let name = closure.clone().unwrap_or_else(|| function.name.clone());
+        let parameters = function.params.to_vec();
+        let action = Action::FunctionBody(FunctionBody {
+            code: Expr::Stmt(body.into()),
+            depth: self.deepest_nesting + CALL_DEPTH,
+            parameters: parameters.clone(),
+            is_curried: self.has_curry,
+            closure,
+        });
+        let (id, probe) = self.new_probe(action, steps, function.body.start_position());
+        let stub = Engine::new_raw().compile(format!("fn f() {{ {PROBE_PREFIX}{id} }}"));
+        let stub = stub.expect("BUG: a probe is no expression");
+        let stub = stub.iter_fn_def().next().expect("BUG: a function is lost");
+        let probed = ScriptFuncDef {
+            name: name.clone(),
+            body: stub.body.clone(),
+            ..(**function).clone()
+        };
+        (
+            probed,
+            EntryPoint {
+                name,
+                parameters,
+                probe,
+            },
+        )
+    }
+
+    fn visit_block(&mut self, block: &mut StmtBlock) {
+        for statement in block.statements_mut() {
+            self.visit_statement(statement);
+        }
+    }
+
+    /// Adds probes to both blocks of an `if`, a loop or a `try`.
+    fn visit_branches(&mut self, flow: &mut FlowControl) {
+        self.visit_block(&mut flow.body);
+        self.visit_block(&mut flow.branch);
+    }
+
+    #[deny(
+        clippy::wildcard_enum_match_arm,
+        reason = "a new kind of statement needs its probes"
+    )]
+    fn visit_statement(&mut self, statement: &mut Stmt) {
+        self.with_deeper_stack(STATEMENT_DEPTH, |instrumenter| match statement {
+            Stmt::If(flow, _) | Stmt::While(flow, _) | Stmt::Do(flow, ..) => {
+                instrumenter.visit_expression(&mut flow.expr);
+                instrumenter.visit_branches(flow);
+            }
+            Stmt::For(parts, _) => {
+                let (_, _, flow) = &mut **parts;
+                instrumenter.visit_loop_items(&mut flow.expr);
+                instrumenter.visit_branches(flow);
+            }
+            Stmt::TryCatch(flow, _) => instrumenter.visit_branches(flow),
+            Stmt::Block(block) => instrumenter.visit_block(block),
+            Stmt::Switch(parts, _) => {
+                let (subject, cases) = &mut **parts;
+                instrumenter.visit_expression(subject);
+                for case in &mut cases.expressions {
+                    instrumenter.visit_expression(&mut case.lhs);
+                    instrumenter.visit_expression(&mut case.rhs);
+                }
+            }
+            Stmt::Var(parts, ..) => {
+                let (variable, value, _) = &mut **parts;
+                let origin = name_of_value(value);
+                let probe = instrumenter.visit_expression(value);
+                instrumenter.allow_shortcut(probe, Shortcut::Value);
+                instrumenter
+                    .variable_sources
+                    .insert(variable.name.clone(), origin);
+            }
+            // Rhai makes a closure with this statement and a call of `curry`.
+            Stmt::Share(_) => {
+                *statement = Stmt::Noop(statement.position());
+                instrumenter.is_capturing = true;
+            }
+            Stmt::Expr(expr) => {
+                instrumenter.visit_expression(expr);
+            }
+            Stmt::BreakLoop(value, ..) | Stmt::Return(value, ..) => {
+                instrumenter.visit_nested(0, value.as_deref_mut());
+            }
+            Stmt::Assignment(parts) => {
+                let (operator, sides) = &mut **parts;
+                instrumenter.visit_assignment(operator, sides);
+            }
+            Stmt::FnCall(call, position) => {
+                *statement =
+                    instrumenter.visit_call_statement(Expr::FnCall(call.clone(), *position));
+            }
+            Stmt::Noop(_) => {}
+            _ => instrumenter.unknown_syntax = Some(statement.position()),
+        });
+    }
+
+    /// Returns the statement for a call, with probes.
+    fn visit_call_statement(&mut self, mut call: Expr) -> Stmt {
+        self.visit_expression(&mut call);
+        if let Expr::FnCall(call, position) = call {
+            return Stmt::FnCall(call, position);
+        }
+        // A statement that is any other expression takes one more step.
+        if let Some(outermost) = self.probes.last_mut() {
+            outermost.steps += 1;
+        }
+        Stmt::Expr(call.into())
+    }
+
+    /// Adds probes to both sides of an assignment, and one that counts the access to its target.
+    fn visit_assignment(&mut self, operator: &OpAssignment, sides: &mut BinaryExpr) {
+        let sign = operator
+            .get_op_assignment_info()
+            .map_or("", |(.., sign)| sign);
+        self.visit_operand(&mut sides.rhs, sign);
+        let chain = self.visit_chain(&mut sides.lhs);
+        let is_lookup = chain.rest.is_empty() || chain.is_lookup();
+        let Some(path) = chain.path else { return };
+        let mut books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
+        if path.is_root()
+            && chain.rest.is_empty()
+            && !operator.is_op_assignment()
+            && books_write.is_none()
+        {
+            return;
+        }
+        if let [ChainLink::Index(Some(key)), ..] = chain.rest[..]
+            && path.is_books()
+        {
+            (self.probes[key].books_write, books_write) = (Some(BooksWrite::RowOfKey), None);
+        }
+        let refuses_read_only = path.variable.is_none() || self.is_in_closure;
+        let action = if is_lookup {
+            Action::Lookup(path)
+        } else {
+            Action::Read { path, passes: 1 }
+        };
+        let id = self.probe_before(&mut sides.rhs, action);
+        (
+            self.probes[id].books_write,
+            self.probes[id].refuses_read_only,
+        ) = (books_write, refuses_read_only);
+    }
+
+    /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and counting it would assume the longest.
+    fn visit_loop_items(&mut self, expr: &mut Expr) {
+        let (_, links) = split_chain(expr);
+        if matches!(links.last(), Some(Link::Method(call, _)) if call.name == "chars") {
+            self.visit_parts(expr);
+        } else {
+            self.visit_expression(expr);
+        }
+    }
+
+    // -- expressions --
+
+    /// Adds probes to an expression. Returns the probe that sees its value, if one does.
+    fn visit_expression(&mut self, expr: &mut Expr) -> Option<ProbeId> {
+        if let Some(constant) = expr.get_literal_value(None) {
+            return self.visit_literal(expr, constant);
+        }
+        if let Some(path) = Path::from_expr(expr) {
+            self.with_deeper_stack(path.depth(), |_| ());
+            let may_be_cell = path.is_root()
+                && path
+                    .variable
+                    .as_ref()
+                    .is_some_and(|name| self.closure_parameters.contains(name));
+            // The probe after it copies the value out of its cell.
+            return Some(if may_be_cell {
+                self.probe_after(expr)
+            } else {
+                self.probe_before(expr, Action::Copy(path))
+            });
+        }
+        let search = self.search_action(expr);
+        let probe = self.visit_parts(expr).then(|| self.probe_after(expr));
+        if let Some(search) = search {
+            self.probe_before(expr, search);
+        }
+        probe
+    }
+
+    /// Gives the closures in a literal their numbers, and adds a probe if it is large. Returns the probe that sees its value, if one does.
+    fn visit_literal(&mut self, expr: &mut Expr, mut constant: Dynamic) -> Option<ProbeId> {
+        let mut has_closure = false;
+        constant.deep_scan(|part| {
+            let closure = part
+                .read_lock::<FnPtr>()
+                .and_then(|pointer| self.closures.get(pointer.fn_name()));
+            if let Some(closure) = closure {
+                (*part, has_closure) = (FnPtr::from(closure.clone()).into(), true);
+            }
+        });
+        let borrower = constant
+            .read_lock::<FnPtr>()
+            .filter(|_| self.lends_this)
+            .map(|closure| closure.fn_name().into());
+        let is_large = self.meter.size_of(&constant).bytes > FREE_LITERAL_BYTES_MAX;
+        if has_closure || is_large {
+            *expr = Expr::DynamicConstant(constant.into(), expr.position());
+        }
+        if let Some(closure) = borrower {
+            self.probe_before(expr, Action::LendThis(closure));
+            return None;
+        }
+        is_large.then(|| self.probe_after(expr))
+    }
+
+    /// Returns the action that does the search in `item in list` or `list.contains(item)`, if both are paths.
+    fn search_action(&self, expr: &mut Expr) -> Option<Action> {
+        let is_search =
+            |call: &FnCallExpr| call.name == "contains" && !self.is_script_function("contains");
+        let (root, mut links) = split_chain(expr);
+        let (container, item) = match (root, &mut links[..]) {
+            (Expr::FnCall(call, _), []) if is_search(call) => {
+                let [container, item] = &mut call.args[..] else {
+                    return None;
+                };
+                (Path::from_expr(container)?, Path::from_expr(item)?)
+            }
+            (root, [keys @ .., Link::Method(call, _)]) if is_search(call) => {
+                let [item] = &mut call.args[..] else {
+                    return None;
+                };
+                (
+                    Path::from_root(root)?.extended_by(keys)?,
+                    Path::from_expr(item)?,
+                )
+            }
+            _ => return None,
+        };
+        Some(Action::Search { container, item })
+    }
+
+    /// Adds probes to an operand. Returns the probe that sees its value, if one does.
+    fn visit_operand(&mut self, expr: &mut Expr, operator: &str) -> Option<ProbeId> {
+        let value = name_of_value(expr).filter(|_| VALUE_OPERATORS.contains(&operator));
+        let id = self.visit_expression(expr)?;
+        if let Some(value) = value {
+            let origin = match &value.missing {
+                MissingValue::Variable(name) => {
+                    self.variable_sources.get(name.as_str()).cloned().flatten()
+                }
+                _ => None,
+            };
+            let (operator, warning) = (operator.into(), OnceCell::new());
+            self.probes[id].operand = Some(Box::new(WatchedOperand {
+                value,
+                source_value: origin,
+                operator,
+                warning,
+            }));
+        }
+        Some(id)
+    }
+
+    /// Adds probes to expressions that are nested `levels` deeper.
+    fn visit_nested<'e>(&mut self, levels: u64, exprs: impl IntoIterator<Item = &'e mut Expr>) {
+        for expr in exprs {
+            self.with_deeper_stack(levels, |instrumenter| instrumenter.visit_expression(expr));
+        }
+    }
+
+    /// Adds probes to the parts of an expression. Returns whether its result is still to be counted.
+    #[deny(
+        clippy::wildcard_enum_match_arm,
+        reason = "a new kind of expression needs its probes"
+    )]
+    fn visit_parts(&mut self, expr: &mut Expr) -> bool {
+        match expr {
+            Expr::And(parts, _) | Expr::Or(parts, _) | Expr::Coalesce(parts, _) => {
+                self.visit_nested(1, parts.iter_mut());
+            }
+            Expr::Stmt(block) => {
+                self.with_deeper_stack(1, |instrumenter| instrumenter.visit_block(block));
+            }
+            Expr::Array(parts, _) | Expr::InterpolatedString(parts, _) => {
+                self.visit_nested(LITERAL_DEPTH, parts.iter_mut());
+                return true;
+            }
+            Expr::Map(parts, _) => {
+                let (entries, _) = &mut **parts;
+                self.visit_nested(LITERAL_DEPTH, entries.iter_mut().map(|(_, value)| value));
+                return true;
+            }
+            Expr::FnCall(call, _) if call.op_token.is_some() => self.visit_operation(call),
+            Expr::FnCall(call, _) if take(&mut self.is_capturing) => self.visit_capture(call),
+            Expr::FnCall(..) => return self.visit_function_call(expr),
+            Expr::Dot(..) | Expr::Index(..) => return self.visit_chain_value(expr),
+            Expr::DynamicConstant(..)
+            | Expr::BoolConstant(..)
+            | Expr::IntegerConstant(..)
+            | Expr::CharConstant(..)
+            | Expr::StringConstant(..)
+            | Expr::Unit(_)
+            | Expr::Variable(..)
+            | Expr::ThisPtr(_) => {}
+            // The first two are only links of a chain, and the engine has no custom syntax.
+            Expr::Property(..) | Expr::MethodCall(..) | Expr::Custom(..) => {
+                self.unknown_syntax = Some(expr.position());
+            }
+            _ => self.unknown_syntax = Some(expr.start_position()),
+        }
+        false
+    }
+
+    /// Adds probes to the operands of an operator.
+    fn visit_operation(&mut self, call: &mut FnCallExpr) {
+        let operator = call.name.as_str();
+        let has_unit = call.args.iter().any(Expr::is_unit);
+        let shortcut = if has_unit && matches!(operator, "==" | "!=") {
+            Shortcut::Presence
+        } else {
+            Shortcut::Scalar
+        };
+        for operand in &mut call.args {
+            let probe = self.with_deeper_stack(OPERATOR_DEPTH, |instrumenter| {
+                instrumenter.visit_operand(operand, operator)
+            });
+            self.allow_shortcut(probe.filter(|_| COMPARISONS.contains(&operator)), shortcut);
+        }
+    }
+
+    /// Adds probes to the call of `curry` that gives a closure its captured variables.
+    fn visit_capture(&mut self, call: &mut FnCallExpr) {
+        self.visit_expression(&mut call.args[0]);
+        for argument in &mut call.args[1..] {
+            if let Expr::Variable(variable, _, position) = argument {
+                let (_, name) = &**variable;
+                let (name, is_receiver) = (name.clone(), self.receivers.contains(name));
+                (_, *argument) =
+                    self.new_probe(Action::Capture { name, is_receiver }, 0, *position);
+            }
+        }
+    }
+
+    /// Adds probes to a call like `f(a, b)`. Returns whether its result is still to be counted.
+    fn visit_function_call(&mut self, expr: &mut Expr) -> bool {
+        let Expr::FnCall(call, _) = expr else {
+            return true;
+        };
+        // A variable in the first place is lent to the function, which may change it.
+        let (name, lent_path) = (
+            call.name.clone(),
+            call.args.first().and_then(Path::from_root),
+        );
+        let copied_arguments = &mut call.args[usize::from(lent_path.is_some())..];
+        self.with_deeper_stack(CALL_DEPTH, |instrumenter| {
+            instrumenter.visit_nested(0, copied_arguments);
+        });
+        if let Some(path) = lent_path {
+            let books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
+            let is_search = name == "contains" && !self.is_script_function(&name);
+            let action = if is_search {
+                Action::ShallowMethod {
+                    path,
+                    method: name.clone(),
+                }
+            } else {
+                Action::Copy(path)
+            };
+            let id = self.probe_before(expr, action);
+            self.probes[id].books_write = books_write;
+        }
+        !SMALL_RESULT_FUNCTIONS.contains(&name.as_str())
+    }
+
+    /// Adds probes to a chain that is no path. Returns whether its result is still to be counted.
+    fn visit_chain_value(&mut self, expr: &mut Expr) -> bool {
+        let chain = self.visit_chain(expr);
+        let is_lookup = chain.is_lookup();
+        let Some(path) = chain.path else { return true };
+        let only_reads =
+            |name: &str| SHALLOW_READS.contains(&name) && !self.is_script_function(name);
+        let may_write =
+            |link: &ChainLink| matches!(link, ChainLink::Method(name) if !only_reads(name));
+        let books_write = (path.overlaps_books() && chain.rest.iter().any(may_write))
+            .then_some(BooksWrite::AnyRow);
+        let is_shallow =
+            |name: &str| SHALLOW_READS.contains(&name) || SHALLOW_WRITES.contains(&name);
+        let action = match &chain.rest[..] {
+            _ if is_lookup => Action::Lookup(path),
+            // The function has probes of its own. But they would take a part of `this.books` for `this`.
+            [ChainLink::Method(name)]
+                if self.is_only_script_function(name)
+                    && (path.is_root() || books_write.is_none()) =>
+            {
+                return true;
+            }
+            [ChainLink::Method(name)] if is_shallow(name) => Action::ShallowMethod {
+                path,
+                method: name.clone(),
+            },
+            links => Action::Read {
+                path,
+                passes: links.len() as u64,
+            },
+        };
+        let id = self.probe_before(expr, action);
+        self.probes[id].books_write = books_write;
+        !matches!(chain.rest.last(), Some(ChainLink::Method(name)) if SMALL_RESULT_FUNCTIONS.contains(&name.as_str()))
+    }
+
+    /// Adds probes to the root, the indices and the arguments of a chain, and returns its shape.
+    fn visit_chain(&mut self, expr: &mut Expr) -> Chain {
+        let (root, links) = split_chain(expr);
+        let mut chain = Chain {
+            path: Path::from_root(root),
+            rest: Vec::new(),
+        };
+        if chain.path.is_none() {
+            self.visit_nested(CHAIN_DEPTH, [root]);
+        }
+        let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
+        for (link, depth) in links.into_iter().zip(CHAIN_DEPTH..) {
+            self.with_deeper_stack(depth, |instrumenter| match (link, &mut chain.path) {
+                (Link::Field(name), Some(path)) if chain.rest.is_empty() => path.push_field(name),
+                (Link::Field(_), _) => chain.rest.push(ChainLink::Field),
+                (Link::Index(index), _) => {
+                    chain
+                        .rest
+                        .push(ChainLink::Index(instrumenter.visit_expression(index)));
+                }
+                (Link::Method(call, position), _) => {
+                    instrumenter.visit_method_arguments(call, position, variable.clone());
+                    chain.rest.push(ChainLink::Method(call.name.clone()));
+                }
+            });
+        }
+        chain
+    }
+
+    /// Adds probes to the arguments of a method, which may belong to a part of a variable.
+    fn visit_method_arguments(
+        &mut self,
+        call: &mut FnCallExpr,
+        position: Position,
+        variable: Option<ImmutableString>,
+    ) {
+        let outer_receiver_count = self.receivers.len();
+        self.receivers.extend(variable);
+        let lends_this = self.should_lend_this(&call.name, position);
+        let outer_lends_this = replace(&mut self.lends_this, lends_this);
+        self.visit_nested(0, call.args.iter_mut());
+        self.lends_this = outer_lends_this;
+        self.receivers.truncate(outer_receiver_count);
+    }
+
+    /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
+    fn should_lend_this(&self, method: &str, position: Position) -> bool {
+        let (tokens, start) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
+        let arguments = || tokens.source_text(start..tokens.index_after(start).unwrap_or_default());
+        tokens.text(start + 1) == "|"
+            && method != "for_each"
+            && !self.is_only_script_function(method)
+            && arguments().contains("this")
+    }
+}
+
+/// Returns the statements of a function, which Rhai shows only to a walk through a tree.
+fn body_of(function: &Rc<ScriptFuncDef>) -> StmtBlock {
+    let mut module = Module::new();
+    module.set_script_fn(Rc::clone(function));
+    let mut body = StmtBlock::NONE;
+    AST::new([], module).walk(&mut |path| {
+        if let [ASTNode::Stmt(statement)] = path {
+            body.statements_mut().push((*statement).clone());
+        }
+        true
+    });
+    body
+}
