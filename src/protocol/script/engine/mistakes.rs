@@ -204,7 +204,20 @@ impl<'a> ErrorSite<'a> {
     /// Returns the place of the `{}` in `name = {}`, which is an empty block and so `()`, if it sets the value whose last token is `last`.
     fn assigned_empty_block(&self, last: usize) -> Option<Place> {
         let tokens = self.tokens;
-        let name_index = tokens.find(&[tokens.text(last), "=", "{", "}"]).next()?;
+        let is_field = |index: usize| matches!(tokens.text_before(index), "." | "?.");
+        let function_start =
+            |index: usize| (0..index).rfind(|earlier| tokens.text(*earlier) == "fn");
+        let is_in_scope = |index: usize| {
+            tokens.all[index].depth == 0 || function_start(index) == function_start(last)
+        };
+        let is_same_value = |index: &usize| match self.missing_value(last) {
+            MissingValue::Field(_) => is_field(*index),
+            MissingValue::Variable(_) => !is_field(*index) && is_in_scope(*index),
+            MissingValue::Other => true,
+        };
+        let name_index = tokens
+            .find(&[tokens.text(last), "=", "{", "}"])
+            .find(is_same_value)?;
         Some(tokens.all[name_index + 2].place)
     }
 

@@ -309,6 +309,31 @@ fn closures_use_local_variables() {
 }
 
 #[test]
+fn an_empty_block_is_blamed_only_for_the_value_that_it_sets() {
+    let blames_the_block = |source: &str| {
+        let program = Program::compile("mine", source).expect(source);
+        let mut state = Dynamic::from(Map::new());
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        result.expect_err(source).sentence == warnings::EMPTY_BLOCK_SENTENCE
+    };
+    for (source, is_blamed) in [
+        ("fn on_timer() { let m = {}; m.len(); }", true),
+        (
+            "fn f() { this.m = {}; } fn on_timer() { this.f(); this.m.len(); }",
+            true,
+        ),
+        (
+            "fn f() { let m = {}; } fn on_timer() { let m = (); m.len(); }",
+            false,
+        ),
+        ("fn on_timer() { let m = {}; this.m.len(); }", false),
+        ("fn on_timer() { this.m = {}; let m = (); m.len(); }", false),
+    ] {
+        assert_eq!(blames_the_block(source), is_blamed, "{source}");
+    }
+}
+
+#[test]
 fn a_call_leaves_no_captured_value_behind() {
     let source = "fn on_message(m, from) { let f = (); f = || [f, m]; this.f = f; }";
     let program = Program::compile("mine", source).expect("a script");
