@@ -411,7 +411,7 @@ impl Writing {
             rows: rows(&self.grading, self.step),
             rooms: rooms
                 .filter_map(|item| item.seeds.as_ref())
-                .map(|seeds| seeds.all)
+                .map(|seeds| seeds.total)
                 .sum(),
             problem,
             chart: self.cost_chart(),

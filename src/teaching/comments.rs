@@ -6,7 +6,7 @@ use crate::command::{Statement, parse, statements};
 /// The arrows before commands. Word processors replace the first with the others.
 const ARROWS: [&str; 7] = ["->", "-->", "=>", "→", "⇒", "–>", "⟶"];
 
-/// Returns what a line says after its `#`; `None` if it is no comment.
+/// Returns the text of a line after its `#`; `None` if it is no comment.
 pub(super) fn comment_text(line: &str) -> Option<&str> {
     let text = line.trim_start_matches(is_blank).strip_prefix('#')?;
     Some(text.trim_matches(is_blank))
@@ -16,19 +16,19 @@ pub(super) fn comment_text(line: &str) -> Option<&str> {
 ///
 /// An arrow other than `->` counts only before a command, because a sentence may have one too: `ada → bob`.
 pub(super) fn split_at_arrow(text: &str) -> Option<(&str, &str)> {
-    text.char_indices().find_map(|(at, _)| {
+    text.char_indices().find_map(|(offset, _)| {
         let arrow = ARROWS
             .into_iter()
-            .find(|arrow| text[at..].starts_with(arrow))?;
-        let (words, commands) = (&text[..at], &text[at + arrow.len()..]);
+            .find(|arrow| text[offset..].starts_with(arrow))?;
+        let (words, commands) = (&text[..offset], &text[offset + arrow.len()..]);
         (arrow.ends_with("->") || begins_with_command(commands)).then_some((words, commands))
     })
 }
 
 /// Returns whether the first statement of a text changes the room.
 fn begins_with_command(text: &str) -> bool {
-    let first = statements(text)
+    let first_statement = statements(text)
         .next()
         .and_then(|piece| parse(piece.text).ok()?);
-    first.is_some_and(|parsed| matches!(parsed.line.statement, Statement::Do(_)))
+    first_statement.is_some_and(|parsed| matches!(parsed.line.statement, Statement::Do(_)))
 }

@@ -16,13 +16,13 @@ use crate::scenario::file::ScenarioFile;
 pub use reader::is_exercise;
 pub use room::RoomAttempt;
 
-mod answers;
-mod causes;
+mod answer_delays;
 pub(crate) mod challenges;
 mod checks;
 mod forwarding;
 #[allow(dead_code, reason = "the page and the terminal each use a part")]
 pub(crate) mod grading;
+mod missing_favourite;
 mod reader;
 mod room;
 mod traffic;
@@ -45,7 +45,7 @@ pub struct Exercise {
     setup: String,
     /// Its steps, in order.
     pub steps: Vec<Task>,
-    /// The question that a solution has to name; `None` if it spreads favourites.
+    /// The question that a solution has to declare with `const QUESTION`; `None` if it spreads favourites.
     pub(crate) question: Option<Question>,
     /// The task of a last step in the page, which the search for bugs judges.
     pub(crate) search: Option<String>,
@@ -58,7 +58,7 @@ pub struct Task {
     pub title: String,
     /// What to write.
     pub text: String,
-    /// The beginning of the code, which is added to the learner's.
+    /// The starter code, which is appended to the learner's.
     pub begin: String,
     /// The checks, in order.
     pub checks: Vec<Check>,
@@ -69,7 +69,7 @@ pub struct Task {
 /// A check of single functions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Check {
-    /// The situation.
+    /// The situation that it tests.
     pub title: String,
     /// The code, which calls `expect`.
     code: String,
@@ -89,18 +89,18 @@ pub struct TestRoom {
     /// A hint if it fails.
     pub hint: String,
     /// The number of seeds, if it is not [`SEEDS`].
-    seeds: Option<u64>,
+    seed_count: Option<u64>,
     /// Whether the [rules of forwarding](forwarding) apply.
     checks_forwarding: bool,
     /// Whether it counts as a check, so that it is left out when any protocol is judged by the rooms alone.
     is_check: bool,
-    /// The most messages of all nodes in a round.
-    budget: Option<u64>,
+    /// The most messages that all nodes together may send in a round.
+    messages_per_round_max: Option<u64>,
     /// Whether messages may go only to peers.
     is_peers_only: bool,
-    /// Whether a running node may never leave an answer about the members.
-    keeps_living: bool,
-    /// The number of messages for each request that it has to stay below.
+    /// Whether a node fails when it drops a running node from its answer about the members.
+    forbids_dropping_running_nodes: bool,
+    /// The number of messages for each request that the room has to stay below.
     pub(crate) messages_per_request: Option<u64>,
     /// The time within which all nodes have to be right about each request, crash and newcomer.
     pub(crate) deadline: Option<Span>,
@@ -115,7 +115,7 @@ pub enum Failure {
     Unmet {
         /// What to think about.
         hint: String,
-        /// The result and the expected one, if showing them helps.
+        /// The actual value and the expected one, in this order, if showing them helps.
         values: Option<[String; 2]>,
     },
 }
@@ -126,7 +126,7 @@ impl fmt::Display for Failure {
             Self::Mistake(mistake) => mistake.fmt(f),
             Self::Unmet { hint, values } => match values {
                 None => f.write_str(hint),
-                Some([is, wanted]) => write!(f, "{hint} Expected {wanted}, got {is}."),
+                Some([actual, expected]) => write!(f, "{hint} Expected {expected}, got {actual}."),
             },
         }
     }
@@ -138,26 +138,26 @@ impl Exercise {
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read(text: &str) -> Result<Self, String> {
-        let scenario = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
+        let scenario = ScenarioFile::parse(text).map_err(|error| error.to_string())?;
         Ok(Self {
             title: scenario.title,
             story: scenario.story,
-            setup: setup(text, scenario.seed),
+            setup: setup_commands(text, scenario.seed),
             ..reader::read(text)?
         })
     }
 
-    /// Returns why a script cannot solve it, in whole sentences, if it names another question.
-    pub(crate) fn mismatch(&self, program: &Program) -> Option<String> {
+    /// Returns why a script cannot solve the exercise, in whole sentences, if it declares another question.
+    pub(crate) fn question_mismatch(&self, program: &Program) -> Option<String> {
         match (self.question, program.question()) {
-            (wanted, named) if wanted == named || self.steps.is_empty() => None,
-            (Some(wanted), _) => Some(format!(
+            (required, declared) if required == declared || self.steps.is_empty() => None,
+            (Some(required), _) => Some(format!(
                 "This exercise needs const QUESTION = \"{}\"; and fn answer().",
-                wanted.name()
+                required.name()
             )),
-            (None, named) => Some(format!(
+            (None, declared) => Some(format!(
                 "The script names the question \"{}\", and this exercise is about favourite books. Choose a challenge instead.",
-                named?.name()
+                declared?.name()
             )),
         }
     }
@@ -181,7 +181,7 @@ impl Exercise {
         Vec::from_iter(self.setup.lines().filter(sets_round)).join("\n")
     }
 
-    /// Returns the commands of a room with the learner's protocol, as a file.
+    /// Returns the text of a scenario file that runs a room with the learner's protocol.
     #[must_use]
     pub fn file(&self, room: &TestRoom, code: &str, seed: u64) -> String {
         let script = Command::Script {
@@ -194,12 +194,12 @@ impl Exercise {
         format!("# {title}\nseed {seed}\n{setup}\n{script}\n{commands}\nrun {within}\n")
     }
 
-    /// Returns the start of a room with the learner's protocol.
+    /// Starts a room with the learner's protocol.
     ///
     /// # Errors
     /// A mistake in the protocol.
     pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
-        RoomAttempt::begin(&self.file(room, code, seed), room, self.question, seed)
+        RoomAttempt::start(&self.file(room, code, seed), room, self.question, seed)
     }
 
     /// Runs a room with the learner's protocol to its end.
@@ -209,31 +209,31 @@ impl Exercise {
     pub fn try_room(&self, room: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
         let mut attempt = self.attempt(room, code, seed)?;
         loop {
-            if let Some(end) = attempt.advance(WORK_PER_LOOK) {
-                return end;
+            if let Some(result) = attempt.advance(WORK_PER_LOOK) {
+                return result;
             }
         }
     }
 }
 
-/// Returns the commands of a file. Rooms have their own seeds, so the seed of the file only chooses the names of the nodes.
-fn setup(text: &str, seed: Option<Seed>) -> String {
-    let names = seed.map(|seed| Command::Set(Setting::Names(Some(seed))).to_string());
+/// Returns the commands of a file without its comments. Rooms have their own seeds, so the file's seed only chooses the names of the nodes.
+fn setup_commands(text: &str, seed: Option<Seed>) -> String {
+    let names_command = seed.map(|seed| Command::Set(Setting::Names(Some(seed))).to_string());
     let is_seed = |command: &str| matches!(parse(command), Ok(Some(parsed)) if matches!(parsed.line.statement, Statement::Seed(_)));
     let commands = statements(text).map(|piece| piece.text.trim_matches(is_blank));
     let commands = commands.filter(|command| !command.starts_with('#') && !is_seed(command));
     let commands = commands.filter(|command| !command.is_empty());
-    Vec::from_iter(names.as_deref().into_iter().chain(commands)).join("\n")
+    Vec::from_iter(names_command.as_deref().into_iter().chain(commands)).join("\n")
 }
 
 impl Task {
-    /// Returns the first check that fails, and why. Adds what the script prints up to there to `printed`.
+    /// Runs the checks, and returns the index of the first that fails, and why. Adds what the script prints up to there to `printed`.
     #[must_use]
     pub fn failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
         if let Err(mistake) = Program::compile(NAME, code) {
             return Some((0, Failure::Mistake(mistake)));
         }
-        let mut results = checks::run(&self.checks, code).enumerate();
+        let mut results = checks::run_all(&self.checks, code).enumerate();
         results.find_map(|(index, result)| {
             printed.extend(result.printed);
             Some((index, result.failure?))
@@ -243,8 +243,8 @@ impl Task {
 
 impl TestRoom {
     /// Returns the number of seeds with which it is tried.
-    pub(crate) fn seeds(&self) -> u64 {
-        self.seeds.unwrap_or(SEEDS)
+    pub(crate) fn seed_count(&self) -> u64 {
+        self.seed_count.unwrap_or(SEEDS)
     }
 }
 

@@ -31,8 +31,20 @@ const BYTES_MAX: usize = 50_000;
 /// The most nodes of a lesson, where each other command counts like a node.
 const NODES_MAX: u64 = 1_000;
 
-/// A line of a lesson, and a sentence about it.
-type Problem = (usize, String);
+/// What is wrong with a line of a lesson.
+#[derive(Debug, PartialEq, Eq)]
+struct Problem {
+    /// The number of the line within its lesson, from 1.
+    line: usize,
+    sentence: String,
+}
+
+impl Problem {
+    /// Returns the sentence with the number of its line in the file, which has `lines_before` the lesson.
+    fn with_line_number(&self, lines_before: usize) -> String {
+        format!("line {}: {}", lines_before + self.line, self.sentence)
+    }
+}
 
 /// A lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,11 +55,11 @@ pub struct Lesson {
     pub why: String,
     /// The whole story, by paragraph.
     pub story: Vec<String>,
-    /// The file.
+    /// The text of its file.
     pub text: String,
     /// The question.
     pub question: String,
-    /// The answers to choose from, and the index of the right one.
+    /// The answers to choose from.
     pub guesses: Vec<String>,
     /// The index of the right answer.
     pub right: usize,
@@ -61,7 +73,7 @@ pub struct Lesson {
     pub speed: usize,
     /// The moments at which playback stops to explain something, in order.
     pub steps: Vec<Stop>,
-    /// The idea, after it has been seen.
+    /// The explanation that is shown at the end.
     pub answer: String,
     /// Things to try.
     pub tries: Vec<Try>,
@@ -78,7 +90,7 @@ pub struct IncidentReport {
     pub whose: String,
     /// What happened.
     pub story: String,
-    /// The sources: addresses and names.
+    /// The sources, each as its address and its name.
     pub sources: Vec<(String, String)>,
 }
 
@@ -87,9 +99,9 @@ pub struct IncidentReport {
 pub struct Stop {
     /// The moment.
     pub at: SimTime,
-    /// The caption, with `{places}` for numbers.
+    /// The caption, with `{placeholders}` for numbers.
     pub text: String,
-    /// The commands given before time goes on, with the label of their button.
+    /// The button whose commands are given before time continues.
     pub order: Option<CommandButton>,
 }
 
@@ -107,7 +119,7 @@ pub struct CommandButton {
 pub struct Try {
     /// The button.
     pub order: CommandButton,
-    /// The run begins again; otherwise it goes on.
+    /// Whether the run starts from the beginning; otherwise it continues from the answer.
     pub begins_again: bool,
     /// The result, and the moment at which it is shown.
     pub result: Stop,
@@ -116,11 +128,12 @@ pub struct Try {
 /// Returns whether a text is a lesson and not only a scenario, whose comments may contain a question too.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
-    let has = |keys: &[&str]| {
-        let mut keyed = text.lines().filter_map(keyed_line);
-        keyed.any(|(key, ..)| keys.contains(&key))
+    let has_any_key = |keys: &[&str]| {
+        text.lines()
+            .filter_map(KeyedLine::parse)
+            .any(|line| keys.contains(&line.key))
     };
-    has(&["question"]) && has(&["at", "answer"])
+    has_any_key(&["question"]) && has_any_key(&["at", "answer"])
 }
 
 /// The words that begin a line of a lesson.
@@ -144,41 +157,73 @@ const KEYS: [&str; 17] = [
     "used in",
 ];
 
-/// Returns the key of a line, what follows it before the colon, and the text.
-fn keyed_line(line: &str) -> Option<(&'static str, &str, &str)> {
-    let (head, text) = comment_text(line)?.split_once(':')?;
-    let (key, rest) = KEYS.into_iter().find_map(|key| {
-        let rest = key.split(' ').try_fold(head, |head, word| {
-            let rest = head.strip_prefix(word)?;
-            (rest.is_empty() || rest.starts_with(is_blank)).then(|| rest.trim_matches(is_blank))
-        });
-        Some((key, rest?))
-    })?;
-    // Times are the only words that a key takes: a sentence with a colon is no line of a lesson.
-    let takes_time = matches!(key, "at" | "after");
-    (takes_time != rest.is_empty()).then_some((key, rest, text.trim_matches(is_blank)))
+/// A line of a lesson, like `# at 2s: Ada tells two others.`
+#[derive(Clone, Copy)]
+struct KeyedLine<'a> {
+    /// One of the [`KEYS`].
+    key: &'static str,
+    /// The time between the key and the colon; empty for keys that take none.
+    time: &'a str,
+    /// The text after the colon.
+    value: &'a str,
 }
 
-/// Returns the text of each lesson in a file, after the number of lines before it.
-fn parts(text: &str) -> Vec<(usize, String)> {
-    let mut parts = vec![(0, String::new())];
-    for (number, line) in text.lines().enumerate() {
-        if let Some(("lesson", ..)) = keyed_line(line) {
-            parts.push((number + 1, String::new()));
-        } else if let Some((_, part)) = parts.last_mut() {
-            *part += line;
-            part.push('\n');
+impl<'a> KeyedLine<'a> {
+    /// Reads a line of a file; `None` if it is no comment with a key.
+    fn parse(line: &'a str) -> Option<Self> {
+        let (head, value) = comment_text(line)?.split_once(':')?;
+        let (key, time) = KEYS
+            .into_iter()
+            .find_map(|key| Some((key, strip_words(head, key)?)))?;
+        // Times are the only words that a key takes: a sentence with a colon is no line of a lesson.
+        let takes_time = matches!(key, "at" | "after");
+        (takes_time != time.is_empty()).then_some(Self {
+            key,
+            time,
+            value: value.trim_matches(is_blank),
+        })
+    }
+}
+
+/// Returns the rest of a text that begins with these whole words, however they are spaced.
+fn strip_words<'a>(text: &'a str, words: &str) -> Option<&'a str> {
+    words.split(' ').try_fold(text, |text, word| {
+        let rest = text.strip_prefix(word)?;
+        (rest.is_empty() || rest.starts_with(is_blank)).then(|| rest.trim_matches(is_blank))
+    })
+}
+
+/// The part of a file that holds one lesson.
+#[derive(Default)]
+struct LessonSource {
+    /// The number of lines of the file before it.
+    lines_before: usize,
+    text: String,
+}
+
+/// Splits a file at its `# lesson:` lines.
+fn split_into_lessons(file: &str) -> Vec<LessonSource> {
+    let mut sources = vec![LessonSource::default()];
+    for (number, line) in (1..).zip(file.lines()) {
+        if KeyedLine::parse(line).is_some_and(|line| line.key == "lesson") {
+            sources.push(LessonSource {
+                lines_before: number,
+                text: String::new(),
+            });
+        } else if let Some(source) = sources.last_mut() {
+            source.text += line;
+            source.text.push('\n');
         }
     }
-    parts.retain(|(_, part)| !part.trim().is_empty());
-    parts
+    sources.retain(|source| !source.text.trim().is_empty());
+    sources
 }
 
 /// Returns the text of the first lesson, if a file has several.
 #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
 pub(crate) fn first_of_several(text: &str) -> Option<String> {
-    let mut parts = parts(text);
-    (parts.len() > 1 && is_lesson(text)).then(|| parts.swap_remove(0).1)
+    let mut sources = split_into_lessons(text);
+    (sources.len() > 1 && is_lesson(text)).then(|| sources.swap_remove(0).text)
 }
 
 impl Lesson {
@@ -187,75 +232,81 @@ impl Lesson {
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read_all(text: &str) -> Result<Vec<Self>, String> {
-        let parts = parts(text);
-        let lessons = parts.iter().map(|(before, part)| Self::read(part, *before));
+        let sources = split_into_lessons(text);
+        let lessons = sources
+            .iter()
+            .map(|source| Self::read(&source.text, source.lines_before));
         lessons.collect()
     }
 
-    /// Returns the lesson's number in two runs, each with its name, in a sentence.
+    /// Returns a sentence that compares the lesson's number in two runs, each given with its name. `None` if the lesson counts nothing.
     #[must_use]
     pub fn compared(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
         let count = self.count?;
-        let [one, other] = runs.map(|(name, run)| {
+        let [first, second] = runs.map(|(name, run)| {
             let (number, words) = count.of(run, self.about.as_deref());
             format!("{number} {words} in {name}")
         });
-        Some(format!("{one}, {other}."))
+        Some(format!("{first}, {second}."))
     }
 
-    /// Reads a lesson that begins after so many lines of its file.
-    fn read(text: &str, before: usize) -> Result<Self, String> {
-        let (lesson, unread) = Self::read_leniently(text, before)?;
-        match unread.first() {
-            Some((line, why)) => Err(format!("line {}: {why}", before + line)),
-            None => lesson.missing_line().map_or(Ok(lesson), Err),
+    /// Reads a lesson that has `lines_before` it in its file.
+    fn read(text: &str, lines_before: usize) -> Result<Self, String> {
+        let (lesson, problems) = Self::read_leniently(text, lines_before)?;
+        match problems.first() {
+            Some(problem) => Err(problem.with_line_number(lines_before)),
+            None => lesson.missing_line_sentence().map_or(Ok(lesson), Err),
         }
     }
 
-    /// Reads a lesson without the lines that cannot be read, and returns those too.
-    fn read_leniently(text: &str, before: usize) -> Result<(Self, Vec<Problem>), String> {
+    /// Reads a lesson, and skips the lines that cannot be read. Returns their problems too.
+    fn read_leniently(text: &str, lines_before: usize) -> Result<(Self, Vec<Problem>), String> {
         if text.len() > BYTES_MAX {
             return Err(format!("a lesson has at most {} kB", BYTES_MAX / 1_000));
         }
-        let script = ScenarioFile::parse(text).map_err(|mut e| {
-            e.line += if e.line > 0 { before } else { 0 };
-            e.to_string()
+        let scenario = ScenarioFile::parse(text).map_err(|mut error| {
+            error.line += if error.line > 0 { lines_before } else { 0 };
+            error.to_string()
         })?;
-        let created = script.steps.iter().map(|step| match &step.action {
+        let node_counts = scenario.steps.iter().map(|step| match &step.action {
             ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
             _ => 1,
         });
-        if created.sum::<u64>() > NODES_MAX {
+        if node_counts.sum::<u64>() > NODES_MAX {
             return Err(format!("a lesson has at most {NODES_MAX} nodes"));
         }
         let mut lesson = Self {
-            title: script.title.clone(),
-            why: script.story.first().cloned().unwrap_or_default(),
-            story: script.story.clone(),
+            title: scenario.title.clone(),
+            why: scenario.story.first().cloned().unwrap_or_default(),
+            story: scenario.story.clone(),
             text: text.to_owned(),
             speed: REAL_TIME,
             ..Self::default()
         };
-        let (mut unread, mut is_try_unread) = (Vec::new(), false);
+        let (mut problems, mut has_latest_try_failed) = (Vec::new(), false);
         for (number, line) in (1..).zip(text.lines()) {
-            let Some((key, time, said)) = keyed_line(line) else {
+            let Some(line) = KeyedLine::parse(line) else {
                 continue;
             };
-            if key == "after" && is_try_unread {
+            // The result of a thing to try that cannot be read would be taken for that of the one before.
+            if line.key == "after" && has_latest_try_failed {
                 continue;
             }
-            let why = lesson.read_line(key, time, said).err();
-            if matches!(key, "try" | "go on") {
-                is_try_unread = why.is_some();
+            let sentence = lesson.read_line(line).err();
+            if matches!(line.key, "try" | "go on") {
+                has_latest_try_failed = sentence.is_some();
             }
-            unread.extend(why.map(|why| (number, why)));
+            problems.extend(sentence.map(|sentence| Problem {
+                line: number,
+                sentence,
+            }));
         }
-        Ok((lesson, unread))
+        Ok((lesson, problems))
     }
 
     /// Returns a sentence about the first required line that is missing.
-    fn missing_line(&self) -> Option<String> {
-        let missing = [
+    fn missing_line_sentence(&self) -> Option<String> {
+        let requirements = [
             (
                 self.title.is_empty(),
                 "a title in its first line, like # My lesson",
@@ -279,132 +330,165 @@ impl Lesson {
                 "an answer, like # answer: This is gossip.",
             ),
         ];
-        let (_, what) = missing.into_iter().find(|(is_missing, _)| *is_missing)?;
-        Some(format!("the lesson needs {what}"))
+        let (_, description) = requirements
+            .into_iter()
+            .find(|(is_missing, _)| *is_missing)?;
+        Some(format!("the lesson needs {description}"))
     }
 
-    /// Reads a line of the lesson.
-    fn read_line(&mut self, key: &str, time: &str, said: &str) -> Result<(), String> {
+    /// Reads a line into the lesson. Other modules read the lines that direct its picture.
+    fn read_line(&mut self, KeyedLine { key, time, value }: KeyedLine<'_>) -> Result<(), String> {
         match key {
-            "question" => said.clone_into(&mut self.question),
-            "answer" => said.clone_into(&mut self.answer),
-            "next" => said.clone_into(&mut self.next),
-            "about" => self.about = Some(said.to_owned()),
-            "beside" if said == "books" => self.names_books = true,
+            "question" => value.clone_into(&mut self.question),
+            "answer" => value.clone_into(&mut self.answer),
+            "next" => value.clone_into(&mut self.next),
+            "about" => self.about = Some(value.to_owned()),
+            "beside" if value == "books" => self.names_books = true,
             "beside" => {
                 return Err(format!(
                     "the picture cannot show {} beside people; write books",
-                    printable(said)
+                    printable(value)
                 ));
             }
             "reported for" => {
                 // The first paragraph of the story introduces the lesson, the second one tells what happened.
                 let story = self.story.get(1).cloned().unwrap_or_default();
                 self.account = Some(IncidentReport {
-                    whose: said.to_owned(),
+                    whose: value.to_owned(),
                     story,
                     sources: Vec::new(),
                 });
             }
-            "source" => {
-                let account = self.account.as_mut();
-                let account = account.ok_or("a source comes after # reported for: …")?;
-                let source = said
-                    .split_once(' ')
-                    .filter(|(address, _)| address.starts_with("https://"));
-                let (address, name) =
-                    source.ok_or("a source is an https:// address and its name")?;
-                account
-                    .sources
-                    .push((address.to_owned(), name.trim().to_owned()));
-            }
-            "guesses" => {
-                let all: Vec<&str> = said.split('/').map(str::trim).collect();
-                let right = all
-                    .iter()
-                    .position(|one| one.starts_with('*') && one.ends_with('*'));
-                self.right =
-                    right.ok_or("the right guess has stars around it, like 5 / *12* / 19")?;
-                self.guesses = all
-                    .iter()
-                    .map(|one| one.trim_matches('*').to_owned())
-                    .collect();
-            }
-            "count" => {
-                let count = Count::named(said);
-                let count = count.ok_or_else(|| {
-                    let words = Count::words().collect::<Vec<_>>().join(", ");
-                    let advice = match nearest(said, Count::words()) {
-                        Some(near) => format!("did you mean {near}?"),
-                        None => format!("these can: {words}"),
-                    };
-                    format!("{} cannot be counted; {advice}", printable(said))
-                })?;
-                self.count = Some(count);
-            }
-            "speed" => {
-                let speed = SPEEDS.iter().position(|speed| speed.label == said);
-                let labels = SPEEDS.map(|speed| speed.label).join(", ");
-                self.speed = speed.ok_or(format!(
-                    "{} is no speed; these are: {labels}",
-                    printable(said)
-                ))?;
-            }
-            "at" => {
-                let at = SimTime::ZERO + Span::parse(time)?;
-                if self.steps.last().is_some_and(|last| last.at >= at) {
-                    return Err(format!("{time} is not after the caption before it"));
-                }
-                let (text, order) = split_off_button(said)?;
-                self.steps.push(Stop { at, text, order });
-            }
-            "try" | "go on" => {
-                let (label, order) = split_off_button(said)?;
-                let order =
-                    order.ok_or("a thing to try ends in -> and a command, like -> kill ada")?;
-                self.tries.push(Try {
-                    order: CommandButton { label, ..order },
-                    begins_again: key == "try",
-                    result: Stop::default(),
-                });
-            }
-            "after" => {
-                let last = self.tries.last_mut();
-                let last = last.ok_or("a result comes after the thing to try, # try: …")?;
-                last.result = Stop {
-                    at: SimTime::ZERO + Span::parse(time)?,
-                    text: said.to_owned(),
-                    order: None,
-                };
-            }
+            "source" => self.add_source(value)?,
+            "guesses" => self.set_guesses(value)?,
+            "count" => self.count = Some(read_count(value)?),
+            "speed" => self.speed = read_speed_index(value)?,
+            "at" => self.add_caption(time, value)?,
+            "try" | "go on" => self.tries.push(Try {
+                order: read_try_button(value)?,
+                begins_again: key == "try",
+                result: Stop::default(),
+            }),
+            "after" => self.set_try_result(time, value)?,
             _ => {}
         }
         Ok(())
     }
+
+    /// Adds a source, written as its address and its name, to the report of the failure.
+    fn add_source(&mut self, text: &str) -> Result<(), String> {
+        let report = self
+            .account
+            .as_mut()
+            .ok_or("a source comes after # reported for: …")?;
+        let source = text
+            .split_once(' ')
+            .filter(|(address, _)| address.starts_with("https://"));
+        let (address, name) = source.ok_or("a source is an https:// address and its name")?;
+        report
+            .sources
+            .push((address.to_owned(), name.trim().to_owned()));
+        Ok(())
+    }
+
+    /// Sets the guesses and the right one, from a text like `5 / *12* / 19`.
+    fn set_guesses(&mut self, text: &str) -> Result<(), String> {
+        let guesses: Vec<&str> = text.split('/').map(str::trim).collect();
+        let right = guesses
+            .iter()
+            .position(|guess| guess.starts_with('*') && guess.ends_with('*'));
+        self.right = right.ok_or("the right guess has stars around it, like 5 / *12* / 19")?;
+        self.guesses = guesses
+            .iter()
+            .map(|guess| guess.trim_matches('*').to_owned())
+            .collect();
+        Ok(())
+    }
+
+    /// Adds a caption, which may end in a button.
+    fn add_caption(&mut self, time: &str, caption: &str) -> Result<(), String> {
+        let at = SimTime::ZERO + Span::parse(time)?;
+        if self.steps.last().is_some_and(|previous| previous.at >= at) {
+            return Err(format!("{time} is not after the caption before it"));
+        }
+        let (text, button) = split_off_button(caption)?;
+        self.steps.push(Stop {
+            at,
+            text,
+            order: button,
+        });
+        Ok(())
+    }
+
+    /// Sets the result of the latest thing to try.
+    fn set_try_result(&mut self, time: &str, text: &str) -> Result<(), String> {
+        let experiment = self
+            .tries
+            .last_mut()
+            .ok_or("a result comes after the thing to try, # try: …")?;
+        experiment.result = Stop {
+            at: SimTime::ZERO + Span::parse(time)?,
+            text: text.to_owned(),
+            order: None,
+        };
+        Ok(())
+    }
+}
+
+/// Reads the word for a number, like `heard`.
+fn read_count(word: &str) -> Result<Count, String> {
+    Count::from_keyword(word).ok_or_else(|| {
+        let advice = match nearest(word, Count::keywords()) {
+            Some(suggestion) => format!("did you mean {suggestion}?"),
+            None => format!(
+                "these can: {}",
+                Count::keywords().collect::<Vec<_>>().join(", ")
+            ),
+        };
+        format!("{} cannot be counted; {advice}", printable(word))
+    })
+}
+
+/// Reads the label of a playback speed, and returns its index in [`SPEEDS`].
+fn read_speed_index(label: &str) -> Result<usize, String> {
+    SPEEDS
+        .iter()
+        .position(|speed| speed.label == label)
+        .ok_or_else(|| {
+            let labels = SPEEDS.map(|speed| speed.label).join(", ");
+            format!("{} is no speed; these are: {labels}", printable(label))
+        })
+}
+
+/// Reads the button of a thing to try, like `Stop him -> kill bob`.
+fn read_try_button(text: &str) -> Result<CommandButton, String> {
+    let (label, button) = split_off_button(text)?;
+    let button = button.ok_or("a thing to try ends in -> and a command, like -> kill ada")?;
+    Ok(CommandButton { label, ..button })
 }
 
 /// Splits a text from the commands after its arrow, and checks them. The label is the last sentence before the arrow.
-fn split_off_button(said: &str) -> Result<(String, Option<CommandButton>), String> {
-    let Some((text, commands)) = split_at_arrow(said) else {
-        return Ok((said.to_owned(), None));
+fn split_off_button(value: &str) -> Result<(String, Option<CommandButton>), String> {
+    let Some((text, commands)) = split_at_arrow(value) else {
+        return Ok((value.to_owned(), None));
     };
     let (text, commands) = (text.trim(), commands.trim());
     for piece in statements(commands) {
         match parse(piece.text) {
-            Ok(Some(read)) if matches!(read.line.statement, Statement::Do(_)) => {}
+            Ok(Some(parsed)) if matches!(parsed.line.statement, Statement::Do(_)) => {}
             Ok(_) => return Err(format!("{} does not change the room", printable(commands))),
-            Err(e) => return Err(format!("{}: {e}", printable(commands))),
+            Err(error) => return Err(format!("{}: {error}", printable(commands))),
         }
     }
     let (text, label) = match text.rsplit_once(". ") {
         Some((text, label)) => (format!("{text}."), label),
         None => (text.to_owned(), text),
     };
-    let order = CommandButton {
+    let button = CommandButton {
         label: label.trim_end_matches('.').to_owned(),
         commands: commands.to_owned(),
     };
-    Ok((text, Some(order)))
+    Ok((text, Some(button)))
 }
 
 #[cfg(test)]
@@ -412,12 +496,16 @@ mod tests {
     use super::*;
     use crate::test_support::sessions::finished;
 
-    const SMALL: &str = "# Small\n\nnew ada\nnew bob\nrun 2s\n\n# question: How many?\n# at 1s: One.\n# answer: *One*.\n";
+    const SMALL_LESSON: &str = "# Small\n\nnew ada\nnew bob\nrun 2s\n\n# question: How many?\n# at 1s: One.\n# answer: *One*.\n";
 
     #[test]
     fn a_file_can_have_several_lessons() {
-        let both = format!("{SMALL}# lesson:\n{}", SMALL.replace("Small", "Second"));
-        let titles = Lesson::read_all(&both).map(|all| all.into_iter().map(|lesson| lesson.title));
+        let both = format!(
+            "{SMALL_LESSON}# lesson:\n{}",
+            SMALL_LESSON.replace("Small", "Second")
+        );
+        let titles =
+            Lesson::read_all(&both).map(|lessons| lessons.into_iter().map(|lesson| lesson.title));
         let titles: Vec<String> = titles.expect("both can be read").collect();
         assert_eq!(titles, ["Small", "Second"]);
         assert!(is_lesson(&both) && !is_lesson("# question: why?\nnew 5"));
@@ -426,13 +514,13 @@ mod tests {
     #[test]
     fn a_lesson_is_read_as_people_type_it() {
         let plain = format!(
-            "{SMALL}# at 2s: News goes ada → bob. Stop him -> kill bob\n# go on: Wake him -> restart bob\n# after 3s: Back.\n"
+            "{SMALL_LESSON}# at 2s: News goes ada → bob. Stop him -> kill bob\n# go on: Wake him -> restart bob\n# after 3s: Back.\n"
         );
-        let read = |text: &str| Lesson {
+        let read_lesson = |text: &str| Lesson {
             text: String::new(),
             ..Lesson::read(text, 0).expect(text)
         };
-        assert_eq!(read(&plain).steps[1].text, "News goes ada → bob.");
+        assert_eq!(read_lesson(&plain).steps[1].text, "News goes ada → bob.");
         for typed in [
             format!("\n \n#\n{plain}"),
             plain.replace("->", "→"),
@@ -442,13 +530,13 @@ mod tests {
             plain.replace("go on", "go\u{a0}on"),
             plain.replace("at ", "at\u{a0}"),
         ] {
-            assert_eq!(read(&typed), read(&plain), "{typed}");
+            assert_eq!(read_lesson(&typed), read_lesson(&plain), "{typed}");
         }
     }
 
     #[test]
     fn a_mistake_is_reported_with_its_line() {
-        for (from, to, says) in [
+        for (from, to, expected) in [
             (
                 "# at 1s: One.",
                 "# at noon: One.",
@@ -487,8 +575,8 @@ mod tests {
                 "a lesson has at most 50 kB",
             ),
         ] {
-            let why = Lesson::read_all(&SMALL.replace(from, to)).expect_err(to);
-            assert!(why.starts_with(says), "{why}");
+            let error = Lesson::read_all(&SMALL_LESSON.replace(from, to)).expect_err(to);
+            assert!(error.starts_with(expected), "{error}");
         }
     }
 
@@ -502,8 +590,8 @@ mod tests {
             ..Lesson::default()
         };
         let compared = lesson.compared([("A", &before), ("B", &after)]);
-        let says = "0 of 1 have heard in A, 1 of 1 has heard in B.";
-        assert_eq!(compared.as_deref(), Some(says));
+        let expected = "0 of 1 have heard in A, 1 of 1 has heard in B.";
+        assert_eq!(compared.as_deref(), Some(expected));
         let filled = [before, after].map(|run| fill("{heard} have heard", &run, Some("ada")));
         assert_eq!(filled, ["0 have heard", "1 has heard"]);
     }
@@ -518,16 +606,16 @@ mod tests {
             .trim_start();
         let lessons = Lesson::read_all(example).expect("it can be read");
         assert_eq!((lessons.len(), lessons[0].steps.len()), (1, 2));
-        for word in directions::WORDS {
+        for word in directions::SHOW_WORDS {
             assert!(page.contains(&format!("| `{word}")), "{word}");
         }
         assert_eq!(check::problems(example), [""; 0]);
-        for word in Count::words().chain(check::OTHER_NUMBERS) {
+        for word in Count::keywords().chain(check::OTHER_PLACEHOLDERS) {
             assert!(page.contains(&format!("`{{{word}}}`")), "{word}");
         }
-        let keys = KEYS
+        let undocumented_keys = KEYS
             .iter()
             .filter(|key| !page.contains(&format!("# {key}")));
-        assert_eq!(keys.count(), 0);
+        assert_eq!(undocumented_keys.count(), 0);
     }
 }

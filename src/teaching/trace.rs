@@ -7,55 +7,56 @@ use crate::base::time::SimTime;
 use crate::display::highlight::{Pointed, SEARCHED_MAX};
 use crate::history::runs::History;
 use crate::message::NodeId;
+use crate::protocol::script::{Call, Program};
 use crate::simulation::Simulation;
 
-/// The part of a script that ran for an event at a node.
+/// The lines of a script that ran for one event at a node, which the editor highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace {
     /// The node.
     pub node: NodeId,
-    /// The time.
+    /// The time of the event.
     pub at: SimTime,
     /// The functions that the simulator called, in order.
     pub functions: Vec<String>,
     /// The numbers of the lines, in order.
     pub lines: Vec<usize>,
-    /// The script.
+    /// The text of the script.
     pub source: Rc<str>,
 }
 
-/// Something that happened.
+/// An event whose lines are wanted.
 enum Event {
-    /// What made this log entry.
+    /// The event that wrote the log entry with this number.
     Entry(u64),
-    /// The sending of this message.
+    /// The sending of the message with this number.
     Sending(u64),
-    /// The last of so many steps.
+    /// The step after which the run has made this number of steps.
     Step(u64),
 }
 
 impl Event {
-    /// Returns the event of a log entry, the sending or arrival of a message, the latest event of a node, or the arrival of its news about
-    /// another.
-    fn of(history: &History, pointed: Pointed) -> Option<Self> {
+    /// Returns the event behind a selection: that of a log entry, the sending or arrival of a message, the latest event of a node, or the
+    /// arrival of its news about another.
+    fn of_selection(history: &History, selection: Pointed) -> Option<Self> {
         let run = history.simulation();
-        let arrival = |message: u64| {
+        let arrival_of = |message_number: u64| {
             // Diagrams show messages that arrive later than the current position.
             let journal = history.current().live().journal();
-            let mut latest = journal.latest_first().take(SEARCHED_MAX);
-            latest.find_map(|(number, entry)| {
-                (entry.what.arrival()?.number == message).then_some(Self::Entry(number))
+            let mut recent_entries = journal.latest_first().take(SEARCHED_MAX);
+            recent_entries.find_map(|(number, entry)| {
+                (entry.what.arrival()?.number == message_number).then_some(Self::Entry(number))
             })
         };
-        match pointed {
+        match selection {
             Pointed::Entry(number) => Some(Self::Entry(number)),
             Pointed::Message(number) if run.network().find(number).is_some() => {
                 Some(Self::Sending(number))
             }
-            Pointed::Message(number) => arrival(number),
+            Pointed::Message(number) => arrival_of(number),
             Pointed::Node(node) => run.last_entry(node).map(Self::Entry),
             Pointed::Cell(node, origin) => {
-                arrival(run.members().get(node)?.node.books().get(origin)?.copy)
+                arrival_of(run.members().get(node)?.node.books().get(origin)?.copy)
             }
             Pointed::Link(..) => None,
         }
@@ -77,6 +78,7 @@ impl Event {
         }
     }
 
+    /// Returns whether a replay has reached it.
     fn has_happened(&self, run: &Simulation) -> bool {
         match self {
             Self::Entry(number) => run.journal().length() > *number,
@@ -86,21 +88,37 @@ impl Event {
     }
 }
 
-/// Returns the lines that ran for the thing that the user has selected, or, without one, in the latest step. `None` if no script ran.
+/// Returns the lines that ran for the user's selection, or without one in the latest step. `None` if no script ran.
 #[must_use]
-pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
+pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
     history.simulation().script()?;
-    let event = match pointed {
-        Some(pointed) => Event::of(history, pointed)?,
+    let event = match selection {
+        Some(selection) => Event::of_selection(history, selection)?,
         None => Event::Step(history.simulation().steps()),
     };
     let (at, node) = event.time_and_node(history)?;
+    let (script, mut calls) = replay_calls(history, &event, at)?;
+    calls.retain(|call| node.is_none() || call.node() == node);
+    let mut lines: Vec<usize> = calls.iter().flat_map(|call| script.lines(call)).collect();
+    sort::sort(&mut lines);
+    lines.dedup();
+    Some(Trace {
+        node: calls.first()?.node()?,
+        at,
+        functions: calls.iter().map(|call| call.function.clone()).collect(),
+        lines,
+        source: Rc::clone(script.source()),
+    })
+}
+
+/// Replays the run up to an event at the time `at`. Returns the script of that moment, and its calls in the step of the event.
+fn replay_calls(history: &History, event: &Event, at: SimTime) -> Option<(Rc<Program>, Vec<Call>)> {
     let mut replay = history.before(at);
     while !event.has_happened(&replay) && replay.now() <= at {
         let script = replay.script().cloned();
         let mut has_stepped = false;
         let mut step = || has_stepped = replay.follow(history.current().live()) == Ok(true);
-        let mut calls = match &script {
+        let calls = match &script {
             Some(script) => script.watched(step),
             None => {
                 step();
@@ -108,19 +126,7 @@ pub fn trace(history: &History, pointed: Option<Pointed>) -> Option<Trace> {
             }
         };
         if event.has_happened(&replay) {
-            let script = script?;
-            calls.retain(|call| node.is_none() || call.node() == node);
-            let lines = calls.iter().map(|call| script.lines(call));
-            let mut lines: Vec<usize> = lines.flatten().collect();
-            sort::sort(&mut lines);
-            lines.dedup();
-            return Some(Trace {
-                node: calls.first()?.node()?,
-                at,
-                functions: calls.iter().map(|call| call.function.clone()).collect(),
-                lines,
-                source: Rc::clone(script.source()),
-            });
+            return Some((script?, calls));
         }
         if !has_stepped {
             break;
@@ -170,59 +176,65 @@ at 1.5s book all \"Emma\"
 run 3s
 ";
 
-    fn history() -> History {
+    fn finished_history() -> History {
         let mut history = History::new(begin(ROOM));
         run_to(&mut history, 3_000);
         history
     }
 
     /// Returns the functions and the lines that ran for a log entry.
-    fn entry(history: &History, number: u64) -> Option<(String, Vec<usize>)> {
+    fn trace_of_entry(history: &History, number: u64) -> Option<(String, Vec<usize>)> {
         let trace = trace(history, Some(Pointed::Entry(number)))?;
         Some((trace.functions.join(" "), trace.lines))
     }
 
     #[test]
     fn the_lines_that_ran_for_an_event_are_found() {
-        let history = history();
+        let history = finished_history();
         let live = history.simulation();
-        let mut seen = Vec::new();
+        let mut traces = Vec::new();
         for (number, _) in live.journal().latest_first() {
-            seen.extend(entry(&history, number));
+            traces.extend(trace_of_entry(&history, number));
         }
-        let has = |function: &str, lines: &[usize]| {
-            let wanted = (function.to_owned(), lines.to_vec());
-            assert!(seen.contains(&wanted), "{function} {lines:?}: {seen:?}");
+        let assert_traced = |function: &str, lines: &[usize]| {
+            let expected = (function.to_owned(), lines.to_vec());
+            assert!(
+                traces.contains(&expected),
+                "{function} {lines:?}: {traces:?}"
+            );
         };
-        has("on_message", &[7, 8, 12, 13]);
-        has("on_message", &[7, 8, 9, 10]);
+        assert_traced("on_message", &[7, 8, 12, 13]);
+        assert_traced("on_message", &[7, 8, 9, 10]);
         // Commands count too, and functions of the script.
-        has("on_news", &[16, 17, 20, 21, 22, 23]);
+        assert_traced("on_news", &[16, 17, 20, 21, 22, 23]);
         assert_eq!(live.mistakes(), 0);
     }
 
     #[test]
     fn a_message_in_flight_leads_to_the_lines_that_sent_it() {
-        let mut history = history();
-        let mut timers = 0;
+        let mut history = finished_history();
+        let mut sent_by_timer = 0;
         for ms in (1_000..3_000).step_by(20) {
             history.seek(SimTime::from_micros(ms * 1_000));
             for flight in history.simulation().network().flights_unsorted() {
-                let sent = trace(&history, Some(Pointed::Message(flight.number)));
-                let sent = sent.expect("a script sent it");
-                assert_eq!((Some(sent.node), sent.at), (flight.from, flight.sent_at));
-                timers += usize::from(sent.lines == [1, 2, 3]);
+                let sending = trace(&history, Some(Pointed::Message(flight.number)));
+                let sending = sending.expect("a script sent it");
+                assert_eq!(
+                    (Some(sending.node), sending.at),
+                    (flight.from, flight.sent_at)
+                );
+                sent_by_timer += usize::from(sending.lines == [1, 2, 3]);
             }
         }
-        assert!(timers > 0);
+        assert!(sent_by_timer > 0);
     }
 
     #[test]
     fn the_latest_step_is_traced_without_a_selection() {
-        let mut history = history();
+        let mut history = finished_history();
         let live = history.simulation();
-        let last = live.last_entry(live.members().ids()[0]).expect("an entry");
-        let at = live.journal().get(last).expect("it is kept").at;
+        let last_entry = live.last_entry(live.members().ids()[0]).expect("an entry");
+        let at = live.journal().get(last_entry).expect("it is kept").at;
         history.seek(at);
         let latest = trace(&history, None).expect("a script ran");
         assert_eq!(latest.at, at);

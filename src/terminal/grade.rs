@@ -71,7 +71,7 @@ pub(super) fn one(
         let items = grading.items().iter();
         let left = items.filter(|item| item.outcome == Outcome::Waiting);
         let left = left.filter_map(|item| item.seeds);
-        let left: u64 = left.map(|seeds| seeds.all - seeds.passed).sum();
+        let left: u64 = left.map(|seeds| seeds.total - seeds.passed).sum();
         progress.show(|| format!("rooms left: {left}"));
     }
     progress.clear();

@@ -199,8 +199,8 @@ fn no_question_and_no_thumbnail_gives_its_answer_away() {
                 .map(|count| count.number(run, lesson.about.as_deref()))
         };
         let opening = thumbnail::opening(lesson).expect(slug);
-        let shown =
-            number(opening.run()).filter(|shown| Some(*shown) != number(class.session.run()));
+        let shown = number(opening.simulation())
+            .filter(|shown| Some(*shown) != number(class.session.run()));
         let is_right = shown.is_some_and(|shown| lesson.guesses[lesson.right] == shown.to_string());
         // There the answer is that the book returns to all who had it at the start.
         assert!(

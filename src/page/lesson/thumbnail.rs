@@ -24,7 +24,7 @@ pub(super) fn opening(lesson: &Lesson) -> Option<Rehearsal> {
 /// Returns the picture of a lesson's [`opening`]; `None` if the lesson cannot be played.
 pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
     let rehearsal = opening(lesson)?;
-    let (run, question) = (rehearsal.run(), Directions::of(lesson).question);
+    let (run, question) = (rehearsal.simulation(), Directions::of(lesson).question);
     let snapshot = Snapshotter::default().snapshot(run, 0);
     let figure = |show: &Show| {
         let subject = Subject {

@@ -32,14 +32,14 @@ impl Worksheet {
     pub(crate) fn of(lesson: &Lesson) -> Self {
         let mut work = WORK_MAX;
         let start = Rehearsal::begin(lesson, &mut work).ok();
-        let answered = |start: Rehearsal| start.answered(lesson, &mut work).ok();
+        let answered = |start: Rehearsal| start.play_to_answer(lesson, &mut work).ok();
         let end = start.clone().and_then(answered);
         let filled = |text: &str, run: Option<&Rehearsal>| match run {
-            Some(run) => fill(text, run.run(), lesson.about.as_deref()),
+            Some(run) => fill(text, run.simulation(), lesson.about.as_deref()),
             None => text.to_owned(),
         };
         let question = filled(&lesson.question, start.as_ref());
-        let small = start.as_ref().map(Rehearsal::run);
+        let small = start.as_ref().map(Rehearsal::simulation);
         let figure = small
             .filter(|run| run.members().len() <= PEOPLE_MAX)
             .map(|run| {
@@ -54,7 +54,7 @@ impl Worksheet {
                 Rc::new(Figure::of(&subject, &Plan::Ring))
             });
         let right = match &end {
-            Some(end) => result(lesson, end.run()),
+            Some(end) => result(lesson, end.simulation()),
             None => lesson.guesses.get(lesson.right).cloned(),
         };
         let answer = filled(&lesson.answer, end.as_ref());
@@ -64,7 +64,8 @@ impl Worksheet {
         }];
         for it in &lesson.tries {
             let runs = start.as_ref().zip(end.as_ref());
-            let tried = runs.and_then(|runs| Rehearsal::tried(runs.into(), it, &mut work).ok());
+            let tried =
+                runs.and_then(|(start, end)| Rehearsal::play_try(it, start, end, &mut work).ok());
             let result = tried.map(|run| filled(&it.result.text, Some(&run)));
             answers.extend(result.map(|result| format!("{}: {result}", it.order.label)));
         }

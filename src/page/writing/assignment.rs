@@ -89,7 +89,7 @@ impl Assignment {
         // Every message of the built-in exercise has a payload.
         let has_other_messages =
             *self == Self::BuiltIn && program.has("on_message") && !code.contains("payload");
-        if self.exercise().mismatch(&program).is_none() && !has_other_messages {
+        if self.exercise().question_mismatch(&program).is_none() && !has_other_messages {
             return self.clone();
         }
         program

@@ -159,7 +159,9 @@ fn row(item: &Item, items: &[Item], step: usize) -> Row {
     let fault = item.fault();
     let has_run = fault.is_some_and(|fault| fault.run.is_some());
     // One run needs no count.
-    let seeds = item.seeds.filter(|seeds| seeds.passed > 0 && seeds.all > 1);
+    let seeds = item
+        .seeds
+        .filter(|seeds| seeds.passed > 0 && seeds.total > 1);
     Row {
         title: if item.step == step {
             item.title.clone()
@@ -167,7 +169,7 @@ fn row(item: &Item, items: &[Item], step: usize) -> Row {
             format!("Step {}: {}", item.step + 1, item.title)
         },
         passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
-        progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.all)),
+        progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.total)),
         hint: fault.map(|fault| fault.hint.clone()),
         room: rooms(items, step)
             .position(|room| std::ptr::eq(room, item))

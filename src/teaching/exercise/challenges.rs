@@ -11,7 +11,7 @@ pub(crate) struct Challenge {
     /// What it is about, in a few words.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) topic: &'static str,
-    /// Its file.
+    /// The text of its exercise file.
     pub(crate) text: &'static str,
 }
 
@@ -38,7 +38,7 @@ pub(crate) const CHALLENGES: [Challenge; 3] = [
 ];
 
 impl Challenge {
-    /// Returns the challenge of a name.
+    /// Returns the challenge with that name.
     #[inline(never)]
     pub(crate) fn named(name: &str) -> Option<Self> {
         CHALLENGES
@@ -54,7 +54,7 @@ impl Challenge {
             .find(|challenge| challenge.question == question)
     }
 
-    /// Returns the first line of its file.
+    /// Returns its title, from the first line of its file.
     pub(crate) fn title(&self) -> &'static str {
         self.text
             .lines()

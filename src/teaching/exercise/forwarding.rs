@@ -15,110 +15,117 @@ use crate::protocol::Forwarding;
 use crate::simulation::Simulation;
 
 /// A broken rule.
-pub(super) struct Breach {
+pub(super) struct RuleViolation {
     pub(super) node: NodeId,
-    /// What the node did: a sentence that begins after its name.
-    pub(super) what: String,
+    /// What the node did, and the rule: a sentence that begins after the node's name.
+    pub(super) description: String,
 }
 
-impl Breach {
+impl RuleViolation {
     /// Returns the breach of a node that has sent a message to one that is not its peer.
-    pub(super) fn of_stranger(run: &Simulation, node: NodeId, to: NodeId) -> Self {
+    pub(super) fn sent_to_non_peer(run: &Simulation, node: NodeId, to: NodeId) -> Self {
         let to = run.directory().label(to);
         Self {
             node,
-            what: format!("sent a message to {to}, who is not its peer. Tell only this.peers"),
+            description: format!(
+                "sent a message to {to}, who is not its peer. Tell only this.peers"
+            ),
         }
     }
 }
 
-/// What the nodes of a room have received and passed on.
+/// Checks the rules of forwarding, event by event.
 #[derive(Debug, Default)]
-pub(super) struct Observer {
+pub(super) struct ForwardingChecker {
     /// The rumors that have been sent and have not arrived, by their numbers.
-    rumors: BTreeMap<u64, Message>,
-    /// The IDs that each node has received, and the number of the copy that it passed on.
+    rumors_in_flight: BTreeMap<u64, Message>,
+    /// The IDs that each node has received, each with the number of the copy that it passed on, if it did.
     received: BTreeMap<(NodeId, Uuid), Option<u64>>,
-    /// The number of the latest message that it has looked at.
-    latest: u64,
-    /// How many messages and log entries it has looked at.
-    sent: u64,
-    entries: u64,
+    /// The number of the latest message that was checked.
+    latest_number: u64,
+    /// The number of messages that had been sent at the last check.
+    sent_count: u64,
+    /// The number of log entries that were checked.
+    checked_entries: u64,
 }
 
-impl Observer {
-    /// Looks at what has happened since the last call, which is at most one event: a message may end in the next.
-    pub(super) fn check_latest_event(&mut self, run: &Simulation) -> Result<(), Breach> {
+impl ForwardingChecker {
+    /// Checks what has happened since the last call. That must be at most one event, because the next may end a message's flight.
+    pub(super) fn check_latest_event(&mut self, run: &Simulation) -> Result<(), RuleViolation> {
         let sent = run.network().tally().sent;
-        if std::mem::replace(&mut self.sent, sent) < sent {
-            let latest = self.latest;
+        if std::mem::replace(&mut self.sent_count, sent) < sent {
+            let last_checked_number = self.latest_number;
             let flights = run.network().flights_unsorted();
-            for flight in flights.filter(|flight| flight.number > latest) {
-                self.latest = self.latest.max(flight.number);
+            for flight in flights.filter(|flight| flight.number > last_checked_number) {
+                self.latest_number = self.latest_number.max(flight.number);
                 self.check_sending(flight, run)?;
             }
         }
         let length = run.journal().length();
-        let numbers = std::mem::replace(&mut self.entries, length)..length;
+        let numbers = std::mem::replace(&mut self.checked_entries, length)..length;
         for entry in numbers.filter_map(|number| run.journal().get(number)) {
             if let EventKind::Heard {
-                transit, onward, ..
+                transit,
+                onward: forwarding,
+                ..
             } = &entry.what
-                && let Some(message) = self.rumors.remove(&transit.number)
+                && let Some(message) = self.rumors_in_flight.remove(&transit.number)
             {
-                self.check_arrival(transit, &message, onward, run)?;
+                self.check_arrival(transit, &message, forwarding, run)?;
             }
         }
         Ok(())
     }
 
     /// Checks that a node may send this message.
-    fn check_sending(&mut self, flight: &Flight, run: &Simulation) -> Result<(), Breach> {
+    fn check_sending(&mut self, flight: &Flight, run: &Simulation) -> Result<(), RuleViolation> {
         let Some(&message) = flight.packet.rumor() else {
             return Ok(());
         };
-        self.rumors.insert(flight.number, message);
+        self.rumors_in_flight.insert(flight.number, message);
         let Some(node) = flight.from else {
             return Ok(());
         };
         if !run.can_tell(node, flight.to) {
-            return Err(Breach::of_stranger(run, node, flight.to));
+            return Err(RuleViolation::sent_to_non_peer(run, node, flight.to));
         }
-        let breach = |what: &str| {
+        let violation = |detail: &str| {
             let origin = run.directory().label(message.origin);
-            let what = format!("passed on a message about {origin} {what}");
-            Err(Breach { node, what })
+            let description = format!("passed on a message about {origin} {detail}");
+            Err(RuleViolation { node, description })
         };
         let key = (node, message.uuid);
-        let arrived = self.rumors.get(&flight.parent);
-        let Some(arrived) = arrived.filter(|arrived| arrived.uuid == message.uuid) else {
+        let incoming = self.rumors_in_flight.get(&flight.parent);
+        let Some(incoming) = incoming.filter(|incoming| incoming.uuid == message.uuid) else {
             return if self.received.contains_key(&key) && node != message.origin {
-                breach("that it had received earlier. Pass each ID on only once, when it arrives")
+                violation(
+                    "that it had received earlier. Pass each ID on only once, when it arrives",
+                )
             } else {
                 Ok(())
             };
         };
-        let copy = self.received.entry(key).or_default();
-        if *copy.get_or_insert(flight.parent) != flight.parent {
-            return breach("a second time. Pass each ID on only once, and remember every ID");
+        let forwarded_copy = self.received.entry(key).or_default();
+        if *forwarded_copy.get_or_insert(flight.parent) != flight.parent {
+            return violation("a second time. Pass each ID on only once, and remember every ID");
         }
-        if arrived.ttl <= 1 {
-            return breach(&format!(
+        if incoming.ttl <= 1 {
+            return violation(&format!(
                 "that came with TTL {}. Such a message goes no further",
-                arrived.ttl
+                incoming.ttl
             ));
         }
-        if message.ttl != arrived.ttl - 1 {
-            return breach(&format!(
+        if message.ttl != incoming.ttl - 1 {
+            return violation(&format!(
                 "with TTL {}, and it came with TTL {}. The TTL falls by one",
-                message.ttl, arrived.ttl
+                message.ttl, incoming.ttl
             ));
         }
-        let ttl = arrived.ttl;
-        if (Message { ttl, ..message }) == *arrived {
+        let ttl = incoming.ttl;
+        if (Message { ttl, ..message }) == *incoming {
             Ok(())
         } else {
-            breach("with another port, version or payload. Only the TTL changes")
+            violation("with another port, version or payload. Only the TTL changes")
         }
     }
 
@@ -127,54 +134,54 @@ impl Observer {
         &mut self,
         transit: &Transit,
         message: &Message,
-        onward: &Forwarding,
+        forwarding: &Forwarding,
         run: &Simulation,
-    ) -> Result<(), Breach> {
+    ) -> Result<(), RuleViolation> {
         let node = transit.to;
-        let told: &[NodeId] = match onward {
+        let receivers: &[NodeId] = match forwarding {
             Forwarding::Forwarded(to) => to,
             _ => &[],
         };
         let key = (node, message.uuid);
-        let is_due = !told.is_empty() || !self.received.contains_key(&key);
+        let must_forward = !receivers.is_empty() || !self.received.contains_key(&key);
         self.received.entry(key).or_default();
-        let name = |id| run.directory().label(id);
-        let breach = |what: &str, whom: NodeId, rule: &str| {
-            let (origin, whom) = (name(message.origin), name(whom));
-            let what = format!("{what} a message about {origin} to {whom}{rule}");
-            Err(Breach { node, what })
+        let name_of = |id| run.directory().label(id);
+        let violation = |verb: &str, receiver: NodeId, rule: &str| {
+            let (origin, receiver) = (name_of(message.origin), name_of(receiver));
+            let description = format!("{verb} a message about {origin} to {receiver}{rule}");
+            Err(RuleViolation { node, description })
         };
-        for (index, peer) in told.iter().enumerate() {
+        for (index, peer) in receivers.iter().enumerate() {
             if Some(*peer) == transit.from {
-                return breach(
+                return violation(
                     "sent",
                     *peer,
                     ", where it came from. Tell every peer but that one",
                 );
             }
-            if told[..index].contains(peer) {
-                return breach("sent", *peer, " twice. One copy for each peer is enough");
+            if receivers[..index].contains(peer) {
+                return violation("sent", *peer, " twice. One copy for each peer is enough");
             }
         }
-        let Some(member) = run.members().get(node).filter(|_| is_due) else {
+        let Some(member) = run.members().get(node).filter(|_| must_forward) else {
             return Ok(());
         };
-        let known = member.node.books().get(message.origin);
-        let is_outdated = known.is_some_and(|row| row.version > message.version);
+        let row = member.node.books().get(message.origin);
+        let is_outdated = row.is_some_and(|row| row.version > message.version);
         if message.ttl <= 1 || message.origin == node || is_outdated {
             return Ok(());
         }
         let is_missed = |peer: &&NodeId| {
-            Some(**peer) != transit.from && **peer != message.origin && !told.contains(peer)
+            Some(**peer) != transit.from && **peer != message.origin && !receivers.contains(peer)
         };
         match member.node.peers().iter().find(is_missed) {
             None => Ok(()),
-            Some(peer) if told.is_empty() => breach(
+            Some(peer) if receivers.is_empty() => violation(
                 "did not pass on",
                 *peer,
                 ", or to anyone. Pass on each new ID at once and under that ID, even if its news is known",
             ),
-            Some(peer) => breach(
+            Some(peer) => violation(
                 "did not pass on",
                 *peer,
                 ". Tell every peer but the one it came from",

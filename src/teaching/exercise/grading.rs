@@ -1,4 +1,4 @@
-//! The grade of a protocol: the result of every check and room of an exercise, as they come in.
+//! Grades a protocol: runs every check and room of an exercise, and collects the results as they come in.
 
 pub(crate) use super::room::Cost;
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
@@ -28,7 +28,7 @@ pub(crate) struct Item {
     pub(crate) step: usize,
     pub(crate) title: String,
     /// The seeds of a room; `None` for a check.
-    pub(crate) seeds: Option<Seeds>,
+    pub(crate) seeds: Option<SeedProgress>,
     /// What a check printed.
     pub(crate) printed: Vec<String>,
     pub(crate) outcome: Outcome,
@@ -38,9 +38,9 @@ pub(crate) struct Item {
 
 /// The number of seeds with which a room has passed, and with which it has to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Seeds {
+pub(crate) struct SeedProgress {
     pub(crate) passed: u64,
-    pub(crate) all: u64,
+    pub(crate) total: u64,
 }
 
 /// The result of a check or a room.
@@ -84,11 +84,11 @@ pub(crate) struct Grading {
     warnings: Vec<Mistake>,
     /// Why the code does not compile, if it does not.
     compile_error: Option<Mistake>,
-    /// The reason why nothing can run, which every check and room fails with: that, or another question than the exercise's.
+    /// Why nothing can run: the code does not compile, or declares another question. Every check and room fails with it.
     obstacle: Option<Fault>,
     /// The rooms that are not over. The last is the next.
-    waiting: Vec<WaitingRoom>,
-    /// The current seed of that room.
+    waiting_rooms: Vec<WaitingRoom>,
+    /// The run of the next room with its current seed.
     attempt: Option<RoomAttempt>,
 }
 
@@ -96,7 +96,7 @@ pub(crate) struct Grading {
 #[derive(Debug)]
 struct WaitingRoom {
     /// The index of its item.
-    item: usize,
+    item_index: usize,
     room: TestRoom,
 }
 
@@ -111,10 +111,12 @@ impl Grading {
     /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless the code does not compile.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
         let program = Program::compile(NAME, code);
-        let text_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
+        let static_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
         let obstacle = match &program {
-            Ok(program) => exercise.mismatch(program).map(|why| Fault::new(why, &[])),
-            Err(mistake) => Some(Fault::of_mistake(mistake.clone())),
+            Ok(program) => exercise
+                .question_mismatch(program)
+                .map(|reason| Fault::new(reason, &[])),
+            Err(mistake) => Some(Fault::from_mistake(mistake.clone())),
         };
         let mut grading = Self {
             obstacle,
@@ -123,25 +125,25 @@ impl Grading {
             items: Vec::new(),
             warnings: Vec::new(),
             compile_error: program.err(),
-            waiting: Vec::new(),
+            waiting_rooms: Vec::new(),
             attempt: None,
         };
-        grading.add_warnings(text_warnings.clone());
-        let steps = match scope {
-            Scope::UpTo(last) => last.saturating_add(1),
+        grading.add_warnings(static_warnings.clone());
+        let step_count = match scope {
+            Scope::UpTo(last_step) => last_step.saturating_add(1),
             Scope::All | Scope::Rooms => usize::MAX,
         };
-        for (step, task) in exercise.steps.iter().enumerate().take(steps) {
+        for (step, task) in exercise.steps.iter().enumerate().take(step_count) {
             if scope != Scope::Rooms {
-                grading.run_checks(step, &task.checks, &text_warnings);
+                grading.run_checks(step, &task.checks, &static_warnings);
             }
             for room in task.rooms.iter().filter(|room| scope.includes(room)) {
                 grading.add_room(step, room.clone(), scope);
             }
         }
         // The results of short rooms come soonest.
-        sort::sort_by_key(&mut grading.waiting, |waiting| waiting.room.within);
-        grading.waiting.reverse();
+        sort::sort_by_key(&mut grading.waiting_rooms, |waiting| waiting.room.within);
+        grading.waiting_rooms.reverse();
         grading
     }
 
@@ -160,19 +162,19 @@ impl Grading {
         }
     }
 
-    /// Adds the checks of a step, with their results. `text_warnings` are those that the code gets without running.
-    fn run_checks(&mut self, step: usize, checks: &[Check], text_warnings: &[Mistake]) {
+    /// Adds the checks of a step, with their results. `static_warnings` are those that the code gets without running.
+    fn run_checks(&mut self, step: usize, checks: &[Check], static_warnings: &[Mistake]) {
         let mut results = self
             .obstacle
             .is_none()
-            .then(|| checks::run(checks, &self.code));
+            .then(|| checks::run_all(checks, &self.code));
         for check in checks {
             let mut item = self.new_item(step, &check.title);
             if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
-                result.warnings.extend_from_slice(text_warnings);
+                result.warnings.extend_from_slice(static_warnings);
                 let fault = result
                     .failure
-                    .map(|why| Fault::of_check(why, &result.warnings));
+                    .map(|failure| Fault::from_check_failure(failure, &result.warnings));
                 item.outcome = fault.map_or(Outcome::Passed, Outcome::Failed);
                 item.printed = result.printed;
                 self.add_warnings(result.warnings);
@@ -183,11 +185,11 @@ impl Grading {
 
     /// Adds a room, which waits for its turn.
     fn add_room(&mut self, step: usize, mut room: TestRoom, scope: Scope) {
-        let item = self.items.len();
+        let item_index = self.items.len();
         self.items.push(Item {
-            seeds: Some(Seeds {
+            seeds: Some(SeedProgress {
                 passed: 0,
-                all: room.seeds(),
+                total: room.seed_count(),
             }),
             ..self.new_item(step, &room.title)
         });
@@ -196,18 +198,18 @@ impl Grading {
             room.hint.clear();
         }
         if self.obstacle.is_none() {
-            self.waiting.push(WaitingRoom { item, room });
+            self.waiting_rooms.push(WaitingRoom { item_index, room });
         }
     }
 
-    /// Goes on with the rooms for about `work_max` work, or to the end of a seed. Returns whether all are over.
+    /// Runs the rooms for about `work_max` work, or to the end of a seed. Returns whether all are over.
     ///
     /// A room ends with the first seed that fails. The other rooms are still tried.
     pub(crate) fn advance(&mut self, work_max: u64) -> bool {
-        let Some(WaitingRoom { item, room }) = self.waiting.last() else {
+        let Some(WaitingRoom { item_index, room }) = self.waiting_rooms.last() else {
             return true;
         };
-        let item = &mut self.items[*item];
+        let item = &mut self.items[*item_index];
         let seed = item.seeds.map_or(0, |seeds| seeds.passed) + 1;
         let attempt = match self.attempt.take() {
             Some(attempt) => Ok(attempt),
@@ -222,15 +224,15 @@ impl Grading {
                 };
                 (warnings, item.cost) = (attempt.warnings(), attempt.cost());
                 result.map_err(|failure| Fault {
-                    run: Some(FailedRun::of(&attempt, seed, &failure)),
-                    ..Fault::of_room(failure, room, &warnings)
+                    run: Some(FailedRun::new(&attempt, seed, &failure)),
+                    ..Fault::from_room_failure(failure, room, &warnings)
                 })
             }
-            Err(why) => Err(Fault::new(whole(&why), &[])),
+            Err(error) => Err(Fault::new(whole(&error), &[])),
         };
         item.record_seed(result);
         if item.outcome != Outcome::Waiting {
-            self.waiting.pop();
+            self.waiting_rooms.pop();
         }
         self.add_warnings(warnings);
         self.is_over()
@@ -248,7 +250,7 @@ impl Grading {
 
     /// Returns whether no room waits.
     pub(crate) fn is_over(&self) -> bool {
-        self.waiting.is_empty()
+        self.waiting_rooms.is_empty()
     }
 
     /// Returns the checks and rooms, in the order of the exercise.
@@ -283,7 +285,7 @@ impl Grading {
             if self
                 .warnings
                 .iter()
-                .all(|known| known.place != warning.place)
+                .all(|earlier| earlier.place != warning.place)
             {
                 self.warnings.push(warning);
             }
@@ -292,13 +294,13 @@ impl Grading {
 }
 
 impl Item {
-    /// Takes the result of a room's next seed.
+    /// Records the result of a room's next seed.
     fn record_seed(&mut self, result: Result<(), Fault>) {
         if let Err(fault) = result {
             self.outcome = Outcome::Failed(fault);
         } else if let Some(seeds) = &mut self.seeds {
             seeds.passed += 1;
-            if seeds.passed == seeds.all {
+            if seeds.passed == seeds.total {
                 self.outcome = Outcome::Passed;
             }
         }
@@ -319,20 +321,20 @@ impl Item {
 }
 
 impl Fault {
-    /// Returns a fault with what went wrong. A warning on the way there is the likely cause, and comes first.
-    fn new(what: String, warnings: &[Mistake]) -> Self {
+    /// Returns a fault that says what went wrong. A warning on the way there is the likely cause, and comes first.
+    fn new(description: String, warnings: &[Mistake]) -> Self {
         let mistake = warnings.first().cloned();
         Self {
             hint: match &mistake {
-                Some(warning) => format!("{} {what}", whole(&warning.to_string())),
-                None => what,
+                Some(warning) => format!("{} {description}", whole(&warning.to_string())),
+                None => description,
             },
             mistake,
             run: None,
         }
     }
 
-    fn of_mistake(mistake: Mistake) -> Self {
+    fn from_mistake(mistake: Mistake) -> Self {
         Self {
             hint: whole(&mistake.to_string()),
             mistake: Some(mistake),
@@ -340,47 +342,57 @@ impl Fault {
         }
     }
 
-    fn of_check(failure: Failure, warnings: &[Mistake]) -> Self {
+    fn from_check_failure(failure: Failure, warnings: &[Mistake]) -> Self {
         match failure {
-            Failure::Mistake(mistake) => Self::of_mistake(mistake),
+            Failure::Mistake(mistake) => Self::from_mistake(mistake),
             Failure::Unmet { .. } => Self::new(failure.to_string(), warnings),
         }
     }
 
     /// Returns the fault of a room. The room's own hint is a guess, for when nothing better is known.
-    fn of_room(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
-        let what = match failure.kind {
-            FailureKind::Missing { .. } => format!("When the time is over, {}.", failure.sentence),
-            FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => {
+    fn from_room_failure(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
+        let description = match failure.kind {
+            FailureKind::MissingFavourite { .. } => {
+                format!("When the time is over, {}.", failure.sentence)
+            }
+            FailureKind::Mistake(_) | FailureKind::BrokenRule | FailureKind::WrongAnswer { .. } => {
                 whole(&failure.sentence)
             }
         };
-        let why = match failure.kind {
-            FailureKind::Mistake(mistake) => return Self::of_mistake(mistake),
-            FailureKind::Missing {
+        let explanation = match failure.kind {
+            FailureKind::Mistake(mistake) => return Self::from_mistake(mistake),
+            FailureKind::MissingFavourite {
                 cause: Some(cause), ..
             }
-            | FailureKind::Wrong { cause: Some(cause) } => cause,
-            FailureKind::Missing { .. } | FailureKind::Wrong { .. } if warnings.is_empty() => {
+            | FailureKind::WrongAnswer { cause: Some(cause) } => cause,
+            FailureKind::MissingFavourite { .. } | FailureKind::WrongAnswer { .. }
+                if warnings.is_empty() =>
+            {
                 room.hint.clone()
             }
-            FailureKind::Missing { .. } | FailureKind::Wrong { .. } | FailureKind::Rule => {
-                String::new()
-            }
+            FailureKind::MissingFavourite { .. }
+            | FailureKind::WrongAnswer { .. }
+            | FailureKind::BrokenRule => String::new(),
         };
-        Self::new(format!("{what} {why}").trim_end().to_owned(), warnings)
+        Self::new(
+            format!("{description} {explanation}").trim_end().to_owned(),
+            warnings,
+        )
     }
 }
 
 impl FailedRun {
-    fn of(attempt: &RoomAttempt, seed: u64, failure: &RoomFailure) -> Self {
+    /// Returns the run of an attempt that has failed.
+    fn new(attempt: &RoomAttempt, seed: u64, failure: &RoomFailure) -> Self {
         Self {
             seed,
             recording: attempt.recording(failure),
             node: failure.node,
             missed_origin: match failure.kind {
-                FailureKind::Missing { origin, .. } => Some(origin),
-                FailureKind::Mistake(_) | FailureKind::Rule | FailureKind::Wrong { .. } => None,
+                FailureKind::MissingFavourite { origin, .. } => Some(origin),
+                FailureKind::Mistake(_)
+                | FailureKind::BrokenRule
+                | FailureKind::WrongAnswer { .. } => None,
             },
         }
     }
@@ -388,8 +400,14 @@ impl FailedRun {
     /// Returns the link that stops at the moment of failure, with the node selected.
     pub(crate) fn link(&self) -> Link {
         let Recording { commands, end, .. } = &self.recording;
-        let given = commands.iter().filter(|given| given.moment.at <= end.at);
+        let commands_so_far = commands
+            .iter()
+            .filter(|command| command.moment.at <= end.at);
         let port = self.node.and_then(NodeId::port);
-        Link::to(&self.recording, Extent::Commands, None).stopped_at(*end, given.count(), port)
+        Link::to(&self.recording, Extent::Commands, None).stopped_at(
+            *end,
+            commands_so_far.count(),
+            port,
+        )
     }
 }

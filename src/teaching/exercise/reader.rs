@@ -12,10 +12,11 @@ use crate::teaching::comments::split_at_arrow;
 
 /// The most seeds that an exercise can ask for.
 const SEEDS_MAX: u64 = 1_000;
-/// The indentation from which a line is code whatever it says, and the width of a tab.
+/// The indentation from which a line is code, whatever it says.
 const CODE_INDENT: usize = 5;
 const TAB_WIDTH: usize = 4;
-const ROOM_FORM: &str = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
+/// The advice for a room that cannot be read.
+const ROOM_ADVICE: &str = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
 
 /// The words before the colon of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +39,7 @@ enum Key {
 }
 
 /// The spellings of the keys. The first of each is the documented one.
-const KEYS: [(&str, Key); 19] = [
+const KEY_SPELLINGS: [(&str, Key); 19] = [
     ("check helpers", Key::Helpers),
     ("helpers", Key::Helpers),
     ("step", Key::Step),
@@ -62,44 +63,59 @@ const KEYS: [(&str, Key); 19] = [
 ];
 
 impl Key {
-    /// Returns the key of that name, in the singular or the plural.
-    fn named(name: &str) -> Option<Self> {
-        let is_it = |known: &str| known.trim_end_matches('s') == name.trim_end_matches('s');
-        KEYS.into_iter()
-            .find_map(|(known, key)| is_it(known).then_some(key))
+    /// Returns the key with that name, in the singular or the plural.
+    fn from_name(name: &str) -> Option<Self> {
+        let has_name =
+            |spelling: &str| spelling.trim_end_matches('s') == name.trim_end_matches('s');
+        KEY_SPELLINGS
+            .into_iter()
+            .find_map(|(spelling, key)| has_name(spelling).then_some(key))
     }
 
     /// Returns the key that a name misses by a letter, or by two if it is long.
     fn misspelt_as(name: &str) -> Option<Self> {
-        let is_near = |known: &str| {
+        /// The length of a key from which it may have a second typo.
+        const LONG_KEY_BYTES: usize = 8;
+        let is_near = |spelling: &str| {
             // Too many ordinary words are near the other keys.
-            let is_distinct = !["say", "seeds", "rules"].contains(&known);
-            is_distinct && strsim::damerau_levenshtein(name, known) <= 1 + known.len() / 8
+            let is_distinct = !["say", "seeds", "rules"].contains(&spelling);
+            is_distinct
+                && strsim::damerau_levenshtein(name, spelling)
+                    <= 1 + spelling.len() / LONG_KEY_BYTES
         };
-        KEYS.into_iter()
-            .find_map(|(known, key)| is_near(known).then_some(key))
+        KEY_SPELLINGS
+            .into_iter()
+            .find_map(|(spelling, key)| is_near(spelling).then_some(key))
     }
 
-    /// Returns the beginning of its line, like `# step:`.
-    fn form(self) -> String {
-        let spelling = KEYS.into_iter().find(|(_, key)| *key == self);
+    /// Returns the documented beginning of its line, like `# step:`.
+    fn line_prefix(self) -> String {
+        let spelling = KEY_SPELLINGS.into_iter().find(|(_, key)| *key == self);
         format!("# {}:", spelling.map_or("", |(name, _)| name))
     }
 }
 
 /// A comment that is not empty.
-struct Line<'a> {
+struct CommentLine<'a> {
     number: usize,
     /// The width of the spaces after the `#`.
     indent: usize,
     /// What follows them.
     text: &'a str,
-    /// The words before its colon, in small letters and without a number, and the text after it.
-    field: Option<(String, &'a str)>,
+    /// Its parts around the colon, if it has one.
+    field: Option<Field<'a>>,
 }
 
-impl<'a> Line<'a> {
-    fn of(number: usize, line: &'a str) -> Option<Self> {
+/// A comment of the form `name: value`.
+struct Field<'a> {
+    /// The words before the colon, in lower case and without a number.
+    name: String,
+    value: &'a str,
+}
+
+impl<'a> CommentLine<'a> {
+    /// Reads a line of the file; `None` if it is no comment, or an empty one.
+    fn parse(number: usize, line: &'a str) -> Option<Self> {
         let comment = line.trim_matches(is_blank).strip_prefix('#')?;
         let comment = comment.trim_start_matches('#');
         let text = comment.trim_start_matches(is_blank);
@@ -117,7 +133,10 @@ impl<'a> Line<'a> {
         let field = field.map(|(head, value)| {
             let head = single_spaced(head).to_lowercase();
             let name = head.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ');
-            (name.to_owned(), value.trim_matches(is_blank))
+            Field {
+                name: name.to_owned(),
+                value: value.trim_matches(is_blank),
+            }
         });
         (!text.is_empty()).then_some(Self {
             number,
@@ -128,13 +147,13 @@ impl<'a> Line<'a> {
     }
 
     /// Returns its key and the text after the colon.
-    fn entry(&self) -> Option<(Key, &'a str)> {
-        let (name, value) = self.field.as_ref()?;
-        Some((Key::named(name)?, value))
+    fn key_and_value(&self) -> Option<(Key, &'a str)> {
+        let Field { name, value } = self.field.as_ref()?;
+        Some((Key::from_name(name)?, value))
     }
 
     fn key(&self) -> Option<Key> {
-        self.entry().map(|(key, _)| key)
+        self.key_and_value().map(|(key, _)| key)
     }
 
     /// Returns whether its key is one that a step begins with.
@@ -161,35 +180,37 @@ fn single_spaced(text: &str) -> String {
     Vec::from_iter(printable(text).split_whitespace()).join(" ")
 }
 
-fn comments(text: &str) -> impl Iterator<Item = Line<'_>> {
+/// Returns the comments of a file that are not empty.
+fn comment_lines(text: &str) -> impl Iterator<Item = CommentLine<'_>> {
     (1..)
         .zip(text.lines())
-        .filter_map(|(number, line)| Line::of(number, line))
+        .filter_map(|(number, line)| CommentLine::parse(number, line))
 }
 
 /// Returns whether a text is an exercise.
 #[must_use]
 pub fn is_exercise(text: &str) -> bool {
     // A scenario's story may have steps too, but no checks.
-    let has = |keys: &[Key]| {
-        comments(text)
+    let has_any_key = |keys: &[Key]| {
+        comment_lines(text)
             .filter_map(|line| line.key())
             .any(|key| keys.contains(&key))
     };
     text.lines().any(|line| line.starts_with("# step: "))
-        || has(&[Key::Step]) && has(&[Key::Check, Key::Room, Key::CheckRoom])
+        || has_any_key(&[Key::Step]) && has_any_key(&[Key::Check, Key::Room, Key::CheckRoom])
 }
 
-/// Reads the steps of an exercise, its question and its search.
+/// Reads the steps of an exercise, its question and the task of its search for bugs.
 ///
 /// # Errors
 /// One sentence with the line that is wrong, and what it should look like.
 pub(super) fn read(text: &str) -> Result<Exercise, String> {
-    let lines: Vec<Line<'_>> = comments(text).collect();
+    let lines: Vec<CommentLine<'_>> = comment_lines(text).collect();
     let mut reader = Reader::default();
     for (index, line) in lines.iter().enumerate() {
-        let read = reader.read(line, lines.get(index + 1));
-        read.map_err(|why| format!("line {}: {why}", line.number))?;
+        reader
+            .read_line(line, lines.get(index + 1))
+            .map_err(|error| format!("line {}: {error}", line.number))?;
     }
     reader.finish()
 }
@@ -201,13 +222,21 @@ enum Block {
     #[default]
     Story,
     Helpers,
-    /// The beginning of the latest step's code.
+    /// The starter code of the latest step.
     Begin,
     /// The latest check.
     Check,
 }
 
-/// The steps that have been read so far.
+/// The latest line with a key.
+#[derive(Clone, Copy)]
+struct LatestEntry {
+    key: Key,
+    /// The number of the last line of its text, which may continue below it.
+    last_line: usize,
+}
+
+/// Reads an exercise line by line.
 #[derive(Default)]
 struct Reader {
     steps: Vec<Task>,
@@ -217,35 +246,42 @@ struct Reader {
     block: Block,
     /// The indentation of the block's first line of code.
     code_indent: Option<usize>,
-    /// The latest key, and the number of the last line of its text.
-    latest: Option<(Key, usize)>,
+    latest_entry: Option<LatestEntry>,
     /// The number of the latest line of code.
-    latest_code: Option<usize>,
+    latest_code_line: Option<usize>,
     /// The number of the line of each check.
-    check_lines: Vec<usize>,
+    check_line_numbers: Vec<usize>,
 }
 
 impl Reader {
-    fn read(&mut self, line: &Line<'_>, next: Option<&Line<'_>>) -> Result<(), String> {
-        match line.entry() {
+    /// Reads a comment. The `next` one helps to decide what it is.
+    fn read_line(
+        &mut self,
+        line: &CommentLine<'_>,
+        next: Option<&CommentLine<'_>>,
+    ) -> Result<(), String> {
+        match line.key_and_value() {
             Some((key, _)) if self.is_story(key, line, next) => Ok(()),
             Some((key, value)) => {
-                self.latest = Some((key, line.number));
-                self.check_lines
+                self.latest_entry = Some(LatestEntry {
+                    key,
+                    last_line: line.number,
+                });
+                self.check_line_numbers
                     .extend((key == Key::Check).then_some(line.number));
                 self.read_entry(key, value)
             }
             None if self.is_code(line) => {
-                // An empty comment between two lines of a beginning is an empty line of it.
+                // An empty comment between two lines of starter code is an empty line of it.
                 if self.block == Block::Begin
                     && self
-                        .latest_code
-                        .is_some_and(|latest| latest + 2 == line.number)
+                        .latest_code_line
+                        .is_some_and(|latest_line| latest_line + 2 == line.number)
                     && self.code_indent.is_some()
                 {
-                    self.step(Key::Begin)?.begin.push('\n');
+                    self.current_step(Key::Begin)?.begin.push('\n');
                 }
-                self.latest_code = Some(line.number);
+                self.latest_code_line = Some(line.number);
                 self.add_code(line.text, line.indent)
             }
             None => self.read_prose(line, next),
@@ -253,13 +289,15 @@ impl Reader {
     }
 
     /// Returns whether a line with a key is a sentence of the story, like `Step 1: write the message`.
-    fn is_story(&self, key: Key, line: &Line<'_>, next: Option<&Line<'_>>) -> bool {
-        let is_as_documented = line.text.starts_with(&key.form()["# ".len()..]);
+    fn is_story(&self, key: Key, line: &CommentLine<'_>, next: Option<&CommentLine<'_>>) -> bool {
+        let is_as_documented = line.text.starts_with(&key.line_prefix()["# ".len()..]);
         let has_body = match key {
-            Key::Step => is_as_documented || next.is_some_and(Line::begins_step_body),
-            Key::Helpers | Key::Check => is_as_documented || next.is_some_and(Line::is_surely_code),
+            Key::Step => is_as_documented || next.is_some_and(CommentLine::begins_step_body),
+            Key::Helpers | Key::Check => {
+                is_as_documented || next.is_some_and(CommentLine::is_surely_code)
+            }
             Key::Room | Key::CheckRoom => line
-                .entry()
+                .key_and_value()
                 .is_some_and(|(_, room)| read_room(room).is_ok()),
             Key::Question | Key::Messages | Key::Deadline | Key::Search => true,
             Key::Say | Key::Begin | Key::Hint | Key::Seeds | Key::Rules | Key::Budget => false,
@@ -267,17 +305,19 @@ impl Reader {
         self.steps.is_empty() && !has_body
     }
 
-    fn is_code(&self, line: &Line<'_>) -> bool {
+    /// Returns whether a comment without a key is a line of the current block of code.
+    fn is_code(&self, line: &CommentLine<'_>) -> bool {
         // Below code with the documented indentation, a line with less is a remark.
         let follows_code_key = matches!(
-            self.latest,
-            Some((Key::Helpers | Key::Begin | Key::Check, _))
+            self.latest_entry.map(|entry| entry.key),
+            Some(Key::Helpers | Key::Begin | Key::Check)
         );
         let is_indented =
             line.indent > 1 && self.code_indent.is_none_or(|indent| indent < CODE_INDENT);
         self.block != Block::Story && (line.is_surely_code() || follows_code_key && is_indented)
     }
 
+    /// Reads the value of a line with a key.
     fn read_entry(&mut self, key: Key, value: &str) -> Result<(), String> {
         match key {
             Key::Helpers if self.steps.is_empty() => self.begin_block(Block::Helpers),
@@ -290,7 +330,7 @@ impl Reader {
                 });
                 self.begin_block(Block::Begin);
             }
-            Key::Say => append(&mut self.step(key)?.text, value),
+            Key::Say => append_words(&mut self.current_step(key)?.text, value),
             Key::Begin => {
                 self.begin_block(Block::Begin);
                 if looks_like_code(value) {
@@ -303,7 +343,7 @@ impl Reader {
                     code: String::new(),
                     helpers: self.helpers.clone(),
                 };
-                self.step(key)?.checks.push(check);
+                self.current_step(key)?.checks.push(check);
                 self.begin_block(Block::Check);
             }
             Key::Room | Key::CheckRoom => {
@@ -312,53 +352,60 @@ impl Reader {
                     is_check,
                     ..read_room(value)?
                 };
-                self.step(key)?.rooms.push(room);
+                self.current_step(key)?.rooms.push(room);
             }
-            Key::Hint => append(&mut self.room(key)?.hint, value),
+            Key::Hint => append_words(&mut self.current_room(key)?.hint, value),
             Key::Seeds => {
-                let seeds = number(value).filter(|seeds| *seeds <= SEEDS_MAX);
-                self.room(key)?.seeds =
+                let seeds = read_positive_number(value).filter(|seeds| *seeds <= SEEDS_MAX);
+                self.current_room(key)?.seed_count =
                     Some(seeds.ok_or(format!("a room has 1 to {SEEDS_MAX} seeds"))?);
             }
             Key::Budget => {
-                let form = "write the most messages of a round like # room budget: 15000";
-                self.room(key)?.budget = Some(number(value).ok_or(form)?);
+                let advice = "write the most messages of a round like # room budget: 15000";
+                self.current_room(key)?.messages_per_round_max =
+                    Some(read_positive_number(value).ok_or(advice)?);
             }
             Key::Rules => value
                 .split(',')
                 .try_for_each(|rule| self.read_rule(&single_spaced(rule).to_lowercase()))?,
-            Key::Question => {
-                let name = value.trim_matches(['"', '“', '”']).to_lowercase();
-                let question = Question::OF_SCRIPTS
-                    .into_iter()
-                    .find(|question| question.name() == name);
-                self.question =
-                    Some(question.ok_or("the question of a script is members, set, sum or same")?);
-            }
-            Key::Messages => {
-                let form = "write the messages that a room has to stay below like # room messages: 40 for each request";
-                let count = value.split_whitespace().find_map(number).ok_or(form)?;
-                self.require_question(key, |question| question != Question::Members)?;
-                self.room(key)?.messages_per_request = Some(count);
-            }
-            Key::Deadline => {
-                let time = Span::parse(&value.trim_end_matches('.').replace(is_blank, ""));
-                self.require_question(key, |_| true)?;
-                self.room(key)?.deadline =
-                    Some(time.map_err(|_| "write a deadline like # room deadline: 2 s")?);
-            }
-            Key::Search => append(self.search.get_or_insert_default(), value),
+            Key::Question => self.question = Some(read_question(value)?),
+            Key::Messages => self.read_messages_per_request(value)?,
+            Key::Deadline => self.read_deadline(value)?,
+            Key::Search => append_words(self.search.get_or_insert_default(), value),
         }
         Ok(())
     }
 
+    /// Sets the messages for each request that the latest room has to stay below.
+    fn read_messages_per_request(&mut self, value: &str) -> Result<(), String> {
+        let advice = "write the messages that a room has to stay below like # room messages: 40 for each request";
+        let count = value
+            .split_whitespace()
+            .find_map(read_positive_number)
+            .ok_or(advice)?;
+        self.require_question(Key::Messages, |question| question != Question::Members)?;
+        self.current_room(Key::Messages)?.messages_per_request = Some(count);
+        Ok(())
+    }
+
+    /// Sets the deadline of the latest room.
+    fn read_deadline(&mut self, value: &str) -> Result<(), String> {
+        self.require_question(Key::Deadline, |_| true)?;
+        let deadline = Span::parse(&value.trim_end_matches('.').replace(is_blank, ""));
+        let deadline = deadline.map_err(|_| "write a deadline like # room deadline: 2 s")?;
+        self.current_room(Key::Deadline)?.deadline = Some(deadline);
+        Ok(())
+    }
+
+    /// Turns on a rule of the latest room.
     fn read_rule(&mut self, rule: &str) -> Result<(), String> {
         match rule {
-            "forwarding" => self.room(Key::Rules)?.checks_forwarding = true,
-            "peers only" => self.room(Key::Rules)?.is_peers_only = true,
+            "forwarding" => self.current_room(Key::Rules)?.checks_forwarding = true,
+            "peers only" => self.current_room(Key::Rules)?.is_peers_only = true,
             "nobody dropped" => {
                 self.require_question(Key::Rules, |question| question == Question::Members)?;
-                self.room(Key::Rules)?.keeps_living = true;
+                self.current_room(Key::Rules)?
+                    .forbids_dropping_running_nodes = true;
             }
             _ => {
                 return Err(
@@ -370,60 +417,69 @@ impl Reader {
     }
 
     /// Refuses a line that would have no effect with the exercise's question.
-    fn require_question(&self, key: Key, fits: fn(Question) -> bool) -> Result<(), String> {
-        if self.question.is_some_and(fits) {
+    fn require_question(&self, key: Key, is_suitable: fn(Question) -> bool) -> Result<(), String> {
+        if self.question.is_some_and(is_suitable) {
             return Ok(());
         }
         let names = Question::OF_SCRIPTS
             .into_iter()
-            .filter(|question| fits(*question))
+            .filter(|question| is_suitable(*question))
             .map(|question| question.name().to_owned());
         Err(format!(
             "this {} needs a line {} {} above it",
-            key.form(),
-            Key::Question.form(),
+            key.line_prefix(),
+            Key::Question.line_prefix(),
             joined(&Vec::from_iter(names), "or")
         ))
     }
 
-    /// Reads a comment that is neither code nor has a key: a slip, the rest of a sentence, or a remark.
-    fn read_prose(&mut self, line: &Line<'_>, next: Option<&Line<'_>>) -> Result<(), String> {
-        if let Some(key) = self.meant_key(line, next) {
+    /// Reads a comment that is neither code nor has a key: a misspelt line, the rest of a sentence, or a remark.
+    fn read_prose(
+        &mut self,
+        line: &CommentLine<'_>,
+        next: Option<&CommentLine<'_>>,
+    ) -> Result<(), String> {
+        if let Some(key) = self.intended_key(line, next) {
             let first_words = line.text.split_inclusive(':').next().unwrap_or_default();
             return Err(format!(
                 "an exercise has no line # {}; did you mean {}?",
                 printable(first_words),
-                key.form()
+                key.line_prefix()
             ));
         }
-        let (key, text) = match self.latest {
-            Some((Key::Say, last)) if last + 1 == line.number => {
-                (Key::Say, &mut self.step(Key::Say)?.text)
-            }
-            Some((Key::Hint, last)) if last + 1 == line.number => {
-                (Key::Hint, &mut self.room(Key::Hint)?.hint)
-            }
+        let Some(LatestEntry { key, .. }) = self
+            .latest_entry
+            .filter(|entry| entry.last_line + 1 == line.number)
+        else {
+            return Ok(());
+        };
+        let text = match key {
+            Key::Say => &mut self.current_step(key)?.text,
+            Key::Hint => &mut self.current_room(key)?.hint,
             _ => return Ok(()),
         };
         if line.indent > 1 || !text.ends_with(['.', '?', '!']) {
-            append(text, line.text);
-            self.latest = Some((key, line.number));
+            append_words(text, line.text);
+            self.latest_entry = Some(LatestEntry {
+                key,
+                last_line: line.number,
+            });
         }
         Ok(())
     }
 
     /// Returns the key that a comment without one was probably meant to have.
-    fn meant_key(&self, line: &Line<'_>, next: Option<&Line<'_>>) -> Option<Key> {
+    fn intended_key(&self, line: &CommentLine<'_>, next: Option<&CommentLine<'_>>) -> Option<Key> {
         let misspelt = line
             .field
             .as_ref()
-            .and_then(|(name, _)| Key::misspelt_as(name));
+            .and_then(|field| Key::misspelt_as(&field.name));
         if let Some(key) = misspelt {
             return Some(key).filter(|key| !self.is_story(*key, line, next));
         }
         let words = single_spaced(line.text).to_lowercase();
         let has_key_without_colon =
-            |key: Key| words.split(' ').next().and_then(Key::named) == Some(key);
+            |key: Key| words.split(' ').next().and_then(Key::from_name) == Some(key);
         let is_in_step = !self.steps.is_empty();
         let is_room = line.field.is_some() || has_key_without_colon(Key::Room);
         if is_in_step && is_room && read_room(line.text).is_ok() {
@@ -450,9 +506,9 @@ impl Reader {
                         .to_owned(),
                 );
             }
-            Block::Begin => &mut self.step(Key::Begin)?.begin,
+            Block::Begin => &mut self.current_step(Key::Begin)?.begin,
             Block::Check => {
-                let check = self.step(Key::Check)?.checks.last_mut();
+                let check = self.current_step(Key::Check)?.checks.last_mut();
                 &mut check
                     .expect("BUG: the block of a check begins with it")
                     .code
@@ -463,21 +519,21 @@ impl Reader {
     }
 
     /// Returns the step that a line with this key belongs to.
-    fn step(&mut self, key: Key) -> Result<&mut Task, String> {
+    fn current_step(&mut self, key: Key) -> Result<&mut Task, String> {
         let step = self.steps.last_mut();
-        step.ok_or_else(|| format!("{} comes after its # step: …", key.form()))
+        step.ok_or_else(|| format!("{} comes after its # step: …", key.line_prefix()))
     }
 
     /// Returns the room that a line with this key belongs to.
-    fn room(&mut self, key: Key) -> Result<&mut TestRoom, String> {
-        let room = self.step(key)?.rooms.last_mut();
-        room.ok_or_else(|| format!("{} comes after its # room: …", key.form()))
+    fn current_room(&mut self, key: Key) -> Result<&mut TestRoom, String> {
+        let room = self.current_step(key)?.rooms.last_mut();
+        room.ok_or_else(|| format!("{} comes after its # room: …", key.line_prefix()))
     }
 
     /// Returns what was read, unless a step would pass without evidence.
     fn finish(self) -> Result<Exercise, String> {
         let checks = self.steps.iter().flat_map(|step| &step.checks);
-        for (check, number) in checks.zip(&self.check_lines) {
+        for (check, number) in checks.zip(&self.check_line_numbers) {
             if check
                 .code
                 .lines()
@@ -508,17 +564,30 @@ impl Reader {
     }
 }
 
+/// Reads the name of a question, with or without quotes.
+fn read_question(text: &str) -> Result<Question, &'static str> {
+    let name = text.trim_matches(['"', '“', '”']).to_lowercase();
+    let question = Question::OF_SCRIPTS
+        .into_iter()
+        .find(|question| question.name() == name);
+    question.ok_or("the question of a script is members, set, sum or same")
+}
+
 /// Reads a room: its title, `within` a time, and its commands after an arrow.
 fn read_room(text: &str) -> Result<TestRoom, String> {
     const WITHIN: &str = "within ";
     let (title, commands) = split_at_arrow(text).unwrap_or((text, ""));
     let title = single_spaced(title);
-    let time_at = title.to_ascii_lowercase().rfind(WITHIN).ok_or(ROOM_FORM)? + WITHIN.len();
-    let time = title[time_at..].trim_end_matches('.').replace(' ', "");
+    let time_offset = title
+        .to_ascii_lowercase()
+        .rfind(WITHIN)
+        .ok_or(ROOM_ADVICE)?
+        + WITHIN.len();
+    let time = title[time_offset..].trim_end_matches('.').replace(' ', "");
     let within = Span::parse(&time)
-        .map_err(|_| format!("{} is not a time; {ROOM_FORM}", &title[time_at..]))?;
+        .map_err(|_| format!("{} is not a time; {ROOM_ADVICE}", &title[time_offset..]))?;
     for piece in statements(commands) {
-        parse(piece.text).map_err(|e| format!("{}: {e}", printable(piece.text.trim())))?;
+        parse(piece.text).map_err(|error| format!("{}: {error}", printable(piece.text.trim())))?;
     }
     Ok(TestRoom {
         title,
@@ -529,13 +598,13 @@ fn read_room(text: &str) -> Result<TestRoom, String> {
 }
 
 /// Reads a number above 0, like `15,000`.
-fn number(text: &str) -> Option<u64> {
+fn read_positive_number(text: &str) -> Option<u64> {
     let digits = text.replace(|c| is_blank(c) || c == ',', "");
     digits.parse().ok().filter(|number| *number > 0)
 }
 
-/// Adds words to a text.
-fn append(text: &mut String, words: &str) {
+/// Appends words to a text, after a space if that is not empty.
+fn append_words(text: &mut String, words: &str) {
     if !text.is_empty() {
         text.push(' ');
     }

@@ -1,8 +1,8 @@
 //! One room with one seed, in which the learner's protocol runs until its result is known.
 
 use super::TestRoom;
-use super::causes::cause;
-use super::forwarding::{Breach, Observer};
+use super::forwarding::{ForwardingChecker, RuleViolation};
+use super::missing_favourite::likely_cause;
 use super::traffic::Traffic;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, seconds};
@@ -21,30 +21,33 @@ mod judge;
 
 /// The number of messages after which a room ends, so that an endless flood does not hold everything up.
 const MESSAGES_MAX: u64 = 300_000;
-/// The rounds for which the room of the first seed goes on after everyone knows everything, to see that the protocol stays calm.
-const ROUNDS_AFTER: u64 = 2;
-/// The number of events between two looks at what the nodes know.
-const EVENTS_PER_LOOK: u64 = 32;
+/// The rounds for which the room of the first seed continues after everyone knows everything, to see that the protocol stays calm.
+const CALM_ROUNDS: u64 = 2;
+/// The number of events between two checks of what the nodes know.
+const EVENTS_PER_CHECK: u64 = 32;
 
 /// A room in which the learner's protocol runs.
 #[derive(Debug)]
 pub struct RoomAttempt {
-    run: ScheduledRun,
+    scenario: ScheduledRun,
     within: Span,
-    observer: Option<Observer>,
+    /// `None` if the rules of forwarding do not apply.
+    forwarding_checker: Option<ForwardingChecker>,
     /// The messages, if a rule or a goal is about them.
     traffic: Option<Traffic>,
     is_peers_only: bool,
     /// `None` if the nodes spread favourites.
     judge: Option<Judge>,
     /// The most messages of a round.
-    budget: Option<u64>,
-    /// The number of the current round, and of the messages before it.
+    messages_per_round_max: Option<u64>,
+    /// The number of the current round.
     round: u64,
+    /// The number of messages that were sent before it.
     sent_before_round: u64,
-    /// The rounds for which everyone has to keep knowing everything, and the time since which they do.
-    rounds_after: u64,
-    agreed_since: Option<SimTime>,
+    /// The rounds for which everyone has to keep knowing everything.
+    calm_rounds: u64,
+    /// The time since which everyone knows everything.
+    converged_since: Option<SimTime>,
 }
 
 /// What went wrong in a room.
@@ -65,38 +68,38 @@ pub(super) enum FailureKind {
     /// The script made a mistake.
     Mistake(Mistake),
     /// A rule or a limit was broken; the sentence says which.
-    Rule,
+    BrokenRule,
     /// A node's answer was not right in time, for that `cause` if it is known.
-    Wrong { cause: Option<String> },
+    WrongAnswer { cause: Option<String> },
     /// The favourite of `origin` did not arrive in time, for that `cause` if it is known.
-    Missing {
+    MissingFavourite {
         origin: NodeId,
         cause: Option<String>,
     },
 }
 
 impl RoomAttempt {
-    /// Starts the room of a file.
-    pub(super) fn begin(
+    /// Starts the scenario in `file`, which is judged by the rules of `room`.
+    pub(super) fn start(
         file: &str,
         room: &TestRoom,
         question: Option<Question>,
         seed: u64,
     ) -> Result<Self, String> {
-        let run = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
+        let scenario = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
         Ok(Self {
-            run: run.map_err(|why| why.sentence)?,
+            scenario: scenario.map_err(|error| error.sentence)?,
             within: room.within,
-            observer: room.checks_forwarding.then(Observer::default),
+            forwarding_checker: room.checks_forwarding.then(ForwardingChecker::default),
             traffic: (room.is_peers_only || room.messages_per_request.is_some())
                 .then(Traffic::default),
             is_peers_only: room.is_peers_only,
             judge: question.map(|question| Judge::new(question, room)),
-            budget: room.budget,
+            messages_per_round_max: room.messages_per_round_max,
             round: 0,
             sent_before_round: 0,
-            rounds_after: if seed == 1 { ROUNDS_AFTER } else { 0 },
-            agreed_since: None,
+            calm_rounds: if seed == 1 { CALM_ROUNDS } else { 0 },
+            converged_since: None,
         })
     }
 
@@ -108,15 +111,15 @@ impl RoomAttempt {
         )
     }
 
-    /// Like [`advance`](Self::advance), with the details of a failure. The run stays at its moment.
+    /// Like [`advance`](Self::advance), with the details of a failure. The run stays at the moment of that failure.
     pub(super) fn advance_with_details(
         &mut self,
         work_max: u64,
     ) -> Option<Result<(), RoomFailure>> {
-        let enough = self.run.work().saturating_add(work_max);
+        let work_limit = self.scenario.work().saturating_add(work_max);
         loop {
             match self.step() {
-                Ok(false) if self.run.work() < enough => {}
+                Ok(false) if self.scenario.work() < work_limit => {}
                 Ok(false) => return None,
                 result => return Some(result.map(|_| ())),
             }
@@ -125,14 +128,14 @@ impl RoomAttempt {
 
     #[cfg(test)]
     pub(super) fn now(&self) -> SimTime {
-        self.run.simulation.now()
+        self.scenario.simulation.now()
     }
 
     /// Returns the run up to the end of the instant of a failure, with the commands still to come.
     pub(super) fn recording(&self, failure: &RoomFailure) -> Recording {
         Recording {
-            end: Moment::end_of(failure.at.unwrap_or(self.run.simulation.now())),
-            ..self.run.recording()
+            end: Moment::end_of(failure.at.unwrap_or(self.scenario.simulation.now())),
+            ..self.scenario.recording()
         }
     }
 
@@ -143,48 +146,50 @@ impl RoomAttempt {
 
     /// Returns the warnings about the script so far.
     pub(super) fn warnings(&self) -> Vec<Mistake> {
-        let found = self.run.simulation.script_warnings().iter();
-        found.map(|finding| finding.mistake.clone()).collect()
+        let findings = self.scenario.simulation.script_warnings().iter();
+        findings.map(|finding| finding.mistake.clone()).collect()
     }
 
     /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.
     fn step(&mut self) -> Result<bool, RoomFailure> {
-        let is_over = self.run.finish_within(self.within, 1);
+        let is_over = self.scenario.finish_within(self.within, 1);
         self.check_mistakes()?;
-        let is_over = is_over.map_err(|why| RoomFailure::rule(why.sentence, None))?;
+        let is_over = is_over.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
         self.check_rules()?;
         self.check_budget()?;
         if let Some(judge) = &mut self.judge {
-            return judge.observe(&self.run, is_over, self.traffic.as_ref());
+            return judge.observe(&self.scenario, is_over, self.traffic.as_ref());
         }
-        let run = &self.run.simulation;
+        let run = &self.scenario.simulation;
         if !is_over {
-            return Ok(run.events().is_multiple_of(EVENTS_PER_LOOK) && self.has_settled());
+            return Ok(run.events().is_multiple_of(EVENTS_PER_CHECK) && self.has_settled());
         }
         let Some((node, origin)) = self.missing_favourite() else {
             return Ok(true);
         };
-        let [name, whose] = [node, origin].map(|id| run.directory().label(id));
+        let [name, origin_name] = [node, origin].map(|id| run.directory().label(id));
         Err(RoomFailure {
-            sentence: format!("{name} does not know the newest favourite of {whose}"),
-            kind: FailureKind::Missing {
+            sentence: format!("{name} does not know the newest favourite of {origin_name}"),
+            kind: FailureKind::MissingFavourite {
                 origin,
-                cause: cause(run, node, origin, self.observer.is_some()),
+                cause: likely_cause(run, node, origin, self.forwarding_checker.is_some()),
             },
             node: Some(node),
             at: None,
         })
     }
 
+    /// Fails if the script has made a mistake at any node.
     fn check_mistakes(&self) -> Result<(), RoomFailure> {
-        let run = &self.run.simulation;
+        let run = &self.scenario.simulation;
         let Some(mistake) = run.latest_mistake() else {
             return Ok(());
         };
-        let mut latest = run.journal().latest_first();
-        let entry =
-            latest.find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
-        Err(RoomFailure::mistake(
+        let entry = run
+            .journal()
+            .latest_first()
+            .find(|(_, entry)| matches!(entry.what, EventKind::Noted { place: Some(_), .. }));
+        Err(RoomFailure::from_mistake(
             mistake,
             entry.map(|(_, entry)| entry.node),
         ))
@@ -192,47 +197,48 @@ impl RoomAttempt {
 
     /// Checks the messages of the latest event.
     fn check_rules(&mut self) -> Result<(), RoomFailure> {
-        let run = &self.run.simulation;
-        let forwarded = self
-            .observer
+        let run = &self.scenario.simulation;
+        let forwarding_violation = self
+            .forwarding_checker
             .as_mut()
-            .and_then(|observer| observer.check_latest_event(run).err());
-        let to_stranger = self
+            .and_then(|forwarding_checker| forwarding_checker.check_latest_event(run).err());
+        let peer_violation = self
             .traffic
             .as_mut()
             .and_then(|traffic| traffic.observe(run))
             .filter(|_| self.is_peers_only);
-        forwarded
-            .or(to_stranger)
-            .map_or(Ok(()), |Breach { node, what }| {
+        forwarding_violation.or(peer_violation).map_or(
+            Ok(()),
+            |RuleViolation { node, description }| {
                 let (at, name) = (seconds(run.now()), run.directory().label(node));
-                Err(RoomFailure::rule(
-                    format!("at {at}, {name} {what}"),
+                Err(RoomFailure::broken_rule(
+                    format!("at {at}, {name} {description}"),
                     Some(node),
                 ))
-            })
+            },
+        )
     }
 
-    /// Checks the messages of the current round, and those of the whole run.
+    /// Fails if the current round, or without a budget the whole run, has too many messages.
     fn check_budget(&mut self) -> Result<(), RoomFailure> {
-        let run = &self.run.simulation;
+        let run = &self.scenario.simulation;
         let sent = run.network().tally().sent;
         let round = run.now().as_micros() / run.round().as_micros().max(1);
         if round != self.round {
             (self.round, self.sent_before_round) = (round, sent);
         }
-        let sentence = match self.budget {
-            Some(most) if sent - self.sent_before_round > most => {
-                let question = match self.observer {
+        let sentence = match self.messages_per_round_max {
+            Some(budget) if sent - self.sent_before_round > budget => {
+                let question = match self.forwarding_checker {
                     // The rules hold, so the forwarding is not to blame.
                     Some(_) => {
                         "Too many new messages are started. Does each node send only its own favourite, once in a round"
                     }
                     None => "Is each message passed on only once, and do timers multiply",
                 };
-                let (at, most) = (seconds(run.now()), grouped(most));
+                let (at, budget) = (seconds(run.now()), grouped(budget));
                 format!(
-                    "at {at}, the room has sent more than {most} messages in one round. {question}?"
+                    "at {at}, the room has sent more than {budget} messages in one round. {question}?"
                 )
             }
             None if sent > MESSAGES_MAX => {
@@ -241,33 +247,35 @@ impl RoomAttempt {
             }
             _ => return Ok(()),
         };
-        let latest = run.journal().latest_first().next();
-        Err(RoomFailure::rule(
+        let latest_entry = run.journal().latest_first().next();
+        Err(RoomFailure::broken_rule(
             sentence,
-            latest.map(|(_, entry)| entry.node),
+            latest_entry.map(|(_, entry)| entry.node),
         ))
     }
 
     /// Returns whether everyone has known everything for long enough, and the room will bring nothing new.
     fn has_settled(&mut self) -> bool {
-        let run = &self.run.simulation;
-        let is_agreed = run.coverage().is_complete()
-            && !self.run.has_more()
+        let run = &self.scenario.simulation;
+        let is_converged = run.coverage().is_complete()
+            && !self.scenario.has_more()
             && !run.is_amid_command()
             && run.schedules().all().is_empty()
             && run.settings().repick().is_none()
-            && (self.agreed_since.is_some() || self.missing_favourite().is_none());
-        if !is_agreed {
-            self.agreed_since = None;
+            && (self.converged_since.is_some() || self.missing_favourite().is_none());
+        if !is_converged {
+            self.converged_since = None;
             return false;
         }
-        let waited = run.now().since(*self.agreed_since.get_or_insert(run.now()));
-        waited.as_micros() >= run.round().as_micros().saturating_mul(self.rounds_after)
+        let converged_for = run
+            .now()
+            .since(*self.converged_since.get_or_insert(run.now()));
+        converged_for.as_micros() >= run.round().as_micros().saturating_mul(self.calm_rounds)
     }
 
     /// Returns a node, and another whose newest favourite it does not know.
     fn missing_favourite(&self) -> Option<(NodeId, NodeId)> {
-        let run = &self.run.simulation;
+        let run = &self.scenario.simulation;
         let ids = run.members().ids();
         ids.iter().find_map(|id| {
             let origin = ids.iter().find(|origin| !run.holds_newest(*id, **origin))?;
@@ -277,16 +285,18 @@ impl RoomAttempt {
 }
 
 impl RoomFailure {
-    fn rule(sentence: String, node: Option<NodeId>) -> Self {
+    /// Returns the failure of a broken rule or limit.
+    fn broken_rule(sentence: String, node: Option<NodeId>) -> Self {
         Self {
             sentence,
-            kind: FailureKind::Rule,
+            kind: FailureKind::BrokenRule,
             node,
             at: None,
         }
     }
 
-    fn mistake(mistake: Mistake, node: Option<NodeId>) -> Self {
+    /// Returns the failure of a mistake in the script.
+    fn from_mistake(mistake: Mistake, node: Option<NodeId>) -> Self {
         Self {
             sentence: mistake.to_string(),
             kind: FailureKind::Mistake(mistake),

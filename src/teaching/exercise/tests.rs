@@ -6,31 +6,31 @@ use crate::scenario::link::Link;
 
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
-/// Parts of the solution.
-const SEEN: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";
+// Parts of the solution, which the tests replace.
+const SKIP_DUPLICATE: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";
 const IS_NEWER: &str = "known == () || m.version > known.version";
 const ROW: &str = "#{ book: m.payload, version: m.version }";
-const SPENT: &str = "if m.ttl <= 1 { return; }";
-const FALLS: &str = "m.ttl -= 1;";
+const STOP_AT_LAST_HOP: &str = "if m.ttl <= 1 { return; }";
+const LOWER_TTL: &str = "m.ttl -= 1;";
 const FORWARD: &str = "if peer != from { send(peer, m); }";
-const OWN: &str = "let m = this.news(mine.book, mine.version);";
-const TELL: &str = "for peer in this.peers { send(peer, m); }";
+const MAKE_OWN_NEWS: &str = "let m = this.news(mine.book, mine.version);";
+const SEND_TO_PEERS: &str = "for peer in this.peers { send(peer, m); }";
 
 /// Returns the built-in exercise with eight nodes and one seed for each room, which is quick.
-fn small() -> Exercise {
+fn shortened_exercise() -> Exercise {
     let text = BUILT_IN
         .replace("new 20", "new 8")
         .replace("8001..8010 | 8011..8020", "8001..8004 | 8005..8008");
     let mut exercise = Exercise::read(&text).expect("an exercise");
     for room in &mut exercise.steps[4].rooms {
-        room.seeds = Some(1);
+        room.seed_count = Some(1);
     }
     exercise.steps[4].rooms.retain(|room| !room.is_check);
     exercise
 }
 
 /// Returns the solution with some parts replaced.
-fn changed(changes: &[(&str, &str)]) -> String {
+fn changed_solution(changes: &[(&str, &str)]) -> String {
     changes
         .iter()
         .fold(SOLUTION.to_owned(), |code, (from, to)| {
@@ -39,13 +39,14 @@ fn changed(changes: &[(&str, &str)]) -> String {
         })
 }
 
-fn graded(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
+fn grade_fully(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
     let mut grading = Grading::new(exercise, code, scope);
     while !grading.advance(u64::MAX) {}
     grading
 }
 
-fn first(grading: &Grading) -> Option<(usize, &str)> {
+/// Returns the step of the first fault, from 1, and its hint.
+fn first_step_and_hint(grading: &Grading) -> Option<(usize, &str)> {
     let (item, fault) = grading.first_fault()?;
     Some((item.step + 1, &fault.hint))
 }
@@ -58,8 +59,11 @@ fn faults_of_rooms(grading: &Grading) -> Vec<Option<&Fault>> {
 #[test]
 fn the_solution_passes_with_every_seed() {
     let exercise = Exercise::read(BUILT_IN).expect("an exercise");
-    let grading = graded(&exercise, SOLUTION, Scope::All);
-    assert_eq!((first(&grading), grading.warnings()), (None, &[][..]));
+    let grading = grade_fully(&exercise, SOLUTION, Scope::All);
+    assert_eq!(
+        (first_step_and_hint(&grading), grading.warnings()),
+        (None, &[][..])
+    );
     assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
     let seeds = grading.items().iter().filter_map(|item| item.seeds);
     assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3, 1]));
@@ -71,12 +75,15 @@ fn the_manuals_example_passes_the_rooms() {
     let page = include_str!("../../../docs/protocols.md");
     let (_, example) = page.split_once("```rust\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
-    assert_eq!(first(&graded(&exercise, example, Scope::Rooms)), None);
+    assert_eq!(
+        first_step_and_hint(&grade_fully(&exercise, example, Scope::Rooms)),
+        None
+    );
 }
 
 #[test]
 fn right_solutions_pass_in_any_style() {
-    let long = format!(
+    let long_comment = format!(
         "{}fn news(",
         "// A long comment, line after line.\n".repeat(1_200)
     );
@@ -89,7 +96,7 @@ fn right_solutions_pass_in_any_style() {
         &[
             ("this.seen = [];", "this.memory = #{ ids: \"\" };"),
             (
-                SEEN,
+                SKIP_DUPLICATE,
                 "if this.memory.ids.contains(`<${m.uuid}>`) { return; } this.memory.ids += `<${m.uuid}>`;",
             ),
         ],
@@ -103,7 +110,7 @@ fn right_solutions_pass_in_any_style() {
         // An ID for each peer, and news at once.
         &[
             (
-                TELL,
+                SEND_TO_PEERS,
                 "for peer in this.peers { send(peer, this.news(mine.book, mine.version)); }",
             ),
             (
@@ -125,16 +132,16 @@ fn right_solutions_pass_in_any_style() {
         &[
             ("peer != from", "peer != from && peer != m.port"),
             (
-                SPENT,
+                STOP_AT_LAST_HOP,
                 "if m.ttl <= 1 || m.port == this.port || m.version < this.books[m.port].version { return; }",
             ),
         ],
         // The TTL falls first, and only what is passed on is noted.
         &[
             ("    this.seen.push(m.uuid);\n", ""),
-            (SPENT, ""),
+            (STOP_AT_LAST_HOP, ""),
             (
-                FALLS,
+                LOWER_TTL,
                 "m.ttl -= 1; if m.ttl == 0 { return; } this.seen.push(m.uuid);",
             ),
         ],
@@ -160,7 +167,10 @@ fn right_solutions_pass_in_any_style() {
         ],
         // Functions with the names that checks use.
         &[
-            (FALLS, "m.ttl = check() + sent() + expect(m.ttl, 0, 0) - 3;"),
+            (
+                LOWER_TTL,
+                "m.ttl = check() + sent() + expect(m.ttl, 0, 0) - 3;",
+            ),
             (
                 "fn news(",
                 "fn check() { 1 }\nfn sent() { 1 }\nfn expect(a, b, c) { a }\nfn news(",
@@ -187,13 +197,13 @@ fn right_solutions_pass_in_any_style() {
             ("fn on_timer", "\u{feff}fn\u{a0}on_timer"),
         ],
         // Long comments.
-        &[("fn news(", &long)],
+        &[("fn news(", &long_comment)],
     ];
-    let exercise = small();
+    let exercise = shortened_exercise();
     for style in styles {
-        let code = changed(style);
-        let grading = graded(&exercise, &code, Scope::All);
-        assert_eq!(first(&grading), None, "{style:?}");
+        let code = changed_solution(style);
+        let grading = grade_fully(&exercise, &code, Scope::All);
+        assert_eq!(first_step_and_hint(&grading), None, "{style:?}");
         assert!(grading.passes(4), "{style:?}");
     }
 }
@@ -204,9 +214,10 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         "let key = `${m.port}/${m.version}`; if key in this.seen { return; } this.seen.push(key);";
     let with_ttl =
         "let key = `${m.uuid}/${m.ttl}`; if key in this.seen { return; } this.seen.push(key);";
-    let few = "this.seen.push(m.uuid); if this.seen.len() > 10 { this.seen.shift(); }";
-    let same_id = format!("{OWN} m.uuid = this.port;");
-    let once = format!("if this.told == true {{ return; }} this.told = true; {OWN}");
+    let forgets_old_ids = "this.seen.push(m.uuid); if this.seen.len() > 10 { this.seen.shift(); }";
+    let same_id = format!("{MAKE_OWN_NEWS} m.uuid = this.port;");
+    let sends_once =
+        format!("if this.told == true {{ return; }} this.told = true; {MAKE_OWN_NEWS}");
     let cases = [
         (
             1,
@@ -284,13 +295,13 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         ),
         (
             3,
-            SEEN,
+            SKIP_DUPLICATE,
             "if m.port in this.seen { return; } this.seen.push(m.port);",
             "by m.uuid alone",
         ),
         (
             3,
-            SEEN,
+            SKIP_DUPLICATE,
             "if m.id in this.seen { return; } this.seen.push(m.id);",
             "by m.uuid alone",
         ),
@@ -307,31 +318,46 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "in 0..this.peers.len() {\n",
             "It went to 0,",
         ),
-        (3, SPENT, "exit();", "Use return instead"),
+        (3, STOP_AT_LAST_HOP, "exit();", "Use return instead"),
         (
             4,
             "this.seen.push(m.uuid);",
             "",
             "The second copy went out again",
         ),
-        (4, SEEN, with_ttl, "Only the ID says that it is the same"),
+        (
+            4,
+            SKIP_DUPLICATE,
+            with_ttl,
+            "Only the ID says that it is the same",
+        ),
         (
             4,
             "this.seen.push(m.uuid);",
             "this.seen = [m.uuid];",
             "not just the last",
         ),
-        (4, "this.seen.push(m.uuid);", few, "not just the latest few"),
-        (4, SEEN, by_version, "by uuid, not by version"),
         (
             4,
-            FALLS,
+            "this.seen.push(m.uuid);",
+            forgets_old_ids,
+            "not just the latest few",
+        ),
+        (4, SKIP_DUPLICATE, by_version, "by uuid, not by version"),
+        (
+            4,
+            LOWER_TTL,
             "m.ttl -= 1; m.uuid = new_id();",
             "You renamed the message",
         ),
-        (4, FALLS, "m.ttl -= 1; m.port = this.port;", "as they came"),
-        (4, FALLS, "", "It left with the TTL it came with"),
-        (4, FALLS, "m.ttl = 3;", "It came with TTL 6"),
+        (
+            4,
+            LOWER_TTL,
+            "m.ttl -= 1; m.port = this.port;",
+            "as they came",
+        ),
+        (4, LOWER_TTL, "", "It left with the TTL it came with"),
+        (4, LOWER_TTL, "m.ttl = 3;", "It came with TTL 6"),
         (
             4,
             FORWARD,
@@ -353,13 +379,13 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         ),
         (
             4,
-            SPENT,
+            STOP_AT_LAST_HOP,
             "if m.ttl < 1 { return; }",
             "must not be told again",
         ),
         (
             4,
-            SPENT,
+            STOP_AT_LAST_HOP,
             "if m.ttl <= 2 { return; }",
             "may be told once more",
         ),
@@ -371,13 +397,13 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         ),
         (
             4,
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; m.payload = this.books[m.port].book;",
             "left with what is in Grace's row",
         ),
         (
             4,
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; m.version = this.books[m.port].version;",
             "left with what is in Grace's row",
         ),
@@ -395,31 +421,39 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         ),
         (
             5,
-            TELL,
+            SEND_TO_PEERS,
             "for peer in this.peers { m.send(peer); }",
             "The arguments of send are swapped",
         ),
         (
             5,
-            TELL,
+            SEND_TO_PEERS,
             "this.friends = this.friends ?? this.peers; for peer in this.friends { send(peer, m); }",
             "keep no copy",
         ),
-        (5, OWN, &same_id, "used the ID of the first"),
-        (5, OWN, &once, "Say it again each time"),
+        (5, MAKE_OWN_NEWS, &same_id, "used the ID of the first"),
+        (5, MAKE_OWN_NEWS, &sends_once, "Say it again each time"),
         (
             5,
-            OWN,
+            MAKE_OWN_NEWS,
             "let m = this.news(mine.book, 1);",
             "Read book and version",
         ),
-        (5, TELL, "send(this.peers[0], m);", "did not tell 8003"),
+        (
+            5,
+            SEND_TO_PEERS,
+            "send(this.peers[0], m);",
+            "did not tell 8003",
+        ),
     ];
-    let exercise = small();
+    let exercise = shortened_exercise();
     for (step, from, to, hint) in cases {
-        let grading = Grading::new(&exercise, &changed(&[(from, to)]), Scope::All);
-        let (is, said) = first(&grading).expect(hint);
-        assert!(is == step && said.contains(hint), "{to}: step {is}: {said}");
+        let grading = Grading::new(&exercise, &changed_solution(&[(from, to)]), Scope::All);
+        let (actual_step, actual_hint) = first_step_and_hint(&grading).expect(hint);
+        assert!(
+            actual_step == step && actual_hint.contains(hint),
+            "{to}: step {actual_step}: {actual_hint}"
+        );
     }
 }
 
@@ -428,7 +462,7 @@ fn the_rooms_find_what_the_checks_cannot_see() {
     // In checks the time is 0.
     let cases = [
         (
-            OWN,
+            MAKE_OWN_NEWS,
             "let m = this.news(mine.book, mine.version); for port in 8001..8009 { if now() > 0 && `${port}` != \
              this.port { send(port, m); } }",
             "who is not its peer",
@@ -439,7 +473,7 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "a second time",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "if now() == 0 { m.ttl -= 1; }",
             "with TTL 8, and it came with TTL 8",
         ),
@@ -449,17 +483,17 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "a second time",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; if now() > 0 { m.uuid = new_id(); }",
             "under that ID",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; if now() > 0 { m.version += 1; }",
             "Only the TTL changes",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; if now() > 0 { from = (); }",
             "where it came from",
         ),
@@ -474,12 +508,12 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "twice",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; if now() > 0 { this.last = m; wake(50, 1); }",
             "received earlier",
         ),
         (
-            FALLS,
+            LOWER_TTL,
             "m.ttl -= 1; if now() > 5000 { m.ttl = 1 / 0; }",
             "(line 19,",
         ),
@@ -489,34 +523,35 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "It received that favourite",
         ),
         (
-            OWN,
+            MAKE_OWN_NEWS,
             "let m = this.news(mine.book, if now() > 0 { 1 } else { mine.version });",
             "It was never sent",
         ),
         (
-            OWN,
+            MAKE_OWN_NEWS,
             "let m = this.news(mine.book, mine.version); if now() > 0 { m.ttl = 1; }",
             "Its TTL ran out",
         ),
         (
-            TELL,
+            SEND_TO_PEERS,
             "if now() == 0 { for peer in this.peers { send(peer, m); } }",
             "Nobody sent any message",
         ),
         (
-            TELL,
+            SEND_TO_PEERS,
             "for i in 0..40 { let m = this.news(mine.book, mine.version); for peer in this.peers { send(peer, m); } if \
              now() == 0 { break; } }",
             "more than 1,000 messages in one round",
         ),
     ];
-    let mut exercise = small();
+    let mut exercise = shortened_exercise();
     for room in &mut exercise.steps[4].rooms {
-        room.budget = Some(1_000);
+        room.messages_per_round_max = Some(1_000);
     }
     for (from, to, hint) in cases {
-        let code = changed(&[(from, to)]) + "fn on_wake(what) { send(this.peers[0], this.last); }";
-        let grading = graded(&exercise, &code, Scope::All);
+        let code = changed_solution(&[(from, to)])
+            + "fn on_wake(what) { send(this.peers[0], this.last); }";
+        let grading = grade_fully(&exercise, &code, Scope::All);
         let (item, fault) = grading.first_fault().expect(hint);
         assert!(
             item.seeds.is_some() && fault.hint.contains(hint),
@@ -536,28 +571,31 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
                 if m.books[port].version > (this.books[port]?.version ?? 0) { this.books[port] = m.books[port]; }
             }
         }";
-    let exercise = small();
-    let rooms = graded(&exercise, pull, Scope::Rooms);
-    assert_eq!((rooms.items().len(), first(&rooms)), (3, None));
+    let exercise = shortened_exercise();
+    let rooms = grade_fully(&exercise, pull, Scope::Rooms);
+    assert_eq!(
+        (rooms.items().len(), first_step_and_hint(&rooms)),
+        (3, None)
+    );
     // Failed checks do not keep the rooms from being tried.
-    let all = graded(&exercise, pull, Scope::All);
+    let all = grade_fully(&exercise, pull, Scope::All);
     assert!(!all.passes(3) && !all.passes(4));
     assert_eq!(faults_of_rooms(&all), [None; 3]);
 
     let mut exercise = exercise;
     exercise.steps[4].rooms.truncate(1);
-    exercise.steps[4].rooms[0].budget = Some(2_000);
-    let flood = changed(&[(SEEN, ""), (FALLS, "")]);
-    let flood = graded(&exercise, &flood, Scope::Rooms);
-    let (_, hint) = first(&flood).expect("a flood");
+    exercise.steps[4].rooms[0].messages_per_round_max = Some(2_000);
+    let flood = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
+    let flood = grade_fully(&exercise, &flood, Scope::Rooms);
+    let (_, hint) = first_step_and_hint(&flood).expect("a flood");
     assert!(hint.contains("more than 2,000 messages"), "{hint}");
 }
 
 #[test]
 fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
-    let code = changed(&[(FALLS, "if now() < 3500 { m.ttl -= 1; }")]);
-    let exercise = small();
-    let grading = graded(&exercise, &code, Scope::All);
+    let code = changed_solution(&[(LOWER_TTL, "if now() < 3500 { m.ttl -= 1; }")]);
+    let exercise = shortened_exercise();
+    let grading = grade_fully(&exercise, &code, Scope::All);
     let mut sliced = Grading::new(&exercise, &code, Scope::All);
     while !sliced.advance(7) {}
     assert_eq!(sliced.items(), grading.items());
@@ -587,7 +625,7 @@ fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
 
 #[test]
 fn a_room_ends_when_its_result_is_known() {
-    let end = |commands: &str, seed| {
+    let end_in_seconds = |commands: &str, seed| {
         let file =
             format!("# T\nset gossip 1s\nnew 3\n# step: A\n# room: B, within 20 s -> {commands}\n");
         let exercise = Exercise::read(&file).expect("an exercise");
@@ -596,15 +634,18 @@ fn a_room_ends_when_its_result_is_known() {
         assert_eq!(attempt.advance(u64::MAX), Some(Ok(())));
         attempt.now().as_micros() / 1_000_000
     };
-    assert!(end("", 2) < 4);
-    assert!(end("", 1) >= 3, "the first seed goes on for two rounds");
-    assert!((10..15).contains(&end("at 10s book 8001 \"Emma\"", 2)));
+    assert!(end_in_seconds("", 2) < 4);
+    assert!(
+        end_in_seconds("", 1) >= 3,
+        "the first seed goes on for two rounds"
+    );
+    assert!((10..15).contains(&end_in_seconds("at 10s book 8001 \"Emma\"", 2)));
 }
 
 #[test]
 fn earlier_steps_stay_checked_and_no_stub_passes() {
-    let exercise = small();
-    let code = changed(&[("version: version", "version: 1")]);
+    let exercise = shortened_exercise();
+    let code = changed_solution(&[("version: version", "version: 1")]);
     let grading = Grading::new(&exercise, &code, Scope::UpTo(3));
     assert!(grading.is_over() && grading.passes(3) && !grading.passes(0));
     assert_eq!(grading.items().last().map(|item| item.step), Some(3));
@@ -631,20 +672,20 @@ fn empty_functions_earn_no_point() {
         "news(book, version)",
     ];
     let empty = hooks.map(|hook| format!("fn {hook} {{ }}\n"));
-    let exercise = small();
+    let exercise = shortened_exercise();
     for code in empty.iter().chain(&[empty.concat()]) {
         let grading = Grading::new(&exercise, code, Scope::All);
         assert!((0..5).all(|step| !grading.passes(step)), "{code}");
     }
     // A mistake in on_message belongs to the next step.
-    let endless = changed(&[(SEEN, "loop { }")]);
+    let endless = changed_solution(&[(SKIP_DUPLICATE, "loop { }")]);
     assert!(Grading::new(&exercise, &endless, Scope::UpTo(1)).passes(1));
 }
 
 #[test]
 fn the_first_message_is_shown_with_the_state_before_and_after() {
     let mut printed = Vec::new();
-    let failure = small().steps[2].failure(SOLUTION, &mut printed);
+    let failure = shortened_exercise().steps[2].failure(SOLUTION, &mut printed);
     assert_eq!(failure, None);
     let lines = [
         "before:  this.books = #{\"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
@@ -656,40 +697,48 @@ fn the_first_message_is_shown_with_the_state_before_and_after() {
 
 #[test]
 fn hostile_and_broken_checks_end_with_a_sentence() {
-    let failure = |code: &str, checks: usize| {
-        let check = format!("# check: A\n#     {code}\n").repeat(checks);
+    let failure_of = |code: &str, check_count: usize| {
+        let check = format!("# check: A\n#     {code}\n").repeat(check_count);
         let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
         let mut printed = Vec::new();
         let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
         assert!(printed.len() <= checks::PRINTED_MAX, "{}", printed.len());
-        failure.expect("a failure").1.to_string()
+        let (_, failure) = failure.expect("a failure");
+        failure.to_string()
     };
-    assert!(failure("let s = \"ab\"; s.pad(5, \"\");", 1).contains("ad cannot fill"));
-    let long = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
-    assert!(failure(long, 500).contains("more than 20 million steps"));
-    assert!(failure("let = 1;", 2).starts_with("The exercise has a mistake"));
+    assert!(failure_of("let s = \"ab\"; s.pad(5, \"\");", 1).contains("ad cannot fill"));
+    let expensive = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
+    assert!(failure_of(expensive, 500).contains("more than 20 million steps"));
+    assert!(failure_of("let = 1;", 2).starts_with("The exercise has a mistake"));
 }
 
 #[test]
-fn a_protocol_that_tires_fails_in_the_long_room() {
+fn a_protocol_that_stops_sending_fails_in_the_long_room() {
     let mut exercise = Exercise::read(BUILT_IN).expect("an exercise");
     exercise.steps[4].rooms.retain(|room| room.is_check);
-    for (from, tired, hint) in [
+    for (from, early_return, hint) in [
         (
-            OWN,
+            MAKE_OWN_NEWS,
             "this.rounds = (this.rounds ?? 0) + 1; if this.rounds > 12 { return; }",
             "Send it in every round",
         ),
         (
-            OWN,
+            MAKE_OWN_NEWS,
             "if now() > 300000 { return; }",
             "Send it in every round",
         ),
-        (FALLS, "if now() > 300000 { return; }", "did not pass on"),
+        (
+            LOWER_TTL,
+            "if now() > 300000 { return; }",
+            "did not pass on",
+        ),
     ] {
-        let code = changed(&[(from, &format!("{tired} {from}"))]);
-        let grading = graded(&exercise, &code, Scope::All);
-        let (step, said) = first(&grading).expect(tired);
-        assert!(step == 5 && said.contains(hint), "{tired}: {said}");
+        let code = changed_solution(&[(from, &format!("{early_return} {from}"))]);
+        let grading = grade_fully(&exercise, &code, Scope::All);
+        let (step, actual_hint) = first_step_and_hint(&grading).expect(early_return);
+        assert!(
+            step == 5 && actual_hint.contains(hint),
+            "{early_return}: {actual_hint}"
+        );
     }
 }

@@ -4,13 +4,14 @@ use super::Lesson;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::loader::LoadedRun;
 use crate::scenario::scheduled_run::ScenarioAction;
+use crate::simulation::Simulation;
 
 /// A built-in lesson: its name in addresses, and its file.
 #[derive(Clone, Copy, Debug)]
 pub struct BuiltIn {
     /// The name in `?lesson=NAME`.
     pub slug: &'static str,
-    /// The file.
+    /// The text of its file.
     pub text: &'static str,
 }
 
@@ -18,19 +19,19 @@ impl BuiltIn {
     /// Returns its title.
     #[must_use]
     pub fn title(&self) -> String {
-        let first = self.text.lines().next().unwrap_or_default();
-        first.trim_start_matches("# ").to_owned()
+        let first_line = self.text.lines().next().unwrap_or_default();
+        first_line.trim_start_matches("# ").to_owned()
     }
 
-    /// Returns the systems for which the failure was reported, if it is one.
+    /// Returns the systems for which the failure was reported; empty if the lesson is no real failure.
     #[must_use]
     pub fn whose(&self) -> &'static str {
         let mut lines = self.text.lines();
-        let whose = lines.find_map(|line| line.strip_prefix("# reported for: "));
-        whose.unwrap_or_default()
+        let systems = lines.find_map(|line| line.strip_prefix("# reported for: "));
+        systems.unwrap_or_default()
     }
 
-    /// Reads it.
+    /// Parses its lesson.
     ///
     /// # Panics
     /// Never: a test reads every built-in lesson.
@@ -39,7 +40,7 @@ impl BuiltIn {
         Lesson::read(self.text, 0).expect("a test reads every built-in lesson")
     }
 
-    /// Returns its scenario.
+    /// Parses its scenario.
     ///
     /// # Panics
     /// Never: a test reads every built-in lesson.
@@ -67,42 +68,40 @@ pub const FAILURES: &[BuiltIn] = lessons!(
     "the-repair-that-prevents-repair" "published-into-a-void" "starved-by-gossip-about-gossip" "island-of-three" "the-year-old-cluster"
 );
 
-/// Returns the series that has the lesson of this name, and its index there.
+/// Finds the built-in lesson with that slug. Returns its series, [`LESSONS`] or [`FAILURES`], and its index there.
 ///
 /// Not inlined: what refers to the failures brings their texts into the page's first download.
 #[inline(never)]
 #[must_use]
 pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
-    let place = |series: &'static [BuiltIn]| {
-        let at = series.iter().position(|lesson| lesson.slug == slug)?;
-        Some((series, at))
+    let find_in = |series: &'static [BuiltIn]| {
+        let index = series.iter().position(|lesson| lesson.slug == slug)?;
+        Some((series, index))
     };
-    place(LESSONS).or_else(|| place(FAILURES))
+    find_in(LESSONS).or_else(|| find_in(FAILURES))
 }
 
-/// Gives an opened run without a story the title and the story of the real failure that it repeats, if it does: links contain no story.
+/// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.
 pub fn recognise(opened: &mut LoadedRun) {
-    let run = &opened.beginning.simulation;
-    let given = || run.commands().iter().map(|given| &given.command);
-    let is_repeated = |script: &ScenarioFile| {
-        let at_first = script.steps.iter().map_while(|step| match &step.action {
-            ScenarioAction::Do(command) if step.at.is_none() => Some(command),
-            _ => None,
-        });
-        let at_first: Vec<_> = at_first.collect();
-        script.seed == Some(run.seed())
-            && given().len() >= at_first.len()
-            && given()
-                .zip(at_first)
-                .all(|(given, command)| given == command)
-    };
     if !opened.story.is_empty() || opened.scenario.is_some() {
         return;
     }
-    let mut scripts = FAILURES.iter().map(BuiltIn::script);
-    if let Some(script) = scripts.find(is_repeated) {
-        (opened.title, opened.story) = (script.title, script.story);
+    let mut failures = FAILURES.iter().map(BuiltIn::script);
+    if let Some(failure) =
+        failures.find(|failure| begins_like(&opened.beginning.simulation, failure))
+    {
+        (opened.title, opened.story) = (failure.title, failure.story);
     }
+}
+
+/// Returns whether a run has the seed of a scenario, and begins with the commands that the scenario gives before time passes.
+fn begins_like(run: &Simulation, scenario: &ScenarioFile) -> bool {
+    let mut setup = scenario.steps.iter().map_while(|step| match &step.action {
+        ScenarioAction::Do(command) if step.at.is_none() => Some(command),
+        _ => None,
+    });
+    let mut commands = run.commands().iter().map(|timed| &timed.command);
+    scenario.seed == Some(run.seed()) && setup.all(|command| commands.next() == Some(command))
 }
 
 #[cfg(test)]

@@ -1,8 +1,12 @@
-//! Finds the mistakes in a file of lessons that do not keep it from opening, before a class does.
+//! Finds the mistakes in a file of lessons, also those that do not keep it from opening, so that the teacher meets them before the class
+//! does.
 
 use super::directions::Show;
 use super::rehearsal::{Halt, Rehearsal, WORK_MAX};
-use super::{Count, KEYS, Lesson, Problem, keyed_line, node, parts, split_off_button};
+use super::{
+    Count, KEYS, KeyedLine, Lesson, LessonSource, Problem, Try, node, split_into_lessons,
+    split_off_button,
+};
 use crate::base::sort;
 use crate::base::text::{nearest, printable};
 use crate::simulation::Simulation;
@@ -10,76 +14,93 @@ use crate::teaching::comments::{comment_text, split_at_arrow};
 
 /// The most problems that are listed.
 const LISTED_MAX: usize = 20;
-/// The numbers that are not a [`Count`].
-pub(super) const OTHER_NUMBERS: [&str; 2] = ["missing", "time"];
-/// The numbers that mean nothing without `# about:`.
-const NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
+/// The placeholders that are not a [`Count`].
+pub(super) const OTHER_PLACEHOLDERS: [&str; 2] = ["missing", "time"];
+/// The placeholders and counts that mean nothing without `# about:`.
+const WORDS_THAT_NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
 /// The keys that nearly every lesson has.
 const TYPICAL_KEYS: [&str; 4] = ["question", "guesses", "at", "answer"];
+/// The keys that a lesson has at most once.
+const SINGLE_KEYS: [&str; 5] = ["question", "guesses", "answer", "about", "count"];
+/// The keys whose values are shown as prose, with placeholders and stars.
+const PROSE_KEYS: [&str; 5] = ["question", "at", "answer", "after", "next"];
 
 /// Returns a sentence for each mistake in a text that is a lesson or is meant to be one, in the order of the lines.
 pub(crate) fn problems(text: &str) -> Vec<String> {
     if !is_meant_as_lesson(text) {
         return Vec::new();
     }
-    let (mut found, mut work) = (Vec::new(), WORK_MAX);
-    for (before, part) in parts(text) {
-        let LineProblems {
-            found: mut of_part,
-            has_misspelt_key,
-        } = check_lines(&part);
-        let of_whole = match Lesson::read_leniently(&part, before) {
-            Ok((lesson, unread)) => {
-                // A missing line is only a consequence of a misspelt one.
-                let lack = lesson
-                    .missing_line()
-                    .filter(|_| !has_misspelt_key && unread.is_empty());
-                of_part.extend(rehearse(&lesson, &unread, &mut work));
-                of_part.extend(unread);
-                lack
-            }
-            Err(why) => Some(why),
-        };
-        sort::sort_by_key(&mut of_part, |(line, _)| *line);
-        of_part.dedup();
-        let numbered = |(line, why): Problem| format!("line {}: {why}", before + line);
-        found.extend(of_part.into_iter().map(numbered));
-        found.extend(of_whole);
+    let mut work_left = WORK_MAX;
+    let sources = split_into_lessons(text);
+    let mut sentences: Vec<String> = sources
+        .iter()
+        .flat_map(|source| lesson_problems(source, &mut work_left))
+        .collect();
+    if sentences.len() > LISTED_MAX {
+        let omitted = sentences.len() - (LISTED_MAX - 1);
+        sentences.truncate(LISTED_MAX - 1);
+        sentences.push(format!("and {omitted} more"));
     }
-    if found.len() > LISTED_MAX {
-        let more = found.len() - (LISTED_MAX - 1);
-        found.truncate(LISTED_MAX - 1);
-        found.push(format!("and {more} more"));
-    }
-    found
+    sentences
+}
+
+/// Returns a sentence for each mistake in one lesson: first those in its lines, then one about the whole.
+fn lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
+    let LineProblems {
+        mut problems,
+        has_misspelt_key,
+    } = check_lines(&source.text);
+    let about_whole_lesson = match Lesson::read_leniently(&source.text, source.lines_before) {
+        Ok((lesson, read_problems)) => {
+            // A missing line is only a consequence of a misspelt one.
+            let missing_line = lesson
+                .missing_line_sentence()
+                .filter(|_| !has_misspelt_key && read_problems.is_empty());
+            problems.extend(rehearse(&lesson, &read_problems, work_left));
+            problems.extend(read_problems);
+            missing_line
+        }
+        Err(sentence) => Some(sentence),
+    };
+    sort::sort_by_key(&mut problems, |problem| problem.line);
+    problems.dedup();
+    let sentences = problems
+        .iter()
+        .map(|problem| problem.with_line_number(source.lines_before));
+    sentences.chain(about_whole_lesson).collect()
 }
 
 /// Returns whether a text has two kinds of lines that a scenario's story would hardly have, misspelt or not.
 fn is_meant_as_lesson(text: &str) -> bool {
-    let key = |line| {
-        keyed_line(line)
-            .map(|(key, ..)| key)
-            .or_else(|| meant_key(line))
+    let key_of = |line| {
+        KeyedLine::parse(line)
+            .map(|line| line.key)
+            .or_else(|| intended_key(line))
     };
-    let keys: Vec<&str> = text.lines().filter_map(key).collect();
+    let keys: Vec<&str> = text.lines().filter_map(key_of).collect();
     TYPICAL_KEYS.iter().filter(|key| keys.contains(key)).count() >= 2
 }
 
 /// Returns the key that a comment was probably meant to have.
-fn meant_key(line: &str) -> Option<&'static str> {
-    let said = comment_text(line)?.trim_start_matches('#');
-    let head = said.split_once(':')?.0.trim();
+fn intended_key(line: &str) -> Option<&'static str> {
+    /// The shortest beginning of a key that is taken for it, like `guess` for `guesses`.
+    const PREFIX_BYTES_MIN: usize = 4;
+    let (head, _) = comment_text(line)?
+        .trim_start_matches('#')
+        .split_once(':')?;
+    let head = head.trim();
     // Without its time or number.
     let word = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
-    let other_form = |key: &&str| key.starts_with(&word.to_lowercase()) && word.len() >= 4;
-    let near = nearest(word, KEYS.into_iter()).or_else(|| KEYS.into_iter().find(other_form));
+    let begins_with_word =
+        |key: &&str| key.starts_with(&word.to_lowercase()) && word.len() >= PREFIX_BYTES_MIN;
+    let key = nearest(word, KEYS.into_iter()).or_else(|| KEYS.into_iter().find(begins_with_word));
     // Too many words are near these.
-    near.filter(|key| !matches!(*key, "at" | "after") || word != head || word == *key)
+    key.filter(|key| !matches!(*key, "at" | "after") || word != head || word == *key)
 }
 
 /// The mistakes in single lines.
 struct LineProblems {
-    found: Vec<Problem>,
+    problems: Vec<Problem>,
     has_misspelt_key: bool,
 }
 
@@ -87,78 +108,101 @@ struct LineProblems {
 fn check_lines(text: &str) -> LineProblems {
     let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
     let title_line = text.lines().position(has_words).map(|index| index + 1);
-    let mut has_misspelt_key = false;
-    let has_about = lines(text, &["about"]).next().is_some();
-    let last_step = lines(text, &["at"]).last().map(|(line, _)| line);
-    let (mut found, mut keys) = (Vec::new(), Vec::new());
-    // Whether the line before ended in the middle of a sentence.
-    let mut is_open = false;
-    for (line, whole) in (1..).zip(text.lines()) {
-        let mut say = |why: String| found.push((line, why));
-        let was_open = std::mem::take(&mut is_open);
-        let Some((key, _, said)) = keyed_line(whole) else {
+    let has_about = lines_with_keys(text, &["about"]).next().is_some();
+    let last_caption_line = lines_with_keys(text, &["at"])
+        .last()
+        .map(|(number, _)| number);
+    let (mut problems, mut keys_so_far) = (Vec::new(), Vec::new());
+    let (mut has_misspelt_key, mut is_sentence_open) = (false, false);
+    for (number, line) in (1..).zip(text.lines()) {
+        let mut report = |sentence: String| {
+            problems.push(Problem {
+                line: number,
+                sentence,
+            });
+        };
+        let continues_sentence = std::mem::take(&mut is_sentence_open);
+        let Some(KeyedLine { key, value, .. }) = KeyedLine::parse(line) else {
             // The title is free, and so is the story unless it looks like the lines that every lesson has.
-            if let Some(why) =
-                misspelt_key(whole, !keys.is_empty(), was_open).filter(|_| Some(line) != title_line)
-            {
+            let is_in_lesson = !keys_so_far.is_empty();
+            let misspelling = misspelt_key_sentence(line, is_in_lesson, continues_sentence);
+            if let Some(sentence) = misspelling.filter(|_| Some(number) != title_line) {
                 has_misspelt_key = true;
-                say(why);
-            } else if was_open && has_words(whole) {
-                say("this line is not shown; join it to the line above".to_owned());
+                report(sentence);
+            } else if continues_sentence && has_words(line) {
+                report("this line is not shown; join it to the line above".to_owned());
             }
             continue;
         };
-        let is_single = matches!(key, "question" | "guesses" | "answer" | "about" | "count");
-        if is_single && keys.contains(&key) {
-            say(format!(
+        if SINGLE_KEYS.contains(&key) && keys_so_far.contains(&key) {
+            report(format!(
                 "this # {key}: replaces the one above; begin another lesson with # lesson:"
             ));
         }
-        keys.push(key);
-        let button = split_at_arrow(said);
-        let words = button.map_or(said, |(words, _)| words);
-        if matches!(key, "question" | "at" | "answer" | "after" | "next") {
-            is_open = button.is_none() && said.ends_with(|c: char| c.is_alphabetic() || c == ',');
-            check_placeholders(words, has_about).for_each(&mut say);
-            if words.matches('*').count() % 2 == 1 {
-                say("a star has no partner; write new terms like *this*".to_owned());
-            }
-        }
-        match key {
-            "show" => Show::read(said).1.into_iter().for_each(say),
-            "used in" => split_off_button(said).err().into_iter().for_each(say),
-            "count" if !has_about && NEED_ABOUT.contains(&said) => say(needs_about(said)),
-            "beside" if !has_about => say(needs_about(said)),
-            "guesses" if said.matches('*').count() > 2 => {
-                say("only the first guess with stars counts as right".to_owned());
-            }
-            "at" if Some(line) == last_step && button.is_some() => {
-                say(
-                    "the button of the last caption does nothing; add a caption after it"
-                        .to_owned(),
-                );
-            }
-            _ => {}
+        keys_so_far.push(key);
+        let has_button = split_at_arrow(value).is_some();
+        is_sentence_open = PROSE_KEYS.contains(&key)
+            && !has_button
+            && value.ends_with(|c: char| c.is_alphabetic() || c == ',');
+        value_problems(key, value, has_about)
+            .into_iter()
+            .for_each(&mut report);
+        if has_button && Some(number) == last_caption_line {
+            report(
+                "the button of the last caption does nothing; add a caption after it".to_owned(),
+            );
         }
     }
     LineProblems {
-        found,
+        problems,
         has_misspelt_key,
     }
 }
 
+/// Returns a sentence for each mistake in the value of a line, in a lesson that may have an `# about:` line.
+fn value_problems(key: &str, value: &str, has_about: bool) -> Vec<String> {
+    match key {
+        _ if PROSE_KEYS.contains(&key) => {
+            let prose = split_at_arrow(value).map_or(value, |(prose, _)| prose);
+            let has_lone_star = prose.matches('*').count() % 2 == 1;
+            let lone_star = has_lone_star
+                .then(|| "a star has no partner; write new terms like *this*".to_owned());
+            placeholder_problems(prose, has_about)
+                .chain(lone_star)
+                .collect()
+        }
+        "show" => {
+            let (_, sentences) = Show::read(value);
+            sentences
+        }
+        "used in" => Vec::from_iter(split_off_button(value).err()),
+        "count" if !has_about && WORDS_THAT_NEED_ABOUT.contains(&value) => {
+            vec![needs_about_sentence(value)]
+        }
+        "beside" if !has_about => vec![needs_about_sentence(value)],
+        "guesses" if value.matches('*').count() > 2 => {
+            vec!["only the first guess with stars counts as right".to_owned()]
+        }
+        _ => Vec::new(),
+    }
+}
+
 /// Returns the sentence about a comment that was meant as a line of a lesson.
-fn misspelt_key(line: &str, is_in_lesson: bool, continues_sentence: bool) -> Option<String> {
-    let said = comment_text(line)?;
-    let form = |key: &str| match key {
+fn misspelt_key_sentence(
+    line: &str,
+    is_in_lesson: bool,
+    continues_sentence: bool,
+) -> Option<String> {
+    let comment = comment_text(line)?;
+    let example_of = |key: &str| match key {
         "at" | "after" => format!("# {key} 5s:"),
         key => format!("# {key}:"),
     };
-    if let Some(key) = meant_key(line).filter(|key| is_in_lesson || TYPICAL_KEYS.contains(key)) {
-        let head = said.split(':').next().unwrap_or_default();
-        let (head, form) = (printable(head), form(key));
+    if let Some(key) = intended_key(line).filter(|key| is_in_lesson || TYPICAL_KEYS.contains(key)) {
+        let head = comment.split(':').next().unwrap_or_default();
+        let (head, example) = (printable(head), example_of(key));
         return Some(format!(
-            "a lesson has no line # {head}:; did you mean {form}?"
+            "a lesson has no line # {head}:; did you mean {example}?"
         ));
     }
     if continues_sentence {
@@ -168,133 +212,176 @@ fn misspelt_key(line: &str, is_in_lesson: bool, continues_sentence: bool) -> Opt
         .into_iter()
         .filter(|key| is_in_lesson || *key == "question");
     let key = keys.find(|key| {
-        said.strip_prefix(key)
+        comment
+            .strip_prefix(key)
             .is_some_and(|rest| rest.starts_with(' '))
     })?;
     Some(format!(
         "a lesson has no line without a colon; did you mean {}?",
-        form(key)
+        example_of(key)
     ))
 }
 
-fn needs_about(word: &str) -> String {
+/// Returns the sentence for a word that needs an `# about:` line.
+fn needs_about_sentence(word: &str) -> String {
     format!("{word} needs a person; add a line like # about: ada")
 }
 
 /// Returns what is wrong with the words in braces.
-fn check_placeholders(text: &str, has_about: bool) -> impl Iterator<Item = String> {
-    let known = || Count::words().chain(OTHER_NUMBERS);
+fn placeholder_problems(text: &str, has_about: bool) -> impl Iterator<Item = String> {
+    let placeholders = || Count::keywords().chain(OTHER_PLACEHOLDERS);
     text.split('{').skip(1).filter_map(move |rest| {
         let Some((word, _)) = rest.split_once('}') else {
             return Some("a brace is not closed; write numbers like {heard}".to_owned());
         };
-        if known().any(|known| known == word) {
-            let is_lost = !has_about && NEED_ABOUT.contains(&word);
-            return is_lost.then(|| needs_about(&format!("{{{word}}}")));
+        if placeholders().any(|placeholder| placeholder == word) {
+            let lacks_about = !has_about && WORDS_THAT_NEED_ABOUT.contains(&word);
+            return lacks_about.then(|| needs_about_sentence(&format!("{{{word}}}")));
         }
-        let advice = match nearest(word.trim(), known()) {
-            Some(near) => format!("did you mean {{{near}}}?"),
-            None => format!("these are: {}", known().collect::<Vec<_>>().join(", ")),
+        let advice = match nearest(word.trim(), placeholders()) {
+            Some(suggestion) => format!("did you mean {{{suggestion}}}?"),
+            None => format!(
+                "these are: {}",
+                placeholders().collect::<Vec<_>>().join(", ")
+            ),
         };
         Some(format!("{{{}}} is no number; {advice}", printable(word)))
     })
 }
 
-/// Returns the numbers and texts of the lines with these keys.
-fn lines<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'a str)> {
+/// Returns the number and the value of each line with one of these keys.
+fn lines_with_keys<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'a str)> {
     (1..).zip(text.lines()).filter_map(|(number, line)| {
-        let (key, _, said) = keyed_line(line)?;
-        keys.contains(&key).then_some((number, said))
+        let KeyedLine { key, value, .. } = KeyedLine::parse(line)?;
+        keys.contains(&key).then_some((number, value))
     })
 }
 
-/// Plays the lesson with every button that could be read, and returns what fails.
-fn rehearse(lesson: &Lesson, unread: &[Problem], work: &mut u64) -> Vec<Problem> {
-    let text = &lesson.text;
-    let is_read = |(line, _): &(usize, &str)| unread.iter().all(|(unread, _)| unread != line);
+/// Plays the lesson with every button that could be read, and returns what fails. `read_problems` are the lines that could not.
+fn rehearse(lesson: &Lesson, read_problems: &[Problem], work_left: &mut u64) -> Vec<Problem> {
+    let was_read = |line: &usize| read_problems.iter().all(|problem| problem.line != *line);
+    let line_numbers = |keys| lines_with_keys(&lesson.text, keys).map(|(number, _)| number);
     // Without one of its captions, the run would be another one.
-    if lesson.steps.is_empty() || !lines(text, &["at"]).all(|caption| is_read(&caption)) {
+    if lesson.steps.is_empty() || !line_numbers(&["at"]).all(|line| was_read(&line)) {
         return Vec::new();
     }
-    let problem = |line: usize, halt: Halt| match halt {
-        Halt::Scenario(e) if e.line > 0 => (e.line, e.sentence),
-        Halt::Scenario(e) => (line, e.sentence),
-        Halt::Refused(why) => (line, why),
-        Halt::TooLong => {
-            let why = "the run is too long to check from here on; play it once before class";
-            (line, why.to_owned())
-        }
-    };
-    let start = match Rehearsal::begin(lesson, work) {
+    let start = match Rehearsal::begin(lesson, work_left) {
         Ok(start) => start,
-        Err(halt) => return vec![problem(1, halt)],
+        Err(halt) => return vec![halt_problem(1, halt)],
     };
-    let (mut found, mut run) = (Vec::new(), start.clone());
-    let (mut runs, mut has_stopped) = (vec![start.clone()], false);
-    for (at, (step, (line, _))) in lesson.steps.iter().zip(lines(text, &["at"])).enumerate() {
-        if let Err(halt) = run.play_to(step.at, work) {
-            found.push(problem(line, halt));
-            has_stopped = true;
-            break;
-        }
-        let order = step.order.as_ref().filter(|_| at + 1 < lesson.steps.len());
-        let refused = order.and_then(|order| run.give(&order.commands).err());
-        found.extend(refused.map(|halt| problem(line, halt)));
-    }
-    for (experiment, (line, _)) in lesson
+    let (mut problems, mut end) = (Vec::new(), start.clone());
+    let has_reached_answer = play_captions(lesson, &mut end, work_left, &mut problems);
+    let mut tried_runs = Vec::new();
+    for (experiment, line) in lesson
         .tries
         .iter()
-        .zip(lines(text, &["try", "go on"]).filter(is_read))
+        .zip(line_numbers(&["try", "go on"]).filter(was_read))
     {
-        if has_stopped {
+        if has_reached_answer {
+            problems.extend(early_result_problem(experiment, line, end.simulation()));
+            match Rehearsal::play_try(experiment, &start, &end, work_left) {
+                Ok(run) => tried_runs.push(run),
+                Err(halt) => problems.push(halt_problem(line, halt)),
+            }
+        } else if experiment.begins_again {
             // The commands of a run that begins again can be checked without playing it.
-            let given = experiment
-                .begins_again
-                .then(|| start.clone().give(&experiment.order.commands));
-            found.extend(given.and_then(Result::err).map(|halt| problem(line, halt)));
-            continue;
-        }
-        let now = run.run().now();
-        if !experiment.begins_again
-            && !experiment.result.text.is_empty()
-            && experiment.result.at < now
-        {
-            let why = format!("# after counts from the start; give a time after {now}");
-            found.push((line, why));
-        }
-        match Rehearsal::tried([&start, &run], experiment, work) {
-            Ok(tried) => runs.push(tried),
-            Err(halt) => found.push(problem(line, halt)),
+            let halt = start
+                .clone()
+                .apply_commands(&experiment.order.commands)
+                .err();
+            problems.extend(halt.map(|halt| halt_problem(line, halt)));
         }
     }
-    runs.push(run);
-    let about = lines(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
-    let cards = lines(text, &["show"]);
-    let cards = cards.filter_map(|(line, said)| Some((line, Show::read(said).0.card?)));
-    for (line, name) in about.chain(cards) {
-        let has = |run: &Simulation| {
-            node(run, Some(&name)).is_some_and(|id| run.members().get(id).is_some())
-        };
-        if !runs.iter().any(|run| has(run.run())) {
-            found.push((
-                line,
-                unknown_name_sentence(runs[runs.len() - 1].run(), &name),
-            ));
-        }
-    }
-    found
+    let runs: Vec<&Simulation> = [&start, &end]
+        .into_iter()
+        .chain(&tried_runs)
+        .map(Rehearsal::simulation)
+        .collect();
+    problems.extend(unknown_name_problems(&lesson.text, &runs, end.simulation()));
+    problems
 }
 
-/// Says that a room has nobody of this name.
-fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
-    let names = run.members().ids().iter();
-    let near = names.map(|id| run.directory().label(*id)).map(|known| {
-        let distance = strsim::damerau_levenshtein(&name.to_lowercase(), &known.to_lowercase());
-        (distance, known)
+/// Plays from caption to caption with their buttons, and adds what fails to `problems`. Returns whether the last one was reached.
+fn play_captions(
+    lesson: &Lesson,
+    rehearsal: &mut Rehearsal,
+    work_left: &mut u64,
+    problems: &mut Vec<Problem>,
+) -> bool {
+    for (index, (step, (line, _))) in lesson
+        .steps
+        .iter()
+        .zip(lines_with_keys(&lesson.text, &["at"]))
+        .enumerate()
+    {
+        if let Err(halt) = rehearsal.play_to(step.at, work_left) {
+            problems.push(halt_problem(line, halt));
+            return false;
+        }
+        let button = step
+            .order
+            .as_ref()
+            .filter(|_| index + 1 < lesson.steps.len());
+        let halt = button.and_then(|button| rehearsal.apply_commands(&button.commands).err());
+        problems.extend(halt.map(|halt| halt_problem(line, halt)));
+    }
+    true
+}
+
+/// Returns the problem of a rehearsal that halts at a line of the lesson. An error of the scenario keeps its own line.
+fn halt_problem(line: usize, halt: Halt) -> Problem {
+    let (line, sentence) = match halt {
+        Halt::Scenario(error) if error.line > 0 => (error.line, error.sentence),
+        Halt::Scenario(error) => (line, error.sentence),
+        Halt::Refused(sentence) => (line, sentence),
+        Halt::TooLong => (
+            line,
+            "the run is too long to check from here on; play it once before class".to_owned(),
+        ),
+    };
+    Problem { line, sentence }
+}
+
+/// Returns a problem if a thing to try continues the run at the `answer`, and its result is due before that.
+fn early_result_problem(experiment: &Try, line: usize, answer: &Simulation) -> Option<Problem> {
+    let (result, now) = (&experiment.result, answer.now());
+    let is_early = !experiment.begins_again && !result.text.is_empty() && result.at < now;
+    is_early.then(|| Problem {
+        line,
+        sentence: format!("# after counts from the start; give a time after {now}"),
+    })
+}
+
+/// Returns a problem for each name in `# about:` or on a card that none of the `runs` has. It suggests a name from the run at the `end`.
+fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> Vec<Problem> {
+    let subjects = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
+    let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
+        let (show, _) = Show::read(value);
+        Some((line, show.card?))
     });
-    let advice = match near.min() {
-        Some((0..=2, known)) => format!("did you mean {known}?"),
-        Some((_, known)) => format!("write a name like {known}, or a port"),
+    let has_node = |run: &Simulation, name: &str| {
+        node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
+    };
+    subjects
+        .chain(cards)
+        .filter(|(_, name)| !runs.iter().any(|run| has_node(run, name)))
+        .map(|(line, name)| Problem {
+            line,
+            sentence: unknown_name_sentence(end, &name),
+        })
+        .collect()
+}
+
+/// Returns the sentence that a room has nobody of this name, with the closest name that it has.
+fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
+    let ids = run.members().ids().iter();
+    let distances = ids.map(|id| run.directory().label(*id)).map(|candidate| {
+        let distance = strsim::damerau_levenshtein(&name.to_lowercase(), &candidate.to_lowercase());
+        (distance, candidate)
+    });
+    let advice = match distances.min() {
+        Some((0..=2, candidate)) => format!("did you mean {candidate}?"),
+        Some((_, candidate)) => format!("write a name like {candidate}, or a port"),
         None => "the room is empty".to_owned(),
     };
     format!("there is no node {}; {advice}", printable(name))
@@ -305,13 +392,14 @@ mod tests {
     use super::*;
     use crate::teaching::lesson::{FAILURES, LESSONS};
 
-    const GOOD: &str = "# Two\n\nnew ada\nnew bob join ada\nrun 9s\n\n# question: Who hears?\n# guesses: *Bob* / nobody\n# about: ada\n\
+    const GOOD_LESSON: &str = "# Two\n\nnew ada\nnew bob join ada\nrun 9s\n\n# question: Who hears?\n# guesses: \
+        *Bob* / nobody\n# about: ada\n\
                         # show: hops, card bob\n# at 1s: {heard} have heard. Stop him -> kill bob\n# at 9s: Done.\n# answer: *Talk*.\n\
                         # go on: Wake him -> restart bob\n# after 12s: Back.\n";
 
     #[test]
     fn a_mistake_is_named_with_its_line_and_a_suggestion() {
-        assert_eq!(problems(GOOD), [""; 0]);
+        assert_eq!(problems(GOOD_LESSON), [""; 0]);
         let cases = [
             "# question|# qestion|line 7: a lesson has no line # qestion:; did you mean # question:?",
             "# question:|# Question:|line 7: a lesson has no line # Question:; did you mean # question:?",
@@ -334,43 +422,48 @@ mod tests {
             "at 9s|at nine|line 12: nine is not a time",
         ];
         for case in cases {
-            let [from, to, says] = case.split('|').collect::<Vec<_>>()[..] else {
+            let [from, to, expected] = case.split('|').collect::<Vec<_>>()[..] else {
                 panic!("{case}")
             };
-            let found = problems(&GOOD.replace(from, to));
+            let reported = problems(&GOOD_LESSON.replace(from, to));
             assert!(
-                matches!(&found[..], [only] if only.starts_with(says)),
-                "{case}: {found:?}"
+                matches!(&reported[..], [only] if only.starts_with(expected)),
+                "{case}: {reported:?}"
             );
         }
     }
 
     #[test]
     fn a_line_that_cannot_be_read_hides_no_other_mistake() {
-        let text = GOOD.replace("about: ada", "about: adda\n# count: herd")
+        let text = GOOD_LESSON.replace("about: ada", "about: adda\n# count: herd")
             + "# try: Lose: loss 5%\n# after 2s: Lost.\n# try: Stop -> kill bobb\n# afer 2s: Gone.\n";
-        let found = problems(&text);
-        let lines = found.iter().filter_map(|it| it.split(':').next());
+        let reported = problems(&text);
+        let lines = reported
+            .iter()
+            .filter_map(|sentence| sentence.split(':').next());
         let expected = ["line 9", "line 10", "line 17", "line 19", "line 20"];
-        assert_eq!(lines.collect::<Vec<_>>(), expected, "{found:?}");
+        assert_eq!(lines.collect::<Vec<_>>(), expected, "{reported:?}");
     }
 
     #[test]
     fn a_run_that_is_too_long_says_so_and_its_names_are_checked_anyway() {
-        let text = GOOD.replace(
+        let text = GOOD_LESSON.replace(
             "go on: Wake him -> restart bob",
             "try: Stop him -> kill bobb",
         );
         let lesson = Lesson::read(&text.replace("at 9s", "at 9h"), 0).expect("a lesson");
-        let found = rehearse(&lesson, &[], &mut 2_000);
-        let lines: Vec<usize> = found.iter().map(|(line, _)| *line).collect();
-        assert_eq!(lines, [12, 14], "{found:?}");
-        assert!(found[0].1.contains("too long") && found[1].1.contains("bob?"));
+        let reported = rehearse(&lesson, &[], &mut 2_000);
+        let lines: Vec<usize> = reported.iter().map(|problem| problem.line).collect();
+        assert_eq!(lines, [12, 14], "{reported:?}");
+        assert!(reported[0].sentence.contains("too long") && reported[1].sentence.contains("bob?"));
     }
 
     #[test]
     fn lines_count_from_the_top_of_a_file_of_several_lessons() {
-        let both = format!("{GOOD}# lesson:\n{}", GOOD.replace("{heard}", "{herd}"));
+        let both = format!(
+            "{GOOD_LESSON}# lesson:\n{}",
+            GOOD_LESSON.replace("{heard}", "{herd}")
+        );
         assert!(problems(&both)[0].starts_with("line 27: {herd}"));
     }
 
@@ -378,7 +471,7 @@ mod tests {
     fn scenarios_and_the_lessons_that_we_ship_have_no_problems() {
         let released = include_str!("../../../tests/released/c190ec9/lessons.txt");
         let scenario = "# A room\n#\n# Question: why?\n# Note: it is small.\nnew 3";
-        let built_in = LESSONS.iter().chain(FAILURES).map(|it| it.text);
+        let built_in = LESSONS.iter().chain(FAILURES).map(|lesson| lesson.text);
         for text in built_in.chain([released, scenario]) {
             assert_eq!(problems(text), [""; 0], "{text}");
         }

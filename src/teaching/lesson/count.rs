@@ -37,65 +37,100 @@ pub enum Count {
     Unlinked,
 }
 
-/// The words for [`Count`] in files, with the text after a one and after any other number.
-const COUNTS: [(&str, Count, [&str; 2]); 13] = [
-    ("heard", Count::Heard, ["has heard", "have heard"]),
-    (
-        "know",
+/// How a [`Count`] is written.
+struct Wording {
+    count: Count,
+    /// Its name in files.
+    keyword: &'static str,
+    /// The words after the number 1.
+    singular: &'static str,
+    /// The words after any other number.
+    plural: &'static str,
+}
+
+impl Wording {
+    const fn new(
+        count: Count,
+        keyword: &'static str,
+        singular: &'static str,
+        plural: &'static str,
+    ) -> Self {
+        Self {
+            count,
+            keyword,
+            singular,
+            plural,
+        }
+    }
+}
+
+const WORDINGS: [Wording; 13] = [
+    Wording::new(Count::Heard, "heard", "has heard", "have heard"),
+    Wording::new(
         Count::Know,
-        ["knows the newest favourite", "know the newest favourite"],
+        "know",
+        "knows the newest favourite",
+        "know the newest favourite",
     ),
-    ("messages", Count::Messages, ["message", "messages"]),
-    ("copies", Count::Copies, ["copy sent", "copies sent"]),
-    ("lost", Count::Lost, ["message lost", "messages lost"]),
-    (
-        "notes",
+    Wording::new(Count::Messages, "messages", "message", "messages"),
+    Wording::new(Count::Copies, "copies", "copy sent", "copies sent"),
+    Wording::new(Count::Lost, "lost", "message lost", "messages lost"),
+    Wording::new(
         Count::Notes,
-        ["message without news", "messages without news"],
+        "notes",
+        "message without news",
+        "messages without news",
     ),
-    (
-        "alarms",
-        Count::FalseAlarms,
-        ["false alarm", "false alarms"],
-    ),
-    (
-        "deaths",
+    Wording::new(Count::FalseAlarms, "alarms", "false alarm", "false alarms"),
+    Wording::new(
         Count::Deaths,
-        ["time found dead", "times found dead"],
+        "deaths",
+        "time found dead",
+        "times found dead",
     ),
-    (
-        "apart",
+    Wording::new(
         Count::Apart,
-        ["pair think each other dead", "pairs think each other dead"],
+        "apart",
+        "pair think each other dead",
+        "pairs think each other dead",
     ),
-    ("frozen", Count::Frozen, ["frozen"; 2]),
-    ("owners", Count::Owners, ["has the book", "have the book"]),
-    ("alone", Count::Alone, ["cut off"; 2]),
-    (
-        "unlinked",
+    Wording::new(Count::Frozen, "frozen", "frozen", "frozen"),
+    Wording::new(Count::Owners, "owners", "has the book", "have the book"),
+    Wording::new(Count::Alone, "alone", "cut off", "cut off"),
+    Wording::new(
         Count::Unlinked,
-        ["connection lost", "connections lost"],
+        "unlinked",
+        "connection lost",
+        "connections lost",
     ),
 ];
 
 impl Count {
-    /// Returns the words for all numbers, as they are written in files.
-    pub(super) fn words() -> impl Iterator<Item = &'static str> {
-        COUNTS.iter().map(|(word, ..)| *word)
+    /// Returns the names of all counts, as they are written in files.
+    pub(super) fn keywords() -> impl Iterator<Item = &'static str> {
+        WORDINGS.iter().map(|wording| wording.keyword)
     }
 
-    pub(super) fn named(word: &str) -> Option<Self> {
-        let found = COUNTS.iter().find(|(name, ..)| *name == word);
-        found.map(|(_, count, _)| *count)
+    /// Returns the count with that name in files.
+    pub(super) fn from_keyword(keyword: &str) -> Option<Self> {
+        let wording = WORDINGS.iter().find(|wording| wording.keyword == keyword)?;
+        Some(wording.count)
     }
 
-    /// Returns the number, and the words after it.
+    /// Formats its value in a run for the screen, as the number and the words after it: `("3 of 7", "have heard")`. `about` is the name of
+    /// the node that the lesson is about.
     #[must_use]
     pub fn of(self, run: &Simulation, about: Option<&str>) -> (String, &'static str) {
         let number = self.number(run, about);
-        let words = COUNTS.iter().find(|(_, count, _)| *count == self);
-        let words = words.map_or("", |(.., words)| words[usize::from(number != 1)]);
-        let others = (run.members().len() as u64).saturating_sub(1);
+        let wording = WORDINGS.iter().find(|wording| wording.count == self);
+        let words = wording.map_or("", |wording| {
+            if number == 1 {
+                wording.singular
+            } else {
+                wording.plural
+            }
+        });
+        let others = other_node_count(run);
         let number = match self {
             Self::Heard | Self::Know | Self::Owners => format!("{number} of {others}"),
             _ => grouped(number),
@@ -103,12 +138,12 @@ impl Count {
         (number, words)
     }
 
-    /// Returns the number.
+    /// Returns its value in a run. `about` is the name of the node that the lesson is about.
     #[must_use]
     pub fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
         let summary = run.summary();
         let subject = node(run, about);
-        let accuser = subject.and_then(|id| run.members().get(id));
+
         let members = run.members().values();
         match self {
             Self::Heard | Self::Know => heard(run, about)
@@ -120,35 +155,47 @@ impl Count {
             Self::Lost => summary.lost + summary.cut,
             Self::Notes => summary.control,
             Self::Deaths => run.found_dead(),
-            Self::Apart => pairs_thought_dead(run),
+            Self::Apart => mutually_dead_pairs(run),
             Self::Frozen => members
                 .filter(|member| member.status == Status::Frozen)
                 .count() as u64,
             Self::Owners => {
-                let has = |member: &&NodeEntry| {
+                let has_book = |member: &&NodeEntry| {
                     let row = subject.and_then(|id| member.node.books().get(id));
                     row.is_some_and(|row| row.version > 0 && row.book != BookId::GONE)
                 };
-                members.filter(has).count() as u64
+                members.filter(has_book).count() as u64
             }
             Self::Alone => {
-                let up = members.filter(|member| member.status == Status::Up).count();
-                (up - run.greatest_part()) as u64
+                let up_count = members.filter(|member| member.status == Status::Up).count();
+                let largest_group_size = run.greatest_part();
+                (up_count - largest_group_size) as u64
             }
             Self::Unlinked => {
                 let entries = run.journal().entries();
                 let unlinked = entries.filter(|entry| matches!(entry.what, EventKind::Unlinked(_)));
                 unlinked.count() as u64
             }
-            Self::FalseAlarms => match accuser {
-                Some(member) => member.accused.1.into(),
-                None => members.map(|member| u64::from(member.accused.1)).sum(),
+            Self::FalseAlarms => match subject.and_then(|id| run.members().get(id)) {
+                Some(accuser) => false_alarms(accuser),
+                None => members.map(false_alarms).sum(),
             },
         }
     }
 }
 
-/// Returns the nodes that are not dead and know the newest favourite of a node, with that node itself, in order of number.
+/// Returns the number of nodes besides the one that the lesson is about.
+fn other_node_count(run: &Simulation) -> u64 {
+    (run.members().len() as u64).saturating_sub(1)
+}
+
+/// Returns how often a node has accused another that was up.
+fn false_alarms(accuser: &NodeEntry) -> u64 {
+    let (_, wrongly) = accuser.accused;
+    wrongly.into()
+}
+
+/// Returns the nodes that are not dead and know the newest favourite of the node named `about`, with that node itself, sorted by ID.
 #[must_use]
 pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     let Some((origin, (book, version))) =
@@ -158,31 +205,38 @@ pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     };
     let members = run.members().iter();
     let living = members.filter(|(_, member)| member.status != Status::Dead);
-    let knows = living.filter(|(id, member)| {
+    let knowing = living.filter(|(id, member)| {
         let row = member.node.row(origin);
         *id == origin || row.is_some_and(|row| row.is(version, book))
     });
-    let mut heard: Vec<NodeId> = knows.map(|(id, _)| id).collect();
+    let mut heard: Vec<NodeId> = knowing.map(|(id, _)| id).collect();
     sort::sort(&mut heard);
     heard
 }
 
-/// Replaces the `{places}` of a caption by the numbers of a run. After a one, the number's own words become singular.
+/// Replaces the `{placeholders}` of a caption by the numbers of a run. After the number 1, the words of its count become singular.
 #[must_use]
 pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
     let mut filled = text.to_owned();
-    for (word, count, [one, many]) in COUNTS {
-        let place = format!("{{{word}}}");
-        if filled.contains(&place) {
+    for Wording {
+        count,
+        keyword,
+        singular,
+        plural,
+    } in WORDINGS
+    {
+        let placeholder = format!("{{{keyword}}}");
+        if filled.contains(&placeholder) {
             let number = count.number(run, about);
             if number == 1 {
-                filled = filled.replace(&format!("{place} {many}"), &format!("1 {one}"));
+                filled =
+                    filled.replace(&format!("{placeholder} {plural}"), &format!("1 {singular}"));
             }
-            filled = filled.replace(&place, &grouped(number));
+            filled = filled.replace(&placeholder, &grouped(number));
         }
     }
     if filled.contains("{missing}") {
-        let others = (run.members().len() as u64).saturating_sub(1);
+        let others = other_node_count(run);
         let missing = others.saturating_sub(Count::Heard.number(run, about));
         filled = filled.replace("{missing}", &grouped(missing));
     }
@@ -195,7 +249,7 @@ pub(crate) fn time_in_words(run: &Simulation) -> String {
     format!("{} s", seconds.trim_end_matches(".0"))
 }
 
-/// Returns the node that a lesson is about, by its name or its port.
+/// Finds the node that a lesson is `about`, by its name or its port.
 #[must_use]
 pub fn node(run: &Simulation, about: Option<&str>) -> Option<NodeId> {
     let about = about?;
@@ -205,19 +259,20 @@ pub fn node(run: &Simulation, about: Option<&str>) -> Option<NodeId> {
 }
 
 /// Returns the number of pairs of nodes that are up and think each other dead.
-fn pairs_thought_dead(run: &Simulation) -> u64 {
-    let up = run.members().iter();
-    let up = up.filter(|(_, member)| member.status == Status::Up);
-    let up: Vec<(NodeId, &NodeEntry)> = up.collect();
-    let thinks_dead = |of: &NodeEntry, about: NodeId| {
-        let members = of.node.membership().members();
-        members.is_some_and(|members| members.thinks(about, Liveness::Dead))
+fn mutually_dead_pairs(run: &Simulation) -> u64 {
+    let up_nodes = run.members().iter();
+    let up_nodes = up_nodes.filter(|(_, member)| member.status == Status::Up);
+    let up_nodes: Vec<(NodeId, &NodeEntry)> = up_nodes.collect();
+    let thinks_dead = |observer: &NodeEntry, subject: NodeId| {
+        let members = observer.node.membership().members();
+        members.is_some_and(|members| members.thinks(subject, Liveness::Dead))
     };
     let mut pairs = 0;
-    for (place, (one, entry)) in up.iter().enumerate() {
-        let others = up[place + 1..].iter();
-        let apart = others
-            .filter(|(other, theirs)| thinks_dead(entry, *other) && thinks_dead(theirs, *one));
+    for (index, (id, entry)) in up_nodes.iter().enumerate() {
+        let others = up_nodes[index + 1..].iter();
+        let apart = others.filter(|(other_id, other_entry)| {
+            thinks_dead(entry, *other_id) && thinks_dead(other_entry, *id)
+        });
         pairs += apart.count() as u64;
     }
     pairs

@@ -14,57 +14,60 @@ pub const LINK: &str = "lesson.";
 /// The version that is written.
 const VERSION: u32 = 2;
 
-const CUT: &str = "the link to this lesson is cut off; copy it whole";
-const DAMAGED: &str = "the link to this lesson is cut off or damaged; copy it again, whole";
-const MAY_BE_CUT: &str =
+/// The error for a link that lacks a part.
+const CUT_OFF_ERROR: &str = "the link to this lesson is cut off; copy it whole";
+/// The error for a link that does not decode or does not match its checksum.
+const DAMAGED_ERROR: &str = "the link to this lesson is cut off or damaged; copy it again, whole";
+/// The warning for a link without a checksum that looks shortened.
+const MAY_BE_CUT_WARNING: &str =
     "the link ends in the middle of a line, so a part may be missing; copy it again, whole";
 
-/// Returns a file as it is written in a link, after the link's [beginning](LINK).
+/// Encodes the text of a file for a link, without the link's [beginning](LINK).
 #[must_use]
 pub fn link_of_text(text: &str) -> String {
-    let sum = checksum(VERSION, text);
-    format!("{VERSION}.{}.{sum}", BASE64.encode(text))
+    let text_checksum = checksum(VERSION, text);
+    format!("{VERSION}.{}.{text_checksum}", BASE64.encode(text))
 }
 
-/// Returns the file in a link, without the link's [beginning](LINK).
+/// Decodes the text of the file in a link, which is given without its [beginning](LINK).
 ///
 /// # Errors
 /// One sentence if the link is cut off, damaged, or of a later version.
 pub fn text_of_link(link: &str) -> Result<String, String> {
-    let decoded = |payload: &str| {
+    let decode = |payload: &str| {
         let bytes = BASE64.decode(payload).ok();
         let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
-        text.ok_or(DAMAGED)
+        text.ok_or(DAMAGED_ERROR)
     };
     let Some((version, rest)) = link.split_once('.') else {
         return match link {
-            "" => Err(CUT.to_owned()),
-            _ => Ok(decoded(link)?),
+            "" => Err(CUT_OFF_ERROR.to_owned()),
+            _ => Ok(decode(link)?),
         };
     };
     match version.parse::<u32>() {
         Ok(VERSION) => {}
-        Ok(later) if later > VERSION => {
+        Ok(later_version) if later_version > VERSION => {
             return Err(format!(
-                "the link to this lesson has version {later}, and this Watercooler reads versions up to {VERSION}; \
+                "the link to this lesson has version {later_version}, and this Watercooler reads versions up to {VERSION}; \
                  reload the page, or ask for the file"
             ));
         }
-        _ => return Err(DAMAGED.to_owned()),
+        _ => return Err(DAMAGED_ERROR.to_owned()),
     }
-    let (payload, sum) = rest.split_once('.').ok_or(CUT)?;
-    let text = Some(decoded(payload)?).filter(|text| checksum(VERSION, text) == sum);
-    Ok(text.ok_or(DAMAGED)?)
+    let (payload, expected_checksum) = rest.split_once('.').ok_or(CUT_OFF_ERROR)?;
+    let text = Some(decode(payload)?).filter(|text| checksum(VERSION, text) == expected_checksum);
+    Ok(text.ok_or(DAMAGED_ERROR)?)
 }
 
-/// Returns the lesson or the exercise in a link as a file, and a warning if it looks shortened.
+/// Decodes a link like [`text_of_link`], and checks that it holds a lesson or an exercise. Also returns a warning if it looks shortened.
 ///
 /// Links of the first version have no checksum. Those that the page wrote end with a line break; others may have been made from a file
 /// without one, so they open with the warning.
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn file_of_link(link: &str) -> Result<(String, Option<&'static str>), String> {
     let text = text_of_link(link)?;
-    let read = if is_exercise(&text) {
+    let validation = if is_exercise(&text) {
         Exercise::read(&text).map(drop)
     } else if is_lesson(&text) {
         Lesson::read_all(&text).map(drop)
@@ -72,12 +75,14 @@ pub(crate) fn file_of_link(link: &str) -> Result<(String, Option<&'static str>),
         Err("it contains neither a lesson nor an exercise".to_owned())
     };
     let has_checksum = link.contains('.');
-    match read {
+    match validation {
         Ok(()) if has_checksum || text.ends_with('\n') => Ok((text, None)),
-        Ok(()) => Ok((text, Some(MAY_BE_CUT))),
-        Err(why) if has_checksum => Err(format!("the link to this lesson cannot be opened: {why}")),
-        Err(why) => Err(format!(
-            "the link to this lesson may be cut off: {why}; copy it again, whole"
+        Ok(()) => Ok((text, Some(MAY_BE_CUT_WARNING))),
+        Err(error) if has_checksum => {
+            Err(format!("the link to this lesson cannot be opened: {error}"))
+        }
+        Err(error) => Err(format!(
+            "the link to this lesson may be cut off: {error}; copy it again, whole"
         )),
     }
 }

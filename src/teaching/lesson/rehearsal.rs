@@ -21,67 +21,98 @@ pub(crate) enum Halt {
     TooLong,
 }
 
-/// A run of a lesson.
+/// A run of a lesson. Methods that play it subtract their work from `work_left`, and halt when that is used up.
 #[derive(Clone)]
-pub(crate) struct Rehearsal(ScheduledRun);
+pub(crate) struct Rehearsal {
+    scenario: ScheduledRun,
+}
 
 impl Rehearsal {
-    /// Sets up the room, and takes that from the remaining `work`, as all methods do.
-    pub(crate) fn begin(lesson: &Lesson, work: &mut u64) -> Result<Self, Halt> {
-        let room = ScenarioFile::parse(&lesson.text).and_then(|script| script.begin(None, &[]));
-        let mut rehearsal = Self(room.map_err(Halt::Scenario)?);
-        rehearsal.spend(work, ScheduledRun::set_up_in)?;
+    /// Sets up the room of a lesson.
+    pub(crate) fn begin(lesson: &Lesson, work_left: &mut u64) -> Result<Self, Halt> {
+        let scenario = ScenarioFile::parse(&lesson.text).and_then(|file| file.begin(None, &[]));
+        let mut rehearsal = Self {
+            scenario: scenario.map_err(Halt::Scenario)?,
+        };
+        rehearsal.play_within_work(work_left, ScheduledRun::set_up_in)?;
         Ok(rehearsal)
     }
 
-    pub(crate) fn run(&self) -> &Simulation {
-        &self.0.simulation
+    /// Returns the simulation.
+    pub(crate) fn simulation(&self) -> &Simulation {
+        &self.scenario.simulation
     }
 
-    fn spend(
+    /// Runs `play`, which gets a limit on its work and returns whether it has finished within it.
+    fn play_within_work(
         &mut self,
-        work: &mut u64,
-        on: impl FnOnce(&mut ScheduledRun, u64) -> Result<bool, ScenarioError>,
+        work_left: &mut u64,
+        play: impl FnOnce(&mut ScheduledRun, u64) -> Result<bool, ScenarioError>,
     ) -> Result<(), Halt> {
-        let before = self.0.work();
-        let is_done = *work > 0 && on(&mut self.0, *work).map_err(Halt::Scenario)?;
-        *work = work.saturating_sub(self.0.work() - before);
+        let work_before = self.scenario.work();
+        let is_done =
+            *work_left > 0 && play(&mut self.scenario, *work_left).map_err(Halt::Scenario)?;
+        *work_left = work_left.saturating_sub(self.scenario.work() - work_before);
         is_done.then_some(()).ok_or(Halt::TooLong)
     }
 
-    pub(crate) fn play_to(&mut self, at: SimTime, work: &mut u64) -> Result<(), Halt> {
-        let moment = Moment::end_of(at.max(self.run().now()));
-        self.spend(work, |room, work| room.run_to_in(moment, work))
+    /// Plays to the end of the instant `at`, unless that has passed.
+    pub(crate) fn play_to(&mut self, at: SimTime, work_left: &mut u64) -> Result<(), Halt> {
+        let moment = Moment::end_of(at.max(self.simulation().now()));
+        self.play_within_work(work_left, |scenario, work_left| {
+            scenario.run_to_in(moment, work_left)
+        })
     }
 
-    /// Gives the commands of a button.
-    pub(super) fn give(&mut self, commands: &str) -> Result<(), Halt> {
+    /// Applies the commands of a button.
+    pub(super) fn apply_commands(&mut self, commands: &str) -> Result<(), Halt> {
         for piece in statements(commands) {
-            if let Ok(Some(read)) = parse(piece.text)
-                && let Statement::Do(command) = read.line.statement
+            if let Ok(Some(parsed)) = parse(piece.text)
+                && let Statement::Do(command) = parsed.line.statement
             {
-                self.0.simulation.apply(&command).map_err(Halt::Refused)?;
+                self.scenario
+                    .simulation
+                    .apply(&command)
+                    .map_err(Halt::Refused)?;
             }
         }
         Ok(())
     }
 
-    /// Plays from the beginning to the answer.
-    pub(crate) fn answered(mut self, lesson: &Lesson, work: &mut u64) -> Result<Self, Halt> {
-        for (at, step) in lesson.steps.iter().enumerate() {
-            self.play_to(step.at, work)?;
-            if let Some(order) = step.order.as_ref().filter(|_| at + 1 < lesson.steps.len()) {
-                self.give(&order.commands)?;
+    /// Plays from the beginning to the answer, with the button of each caption but the last.
+    pub(crate) fn play_to_answer(
+        mut self,
+        lesson: &Lesson,
+        work_left: &mut u64,
+    ) -> Result<Self, Halt> {
+        for (index, step) in lesson.steps.iter().enumerate() {
+            self.play_to(step.at, work_left)?;
+            if let Some(button) = step
+                .order
+                .as_ref()
+                .filter(|_| index + 1 < lesson.steps.len())
+            {
+                self.apply_commands(&button.commands)?;
             }
         }
         Ok(self)
     }
 
-    /// Plays a thing to try to its result, from the beginning or from the answer.
-    pub(crate) fn tried(runs: [&Self; 2], it: &Try, work: &mut u64) -> Result<Self, Halt> {
-        let mut run = runs[usize::from(!it.begins_again)].clone();
-        run.give(&it.order.commands)?;
-        run.play_to(it.result.at, work)?;
-        Ok(run)
+    /// Plays a thing to try up to its result, in a copy of the run at its `start` or at its `answer`.
+    pub(crate) fn play_try(
+        experiment: &Try,
+        start: &Self,
+        answer: &Self,
+        work_left: &mut u64,
+    ) -> Result<Self, Halt> {
+        let mut rehearsal = if experiment.begins_again {
+            start
+        } else {
+            answer
+        }
+        .clone();
+        rehearsal.apply_commands(&experiment.order.commands)?;
+        rehearsal.play_to(experiment.result.at, work_left)?;
+        Ok(rehearsal)
     }
 }

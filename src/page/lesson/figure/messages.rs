@@ -42,17 +42,17 @@ pub(super) fn traces(
     is_shown: impl Fn(&Dot) -> bool,
 ) -> Vec<(Dot, String)> {
     let mut traces: Vec<(Dot, String)> = Vec::new();
-    if !show.losses && !show.traffic {
+    if !show.keeps_losses && !show.keeps_traffic {
         return traces;
     }
     let members = run.members();
     let entries = run.journal().latest_first().take(SEARCHED_MAX);
     let found = entries.filter_map(|(_, entry)| {
         let (transit, is_lost) = match &entry.what {
-            EventKind::Lost(transit, _) | EventKind::Cut(transit, _) if show.losses => {
+            EventKind::Lost(transit, _) | EventKind::Cut(transit, _) if show.keeps_losses => {
                 (transit, true)
             }
-            what if show.traffic && entry.at + RECENT > run.now() => (what.arrival()?, false),
+            what if show.keeps_traffic && entry.at + RECENT > run.now() => (what.arrival()?, false),
             _ => return None,
         };
         let packet = entry.what.said()?;

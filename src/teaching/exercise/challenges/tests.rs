@@ -24,7 +24,7 @@ fn on_message(m, from) { this.sum = max(this.sum, m.sum); }
 fn answer() { this.sum }"#;
 
 /// Returns a challenge with one seed for each room, and with a fifth of the requests in the grid. The benchmark grades it whole.
-fn small(name: &str) -> Exercise {
+fn shortened_challenge(name: &str) -> Exercise {
     let text = Challenge::named(name)
         .expect(name)
         .text
@@ -32,12 +32,12 @@ fn small(name: &str) -> Exercise {
         .replace("within 16 s", "within 12 s");
     let mut exercise = Exercise::read(&text).expect(name);
     for room in exercise.steps.iter_mut().flat_map(|step| &mut step.rooms) {
-        room.seeds = Some(1);
+        room.seed_count = Some(1);
     }
     exercise
 }
 
-fn graded(exercise: &Exercise, code: &str) -> Grading {
+fn grade_fully(exercise: &Exercise, code: &str) -> Grading {
     let mut grading = Grading::new(exercise, code, Scope::All);
     while !grading.advance(u64::MAX) {}
     grading
@@ -45,7 +45,7 @@ fn graded(exercise: &Exercise, code: &str) -> Grading {
 
 fn assert_all_pass(name: &str, solutions: [&str; 3]) {
     for code in solutions {
-        let grading = graded(&small(name), code);
+        let grading = grade_fully(&shortened_challenge(name), code);
         let fault = grading
             .first_fault()
             .map(|(item, fault)| (&item.title, &fault.hint));
@@ -53,36 +53,50 @@ fn assert_all_pass(name: &str, solutions: [&str; 3]) {
     }
 }
 
-/// A right solution with one part replaced, the step that it fails, and parts of the hint.
-struct Wrong(&'static str, [&'static str; 2], usize, [&'static str; 2]);
+/// A right solution with one part replaced.
+struct WrongSolution {
+    solution: &'static str,
+    from: &'static str,
+    to: &'static str,
+    /// The step that it fails, from 1.
+    step: usize,
+    /// Texts that the hint has to contain.
+    hint_parts: [&'static str; 2],
+}
 
-fn assert_all_fail(name: &str, attempts: &[Wrong]) {
-    let hints = attempts
-        .iter()
-        .filter_map(|Wrong(code, [from, to], step, parts)| {
-            assert!(code.contains(from), "{from}");
-            let mut exercise = small(name);
+fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
+    let wrong_hints = solutions.iter().filter_map(
+        |WrongSolution {
+             solution,
+             from,
+             to,
+             step,
+             hint_parts,
+         }| {
+            assert!(solution.contains(from), "{from}");
+            let mut exercise = shortened_challenge(name);
             exercise.steps = vec![exercise.steps.swap_remove(step - 1)];
-            let grading = graded(&exercise, &code.replacen(from, to, 1));
+            let grading = grade_fully(&exercise, &solution.replacen(from, to, 1));
             let hint = grading
                 .first_fault()
                 .map_or("it passes", |(_, fault)| &fault.hint);
-            (!parts.iter().all(|part| hint.contains(part))).then(|| format!("{to}: {hint}"))
-        });
-    assert_eq!(hints.collect::<Vec<_>>(), [""; 0]);
+            (!hint_parts.iter().all(|part| hint.contains(part))).then(|| format!("{to}: {hint}"))
+        },
+    );
+    assert_eq!(wrong_hints.collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
 fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
     for challenge in CHALLENGES {
-        let mut exercise = small(challenge.name);
+        let mut exercise = shortened_challenge(challenge.name);
         assert_eq!(
             (exercise.question, &*exercise.title),
             (Some(challenge.question), challenge.title())
         );
         assert!(exercise.search.is_some() && exercise.steps[0].begin.contains("}\n\nfn "));
         exercise.steps.truncate(1);
-        let grading = graded(&exercise, &exercise.steps[0].begin);
+        let grading = grade_fully(&exercise, &exercise.steps[0].begin);
         assert!(
             grading.obstacle().is_none() && grading.warnings().is_empty() && !grading.passes(0)
         );
@@ -91,13 +105,13 @@ fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
 
 #[test]
 fn a_script_for_another_question_does_not_run() {
-    let hint = |exercise: &Exercise| {
-        graded(exercise, COUNTERS[0])
+    let obstacle_of = |exercise: &Exercise| {
+        grade_fully(exercise, COUNTERS[0])
             .obstacle()
             .map(|fault| (fault.hint.clone(), fault.mistake.is_some()))
     };
     assert_eq!(
-        hint(&small("alive")),
+        obstacle_of(&shortened_challenge("alive")),
         Some((
             "This exercise needs const QUESTION = \"members\"; and fn answer().".to_owned(),
             false
@@ -105,8 +119,8 @@ fn a_script_for_another_question_does_not_run() {
     );
     let flooding = Exercise::read(crate::teaching::exercise::BUILT_IN).expect("the exercise");
     assert!(
-        hint(&flooding)
-            .is_some_and(|(hint, is_marked)| hint.contains("Choose a challenge") && !is_marked)
+        obstacle_of(&flooding)
+            .is_some_and(|(hint, has_mistake)| hint.contains("Choose a challenge") && !has_mistake)
     );
 }
 
@@ -131,63 +145,62 @@ fn wrong_counters_get_true_hints() {
     assert_all_fail(
         "counter",
         &[
-            Wrong(
-                counts,
-                ["+ request.value", "+ 0"],
-                1,
-                ["answers 0, but the sum is", "itself. Does on_request keep"],
-            ),
-            Wrong(
-                counts,
-                ["+ request.value", "+ 1"],
-                1,
-                ["answers 10, but the sum is", "itself. Does on_request keep"],
-            ),
-            Wrong(
-                ONE_SUM,
-                ["", ""],
-                2,
-                ["but the sum is", "higher of two sums"],
-            ),
-            Wrong(
-                counts,
-                [
-                    "max(this.counts[port] ?? 0, m.counts[port])",
-                    "m.counts[port]",
-                ],
-                3,
-                ["its answer fell from", "an old message overwrite"],
-            ),
-            Wrong(
-                counts,
-                ["random_peers(1)", "[]"],
-                2,
-                ["but the sum is", "Nobody sent any message"],
-            ),
-            Wrong(
-                log,
-                ["if id in this.log { return; }", ""],
-                2,
-                ["add up to only", "counted again"],
-            ),
-            Wrong(
-                log,
-                [
-                    "entries[id] = this.log[id];",
-                    "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
-                ],
-                4,
-                ["but the sum is", "try again?"],
-            ),
-            Wrong(
-                counts,
-                [
-                    "fn on_timer() {",
-                    "fn on_timer() { if now() > 20000 { return; }",
-                ],
-                4,
-                ["but the sum is", "lost"],
-            ),
+            WrongSolution {
+                solution: counts,
+                from: "+ request.value",
+                to: "+ 0",
+                step: 1,
+                hint_parts: ["answers 0, but the sum is", "itself. Does on_request keep"],
+            },
+            WrongSolution {
+                solution: counts,
+                from: "+ request.value",
+                to: "+ 1",
+                step: 1,
+                hint_parts: ["answers 10, but the sum is", "itself. Does on_request keep"],
+            },
+            WrongSolution {
+                solution: ONE_SUM,
+                from: "",
+                to: "",
+                step: 2,
+                hint_parts: ["but the sum is", "higher of two sums"],
+            },
+            WrongSolution {
+                solution: counts,
+                from: "max(this.counts[port] ?? 0, m.counts[port])",
+                to: "m.counts[port]",
+                step: 3,
+                hint_parts: ["its answer fell from", "an old message overwrite"],
+            },
+            WrongSolution {
+                solution: counts,
+                from: "random_peers(1)",
+                to: "[]",
+                step: 2,
+                hint_parts: ["but the sum is", "Nobody sent any message"],
+            },
+            WrongSolution {
+                solution: log,
+                from: "if id in this.log { return; }",
+                to: "",
+                step: 2,
+                hint_parts: ["add up to only", "counted again"],
+            },
+            WrongSolution {
+                solution: log,
+                from: "entries[id] = this.log[id];",
+                to: "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
+                step: 4,
+                hint_parts: ["but the sum is", "try again?"],
+            },
+            WrongSolution {
+                solution: counts,
+                from: "fn on_timer() {",
+                to: "fn on_timer() { if now() > 20000 { return; }",
+                step: 4,
+                hint_parts: ["but the sum is", "lost"],
+            },
         ],
     );
 }
@@ -199,36 +212,41 @@ fn wrong_broadcasts_get_true_hints() {
     assert_all_fail(
         "broadcast",
         &[
-            Wrong(
-                batches,
-                ["for peer in this.peers {", to_strangers],
-                1,
-                ["sent a message to", "who is not its peer"],
-            ),
-            Wrong(
-                batches,
-                ["this.values.values()", "this.values.values() + [0]"],
-                1,
-                ["the value 0, which nobody", "request.value?"],
-            ),
-            Wrong(
-                batches,
-                ["now() - sent.at > 500", "false"],
-                2,
-                ["lacks the value", "never crossed it"],
-            ),
-            Wrong(
-                repair,
-                ["wake(80)", "wake(1)"],
-                3,
-                ["has to send fewer than 40", "Could one message"],
-            ),
-            Wrong(
-                repair,
-                ["wake(80)", "wake(900)"],
-                3,
-                ["and its 2 s are over", "about 150 ms at each node"],
-            ),
+            WrongSolution {
+                solution: batches,
+                from: "for peer in this.peers {",
+                to: to_strangers,
+                step: 1,
+                hint_parts: ["sent a message to", "who is not its peer"],
+            },
+            WrongSolution {
+                solution: batches,
+                from: "this.values.values()",
+                to: "this.values.values() + [0]",
+                step: 1,
+                hint_parts: ["the value 0, which nobody", "request.value?"],
+            },
+            WrongSolution {
+                solution: batches,
+                from: "now() - sent.at > 500",
+                to: "false",
+                step: 2,
+                hint_parts: ["lacks the value", "never crossed it"],
+            },
+            WrongSolution {
+                solution: repair,
+                from: "wake(80)",
+                to: "wake(1)",
+                step: 3,
+                hint_parts: ["has to send fewer than 40", "Could one message"],
+            },
+            WrongSolution {
+                solution: repair,
+                from: "wake(80)",
+                to: "wake(900)",
+                step: 3,
+                hint_parts: ["and its 2 s are over", "about 150 ms at each node"],
+            },
         ],
     );
 }
@@ -241,58 +259,61 @@ fn wrong_detectors_get_true_hints() {
     assert_all_fail(
         "alive",
         &[
-            Wrong(
-                all_to_all,
-                ["for port in m.known { this.meet(port); }", ""],
-                1,
-                ["does not list", "whom its sender knows"],
-            ),
-            Wrong(
-                heartbeats,
-                ["12000", "12"],
-                1,
-                ["does not list", "now() counts milliseconds"],
-            ),
-            Wrong(
-                heartbeats,
-                ["12000", "40000"],
-                2,
-                [
+            WrongSolution {
+                solution: all_to_all,
+                from: "for port in m.known { this.meet(port); }",
+                to: "",
+                step: 1,
+                hint_parts: ["does not list", "whom its sender knows"],
+            },
+            WrongSolution {
+                solution: heartbeats,
+                from: "12000",
+                to: "12",
+                step: 1,
+                hint_parts: ["does not list", "now() counts milliseconds"],
+            },
+            WrongSolution {
+                solution: heartbeats,
+                from: "12000",
+                to: "40000",
+                step: 2,
+                hint_parts: [
                     "who is dead, and its 30 s are over",
                     "leave out the silent ones?",
                 ],
-            ),
-            Wrong(
-                heartbeats,
-                ["fn on_timer() {", forgets],
-                2,
-                ["who is dead", "and then took it back"],
-            ),
-            Wrong(
-                heartbeats,
-                [
-                    "targets.shuffle();",
-                    "if this.port != \"8001\" { targets = [\"8001\"]; } \
+            },
+            WrongSolution {
+                solution: heartbeats,
+                from: "fn on_timer() {",
+                to: forgets,
+                step: 2,
+                hint_parts: ["who is dead", "and then took it back"],
+            },
+            WrongSolution {
+                solution: heartbeats,
+                from: "targets.shuffle();",
+                to: "if this.port != \"8001\" { targets = [\"8001\"]; } \
                 targets.shuffle();",
-                ],
-                3,
-                ["dropped", "who is alive"],
-            ),
-            Wrong(
-                all_to_all,
-                ["> 8", "> 2"],
-                4,
-                ["dropped", "wait long enough"],
-            ),
+                step: 3,
+                hint_parts: ["dropped", "who is alive"],
+            },
+            WrongSolution {
+                solution: all_to_all,
+                from: "> 8",
+                to: "> 2",
+                step: 4,
+                hint_parts: ["dropped", "wait long enough"],
+            },
         ],
     );
 }
 
 #[test]
 fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
-    let mut exercise = small("broadcast");
+    let mut exercise = shortened_challenge("broadcast");
     exercise.steps.drain(..2);
-    let grading = graded(&exercise, &BROADCASTS[2].replace("wake(80)", "wake(900)"));
+    let grading = grade_fully(&exercise, &BROADCASTS[2].replace("wake(80)", "wake(900)"));
     let (item, fault) = grading.first_fault().expect("it is late");
     let (cost, run) = item.cost.zip(fault.run.as_ref()).expect("a cost and a run");
     assert!(
@@ -307,7 +328,7 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
 
 #[test]
 fn lines_about_questions_are_refused_where_they_have_no_effect() {
-    for (question, line, why) in [
+    for (question, line, expected) in [
         (
             "",
             "room deadline: 2 s",
@@ -343,7 +364,7 @@ fn lines_about_questions_are_refused_where_they_have_no_effect() {
             "# A\n{question}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n"
         ))
         .expect_err(line);
-        assert!(refusal.contains(why), "{refusal}");
+        assert!(refusal.contains(expected), "{refusal}");
     }
     assert!(
         Exercise::read(

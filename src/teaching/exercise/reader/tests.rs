@@ -24,9 +24,9 @@ new 3
 
 #[test]
 fn a_clear_line_is_read_in_any_spelling() {
-    let plain = Exercise::read(FILE).expect("an exercise");
-    let begin = "fn on_timer() {\n    let told = 0\n}\n";
-    assert_eq!(plain.steps[0].begin, begin);
+    let documented = Exercise::read(FILE).expect("an exercise");
+    let starter_code = "fn on_timer() {\n    let told = 0\n}\n";
+    assert_eq!(documented.steps[0].begin, starter_code);
     for (from, to) in [
         ("#     ", "#    "),
         ("#     ", "#  "),
@@ -61,7 +61,7 @@ fn a_clear_line_is_read_in_any_spelling() {
         let file = FILE.replace(from, to);
         assert_ne!(file, FILE, "{from}");
         assert!(is_exercise(&file), "{to:?}");
-        assert_eq!(Exercise::read(&file).as_ref(), Ok(&plain), "{to:?}");
+        assert_eq!(Exercise::read(&file).as_ref(), Ok(&documented), "{to:?}");
     }
     assert!(!is_exercise("# Story\n# Step 1: kill ada.\nnew 3"));
 }
@@ -87,11 +87,11 @@ fn an_unclear_line_is_named() {
         "room seeds: 2|check helpers:|line 18: the helpers come before the first # step:",
     ];
     for case in cases {
-        let [from, to, says] = case.split('|').collect::<Vec<_>>()[..] else {
+        let [from, to, expected] = case.split('|').collect::<Vec<_>>()[..] else {
             panic!("{case}")
         };
-        let why = Exercise::read(&FILE.replace(from, to)).expect_err(case);
-        assert!(why.starts_with(says), "{case}: {why}");
+        let error = Exercise::read(&FILE.replace(from, to)).expect_err(case);
+        assert!(error.starts_with(expected), "{case}: {error}");
     }
 }
 

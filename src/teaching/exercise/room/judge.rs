@@ -1,4 +1,4 @@
-//! The verdict on a room with a question: right answers, in time, and with few enough messages.
+//! Judges a room with a question: the answers have to be right, in time, and cost few enough messages.
 
 use super::{FailureKind, RoomFailure};
 use crate::base::english::grouped;
@@ -9,11 +9,13 @@ use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 use crate::teaching::exercise::TestRoom;
-use crate::teaching::exercise::answers::{Answers, Delay, cause, in_seconds};
+use crate::teaching::exercise::answer_delays::{
+    AnswerDelay, AnswerWatch, format_seconds, likely_cause,
+};
 use crate::teaching::exercise::traffic::Traffic;
 
-/// The least time between two looks at the answers.
-const LOOK_PERIOD: Span = Span::from_millis(100);
+/// The least time between two polls of the answers.
+const POLL_PERIOD: Span = Span::from_millis(100);
 
 /// What the requests of a room have cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,17 +26,19 @@ pub(crate) struct Cost {
     pub(crate) slowest: Span,
 }
 
+/// Polls the answers of a running room, and holds them to the room's goals.
 #[derive(Debug)]
 pub(super) struct Judge {
     question: Question,
     deadline: Option<Span>,
     messages_per_request: Option<u64>,
-    keeps_living: bool,
-    answers: Answers,
-    next_look: SimTime,
+    forbids_dropping_running_nodes: bool,
+    answers: AnswerWatch,
+    next_poll_at: SimTime,
+    /// The longest time for which an answer was seen to be wrong.
     slowest: Span,
     /// The first missed deadline, in a room that goes on to count its messages.
-    missed: Option<RoomFailure>,
+    missed_deadline: Option<RoomFailure>,
     pub(super) cost: Option<Cost>,
 }
 
@@ -44,33 +48,34 @@ impl Judge {
             question,
             deadline: room.deadline,
             messages_per_request: room.messages_per_request,
-            keeps_living: room.keeps_living,
-            answers: Answers::default(),
-            next_look: SimTime::ZERO + LOOK_PERIOD,
+            forbids_dropping_running_nodes: room.forbids_dropping_running_nodes,
+            answers: AnswerWatch::default(),
+            next_poll_at: SimTime::ZERO + POLL_PERIOD,
             slowest: Span::ZERO,
-            missed: None,
+            missed_deadline: None,
             cost: None,
         }
     }
 
-    /// Looks at the answers if that is due, and always when the time `is_over`. Returns whether the room has passed.
+    /// Polls the answers if that is due, and always when the time `is_over`. Returns whether the room has passed.
     pub(super) fn observe(
         &mut self,
-        room: &ScheduledRun,
+        scenario: &ScheduledRun,
         is_over: bool,
         traffic: Option<&Traffic>,
     ) -> Result<bool, RoomFailure> {
-        let run = &room.simulation;
-        if !is_over && (run.now() < self.next_look || run.is_amid_command()) {
+        let run = &scenario.simulation;
+        if !is_over && (run.now() < self.next_poll_at || run.is_amid_command()) {
             return Ok(false);
         }
-        self.next_look = run.now() + LOOK_PERIOD;
+        self.next_poll_at = run.now() + POLL_PERIOD;
         self.check_rules(run)?;
         let Some(delay) = self.answers.longest_delay(run, self.question) else {
             // Answers have to stay right, but messages are counted only until they are.
-            let is_counted =
-                self.messages_per_request.is_some() && !run.expects_requests() && !room.has_more();
-            return if is_over || is_counted {
+            let is_count_complete = self.messages_per_request.is_some()
+                && !run.expects_requests()
+                && !scenario.has_more();
+            return if is_over || is_count_complete {
                 self.finish(run, traffic).map(|()| true)
             } else {
                 Ok(false)
@@ -80,32 +85,32 @@ impl Judge {
         self.slowest = self.slowest.max(waited);
         if let Some(deadline) = self
             .deadline
-            .filter(|deadline| waited > *deadline && self.missed.is_none())
+            .filter(|deadline| waited > *deadline && self.missed_deadline.is_none())
         {
-            let (at, what) = (tenths(run.now()), describe(run, &delay.wrong));
+            let (at, description) = (tenths(run.now()), describe(run, &delay.wrong));
             let sentence = format!(
-                "at {at}, {what}, and its {} are over",
-                in_seconds(deadline).replace(".0 ", " ")
+                "at {at}, {description}, and its {} are over",
+                format_seconds(deadline).replace(".0 ", " ")
             );
-            self.missed = Some(wrong_answer_failure(run, &delay, sentence));
+            self.missed_deadline = Some(wrong_answer_failure(run, &delay, sentence));
         }
-        if is_over || self.missed.is_some() && self.messages_per_request.is_none() {
-            let at_the_end = || {
+        if is_over || self.missed_deadline.is_some() && self.messages_per_request.is_none() {
+            let final_failure = || {
                 wrong_answer_failure(
                     run,
                     &delay,
                     format!("when the time is over, {}", describe(run, &delay.wrong)),
                 )
             };
-            return Err(self.missed.take().unwrap_or_else(at_the_end));
+            return Err(self.missed_deadline.take().unwrap_or_else(final_failure));
         }
         Ok(false)
     }
 
-    /// Checks what may never happen.
+    /// Fails on what may never happen: a mistake of the script, an impossible answer, or a running node that is dropped.
     fn check_rules(&mut self, run: &Simulation) -> Result<(), RoomFailure> {
         if run.script_question() != Some(self.question) {
-            return Err(RoomFailure::rule(
+            return Err(RoomFailure::broken_rule(
                 format!(
                     "the script needs const QUESTION = \"{}\";",
                     self.question.name()
@@ -113,15 +118,18 @@ impl Judge {
                 None,
             ));
         }
-        if let Some(found) = run.answer_mistake().or(run.broken_invariant()) {
-            return Err(RoomFailure::mistake(
-                found.mistake.clone(),
-                Some(found.node),
+        if let Some(finding) = run.answer_mistake().or(run.broken_invariant()) {
+            return Err(RoomFailure::from_mistake(
+                finding.mistake.clone(),
+                Some(finding.node),
             ));
         }
         match (run.first_bug(), run.judge()) {
-            (_, Some(Judgement::Mistake(found))) => {
-                return Err(RoomFailure::mistake(found.mistake, Some(found.node)));
+            (_, Some(Judgement::Mistake(finding))) => {
+                return Err(RoomFailure::from_mistake(
+                    finding.mistake,
+                    Some(finding.node),
+                ));
             }
             (Some((at, wrong)), _) => return Err(impossible_answer_failure(run, *at, wrong)),
             (None, Some(Judgement::Bug(wrong))) => {
@@ -129,18 +137,22 @@ impl Judge {
             }
             _ => {}
         }
-        let dropped = self
-            .keeps_living
-            .then(|| self.answers.dropped_living(run))
-            .flatten();
-        dropped.map_or(Ok(()), |(entry, other)| {
-            let [name, other] = [entry.node, other].map(|node| run.directory().label(node));
+        self.check_nobody_dropped(run)
+    }
+
+    /// Fails if a node has dropped a running one from its answer, in a room that forbids this.
+    fn check_nobody_dropped(&mut self, run: &Simulation) -> Result<(), RoomFailure> {
+        if !self.forbids_dropping_running_nodes {
+            return Ok(());
+        }
+        self.answers.find_dropped_running_node(run).map_or(Ok(()), |(entry, dropped)| {
+            let [name, dropped] = [entry.node, dropped].map(|node| run.directory().label(node));
             let sentence = format!(
-                "at {}, {name} dropped {other}, who is alive. Does fresh news of every node keep coming, and does \
+                "at {}, {name} dropped {dropped}, who is alive. Does fresh news of every node keep coming, and does \
                  {name} wait long enough for it?",
                 tenths(entry.at)
             );
-            Err(RoomFailure { at: Some(entry.at), ..RoomFailure::rule(sentence, Some(entry.node)) })
+            Err(RoomFailure { at: Some(entry.at), ..RoomFailure::broken_rule(sentence, Some(entry.node)) })
         })
     }
 
@@ -157,18 +169,18 @@ impl Judge {
                 messages,
                 slowest: self.slowest,
             });
-        if let Some(missed) = self.missed.take() {
-            return Err(missed);
+        if let Some(missed_deadline) = self.missed_deadline.take() {
+            return Err(missed_deadline);
         }
         let sentence = match (self.messages_per_request, messages) {
             (Some(goal), Some(messages)) if messages >= goal => {
-                let kinds = traffic
-                    .and_then(Traffic::most_frequent)
-                    .map(|kinds| kinds + " ")
+                let kind_sentence = traffic
+                    .and_then(Traffic::most_frequent_kind_sentence)
+                    .map(|kind_sentence| kind_sentence + " ")
                     .unwrap_or_default();
                 format!(
                     "the room sent {} messages for each request, and has to send fewer than {}. \
-                     {kinds}Could one message cover several requests?",
+                     {kind_sentence}Could one message cover several requests?",
                     grouped(messages),
                     grouped(goal)
                 )
@@ -178,13 +190,14 @@ impl Judge {
             }
             _ => return Ok(()),
         };
-        Err(RoomFailure::rule(sentence, None))
+        Err(RoomFailure::broken_rule(sentence, None))
     }
 }
 
-fn wrong_answer_failure(run: &Simulation, delay: &Delay, sentence: String) -> RoomFailure {
-    let kind = FailureKind::Wrong {
-        cause: cause(run, delay),
+/// Returns the failure of an answer that was not right in time.
+fn wrong_answer_failure(run: &Simulation, delay: &AnswerDelay, sentence: String) -> RoomFailure {
+    let kind = FailureKind::WrongAnswer {
+        cause: likely_cause(run, delay),
     };
     RoomFailure {
         sentence,
@@ -203,6 +216,6 @@ fn impossible_answer_failure(run: &Simulation, at: SimTime, wrong: &WrongAnswer)
     let sentence = format!("at {}, {}. {question}", tenths(at), describe(run, wrong));
     RoomFailure {
         at: Some(at),
-        ..RoomFailure::rule(sentence, Some(wrong.node))
+        ..RoomFailure::broken_rule(sentence, Some(wrong.node))
     }
 }

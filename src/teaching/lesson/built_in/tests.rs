@@ -1,3 +1,5 @@
+//! Tests that the built-in lessons are consistent, and that each real failure has the cause that its story gives.
+
 use super::*;
 use crate::base::names::PEOPLE;
 use crate::base::rng::Seed;
@@ -10,9 +12,9 @@ use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
 const ISLAND: &str = "island-of-three";
 
 /// Returns the file of a failure after replacements in its scenario.
-fn changed(slug: &str, changes: &[(&str, &str)]) -> String {
-    let (series, at) = named(slug).expect(slug);
-    let mut text = series[at].text.to_owned();
+fn changed_failure(slug: &str, changes: &[(&str, &str)]) -> String {
+    let (series, index) = named(slug).expect(slug);
+    let mut text = series[index].text.to_owned();
     for (from, to) in changes {
         assert!(text.contains(from), "{slug} does not say {from}");
         text = text.replace(from, to);
@@ -20,9 +22,9 @@ fn changed(slug: &str, changes: &[(&str, &str)]) -> String {
     text
 }
 
-/// Returns the number of a failure after replacements in its scenario.
-fn count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
-    let text = changed(slug, changes);
+/// Runs a failure after replacements in its scenario, and returns the number that it counts.
+fn final_count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
+    let text = changed_failure(slug, changes);
     let lesson = Lesson::read(&text, 0).expect(slug);
     let mut run = script(&text).begin(seed.map(Seed), &[]).expect(&text);
     run.finish().expect(&text);
@@ -31,7 +33,7 @@ fn count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
 }
 
 /// Returns the people whom a text names, in lower case.
-fn people(text: &str) -> impl Iterator<Item = String> {
+fn people_named_in(text: &str) -> impl Iterator<Item = String> {
     let words = text.split(|c: char| !c.is_alphabetic());
     let words = words.filter(|word| word.starts_with(char::is_uppercase));
     let words = words.map(str::to_lowercase);
@@ -43,18 +45,26 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
     for BuiltIn { slug, text } in LESSONS.iter().chain(FAILURES) {
         let lesson = Lesson::read(text, 0).expect(slug);
         let run = finished(text);
-        let mut named = vec![lesson.question.clone(), lesson.answer.clone()];
-        named.extend(lesson.steps.iter().map(|step| step.text.clone()));
-        named.extend(lesson.tries.iter().map(|tried| tried.order.label.clone()));
-        let named: Vec<String> = named.iter().flat_map(|text| people(text)).collect();
-        for name in &named {
+        let mut texts = vec![lesson.question.clone(), lesson.answer.clone()];
+        texts.extend(lesson.steps.iter().map(|step| step.text.clone()));
+        texts.extend(
+            lesson
+                .tries
+                .iter()
+                .map(|experiment| experiment.order.label.clone()),
+        );
+        let mentioned: Vec<String> = texts
+            .iter()
+            .flat_map(|text| people_named_in(text))
+            .collect();
+        for name in &mentioned {
             assert!(run.directory().named(name).is_some(), "{slug}: {name}");
         }
         if let Some(about) = node(&run, lesson.about.as_deref()) {
             let about = run.directory().label(about).to_string();
             assert!(
-                named.is_empty() || named.contains(&about),
-                "{slug} is about {about}, but names {named:?}"
+                mentioned.is_empty() || mentioned.contains(&about),
+                "{slug} is about {about}, but names {mentioned:?}"
             );
         }
     }
@@ -67,14 +77,14 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
         assert!(
             lesson
                 .account
-                .is_some_and(|account| !account.sources.is_empty()),
+                .is_some_and(|report| !report.sources.is_empty()),
             "{slug}"
         );
         // The fix is given before time passes.
-        let begins = text.find("\nat ").into_iter().chain(text.find("\nrun "));
-        let (before, after) = text.split_at(begins.min().expect("time passes") + 1);
+        let time_offsets = text.find("\nat ").into_iter().chain(text.find("\nrun "));
+        let (before, after) = text.split_at(time_offsets.min().expect("time passes") + 1);
         let fixed = format!("{before}{}\n{after}", lesson.tries[0].order.commands);
-        let [wrong, right] = [(*text).to_owned(), fixed].map(|text| {
+        let [harm_without_fix, harm_with_fix] = [(*text).to_owned(), fixed].map(|text| {
             let mut run = script(&text).begin(Some(Seed(100)), &[]).expect(slug);
             run.finish().expect(slug);
             let count = lesson.count.expect("a failure counts something");
@@ -85,7 +95,10 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
                 _ => number,
             }
         });
-        assert!(right * 2 < wrong, "{slug}: {wrong}, {right}");
+        assert!(
+            harm_with_fix * 2 < harm_without_fix,
+            "{slug}: {harm_without_fix}, {harm_with_fix}"
+        );
     }
 }
 
@@ -93,7 +106,7 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
 fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
     for (forget, messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
         let forget = format!("forget {forget}s");
-        let sent = count(
+        let sent = final_count(
             "the-message-that-never-dies",
             None,
             &[("forget 10s", &forget)],
@@ -106,15 +119,15 @@ fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
 fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
     let mut text =
         "set refute off\nset gossip 1s\nprotocol anti-entropy over everyone\nnew 8\n".to_owned();
-    for nth in 2..=6 {
-        text += &format!("at {nth}s book 8001 \"Volume {nth}\"\n");
+    for number in 2..=6 {
+        text += &format!("at {number}s book 8001 \"Volume {number}\"\n");
     }
     text += "at 15s kill 8001\nat 16s restart 8001 amnesia\n";
-    for nth in 2..=9 {
-        text += &format!("at {}s book 8001 \"Book {nth}\"\n", nth * 10);
+    for number in 2..=9 {
+        text += &format!("at {}s book 8001 \"Book {number}\"\n", number * 10);
     }
     let mut run = begin(&text);
-    let heard: Vec<bool> = (1..=9)
+    let is_heard_by_all: Vec<bool> = (1..=9)
         .map(|version| {
             pass(&mut run, ms(version * 10_000 + 9_000));
             run.simulation.coverage().holders(NodeId(8001)) == 8
@@ -122,39 +135,42 @@ fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
         .collect();
     // It had reached version 6: versions 1 to 6 count as old, and the seventh is news.
     assert_eq!(
-        heard,
+        is_heard_by_all,
         [false, false, false, false, false, false, true, true, true]
     );
 }
 
 #[test]
 fn islands_need_few_places_and_simultaneous_joins() {
-    let islands = |changes: &[(&str, &str)]| {
-        let runs = (0..15).map(|seed| count(ISLAND, Some(seed), changes));
+    let runs_with_islands = |changes: &[(&str, &str)]| {
+        let runs = (0..15).map(|seed| final_count(ISLAND, Some(seed), changes));
         runs.filter(|cut_off| *cut_off > 0).count()
     };
     let one_by_one: String = (1..9)
         .map(|second| format!("at {second}s new 1 join 8001\n"))
         .collect();
-    let found = [
-        islands(&[]),
-        islands(&[("new 8 join 8001\n", &one_by_one)]),
-        islands(&[("active 2", "active 5")]),
+    let island_counts = [
+        runs_with_islands(&[]),
+        runs_with_islands(&[("new 8 join 8001\n", &one_by_one)]),
+        runs_with_islands(&[("active 2", "active 5")]),
     ];
-    assert!(found[0] >= 3 && found[1..] == [0, 0], "{found:?}");
+    assert!(
+        island_counts[0] >= 3 && island_counts[1..] == [0, 0],
+        "{island_counts:?}"
+    );
 }
 
 #[test]
 fn asking_back_never_settles_with_more_nodes_than_places() {
     let slug = "the-repair-that-prevents-repair";
-    let lost = |others: &str, end: &str| {
+    let lost_links = |others: &str, end: &str| {
         let others = format!("new {others} join");
-        count(slug, None, &[("new 11 join", &others), ("run 1m", end)])
+        final_count(slug, None, &[("new 11 join", &others), ("run 1m", end)])
     };
     // The first node has room for five peers.
-    assert_eq!(lost("5", "run 1m"), 0);
+    assert_eq!(lost_links("5", "run 1m"), 0);
     for others in ["6", "11"] {
-        let (half, whole) = (lost(others, "run 30s"), lost(others, "run 1m"));
+        let (half, whole) = (lost_links(others, "run 30s"), lost_links(others, "run 1m"));
         assert!(
             half > 300 && whole > half + half / 2,
             "{others}: {half}, {whole}"
@@ -162,18 +178,18 @@ fn asking_back_never_settles_with_more_nodes_than_places() {
     }
     // The benefit of asking back: the halves of a split room reconnect.
     let split = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
-    let apart = |rejoin: &str| {
-        let text = changed(slug, &[("always", rejoin), ("run 1m", split)]);
+    let nodes_cut_off = |rejoin: &str| {
+        let text = changed_failure(slug, &[("always", rejoin), ("run 1m", split)]);
         Count::Alone.number(&finished(&text), None)
     };
-    assert_eq!(["never", "broken"].map(apart), [6, 0]);
+    assert_eq!(["never", "broken"].map(nodes_cut_off), [6, 0]);
 }
 
 #[test]
 fn only_news_before_the_first_heartbeat_is_lost() {
     let heard = ["100ms", "900ms", "1s", "1500ms"].map(|at| {
         let at = format!("at {at}");
-        count("published-into-a-void", None, &[("at 500ms", &at)])
+        final_count("published-into-a-void", None, &[("at 500ms", &at)])
     });
     assert_eq!(heard, [1, 1, 6, 6]);
 }
@@ -184,7 +200,7 @@ fn a_restart_is_believed_for_exactly_a_year() {
     let missing = 65 * 24 * 3_600 - 12;
     let heard = [missing, missing + 1].map(|seconds| {
         let last = format!("at 8s clock all {seconds}s");
-        count(
+        final_count(
             "the-year-old-cluster",
             None,
             &[("at 8s clock all 2400h", &last)],
@@ -211,11 +227,14 @@ fn a_link_to_a_failure_opens_with_its_story() {
 
 #[test]
 fn a_suspicion_is_not_counted_as_a_death() {
-    let after = |time| {
+    let accusations_and_deaths = |time| {
         let room = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 2";
         let run = finished(&format!("{room}\nrun 5s\nkill 8002\nrun {time}"));
-        let accusations = run.members().values().map(|member| member.accused.0);
+        let accusations = run.members().values().map(|member| {
+            let (rightly, _) = member.accused;
+            rightly
+        });
         (accusations.sum::<u32>(), Count::Deaths.number(&run, None))
     };
-    assert_eq!(["3s", "2m"].map(after), [(1, 0), (2, 1)]);
+    assert_eq!(["3s", "2m"].map(accusations_and_deaths), [(1, 0), (2, 1)]);
 }

@@ -1,10 +1,12 @@
+//! Tests that links to lessons of every version open whole, and that damaged ones are refused.
+
 use super::*;
 use crate::scenario::loader::LoadedRun;
 
 /// Links to a lesson and to an exercise, as commit c190ec9 reads them. Never change these files: people have such links.
-const FIRST: &str = include_str!("../../../../tests/links/lesson1.txt");
+const VERSION_1_LINKS: &str = include_str!("../../../../tests/links/lesson1.txt");
 /// The same with a checksum.
-const SECOND: &str = include_str!("../../../../tests/links/lesson2.txt");
+const VERSION_2_LINKS: &str = include_str!("../../../../tests/links/lesson2.txt");
 
 /// Opens a whole link as the page does.
 fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
@@ -16,14 +18,17 @@ fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
 
 #[test]
 fn links_of_every_version_open_whole() {
-    for links in [FIRST, SECOND] {
+    for links in [VERSION_1_LINKS, VERSION_2_LINKS] {
         let files: Vec<_> = links.lines().map(|link| open(link).expect(link)).collect();
         let [(lesson, None), (exercise, None)] = &files[..] else {
             panic!("{files:?}");
         };
         let lesson = &Lesson::read_all(lesson).expect("a lesson")[0];
-        let why = "News needs somebody to tell: “Gödel, Escher, Bach” ☕???";
-        assert_eq!([&lesson.title, &lesson.why], ["Two people", why]);
+        let first_paragraph = "News needs somebody to tell: “Gödel, Escher, Bach” ☕???";
+        assert_eq!(
+            [&lesson.title, &lesson.why],
+            ["Two people", first_paragraph]
+        );
         assert_eq!(lesson.tries[0].order.commands, "loss 50%");
         assert_eq!(lesson.next, "What if a link breaks?");
         let exercise = Exercise::read(exercise).expect("an exercise");
@@ -34,21 +39,21 @@ fn links_of_every_version_open_whole() {
 
 #[test]
 fn links_are_written_with_a_version_and_a_checksum() {
-    for (first, second) in FIRST.lines().zip(SECOND.lines()) {
-        let (text, _) = open(first).expect(first);
-        assert_eq!(format!("{LINK}{}", link_of_text(&text)), second);
+    for (old_link, new_link) in VERSION_1_LINKS.lines().zip(VERSION_2_LINKS.lines()) {
+        let (text, _) = open(old_link).expect(old_link);
+        assert_eq!(format!("{LINK}{}", link_of_text(&text)), new_link);
     }
 }
 
 #[test]
 fn a_link_that_is_cut_or_changed_anywhere_is_refused() {
-    for link in SECOND.lines() {
-        for at in 1..link.len() {
-            let (before, after) = link.split_at(at);
-            let why = open(before).expect_err(before);
-            assert!(at < LINK.len() || why.contains("cut off"), "{why}");
-            let other = if after.starts_with('A') { 'B' } else { 'A' };
-            let changed = format!("{before}{other}{}", &after[1..]);
+    for link in VERSION_2_LINKS.lines() {
+        for offset in 1..link.len() {
+            let (before, after) = link.split_at(offset);
+            let error = open(before).expect_err(before);
+            assert!(offset < LINK.len() || error.contains("cut off"), "{error}");
+            let replacement = if after.starts_with('A') { 'B' } else { 'A' };
+            let changed = format!("{before}{replacement}{}", &after[1..]);
             assert!(open(&changed).is_err(), "{changed}");
         }
     }
@@ -56,10 +61,10 @@ fn a_link_that_is_cut_or_changed_anywhere_is_refused() {
 
 #[test]
 fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
-    for link in FIRST.lines() {
-        for at in LINK.len()..link.len() {
-            match open(&link[..at]) {
-                Err(why) => assert!(why.contains("cut off"), "{why}"),
+    for link in VERSION_1_LINKS.lines() {
+        for length in LINK.len()..link.len() {
+            match open(&link[..length]) {
+                Err(error) => assert!(error.contains("cut off"), "{error}"),
                 Ok((text, None)) => assert!(text.ends_with('\n'), "{text}"),
                 Ok((text, Some(_))) => assert!(!text.ends_with('\n'), "{text}"),
             }
@@ -67,17 +72,17 @@ fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
         let (text, _) = open(link).expect(link);
         let unfinished = text.trim_end().to_owned();
         let opened = file_of_link(&BASE64.encode(&unfinished));
-        assert_eq!(opened, Ok((unfinished, Some(MAY_BE_CUT))));
+        assert_eq!(opened, Ok((unfinished, Some(MAY_BE_CUT_WARNING))));
     }
 }
 
 #[test]
 fn other_links_are_refused_with_their_reason() {
-    let refused = |link: &str| file_of_link(link).expect_err(link);
-    assert!(refused("3.abc.12345678").contains("has version 3"));
-    assert_eq!(refused("%%"), DAMAGED);
+    let error_of = |link: &str| file_of_link(link).expect_err(link);
+    assert!(error_of("3.abc.12345678").contains("has version 3"));
+    assert_eq!(error_of("%%"), DAMAGED_ERROR);
     assert_eq!(
-        refused(&link_of_text("new 5\n")),
+        error_of(&link_of_text("new 5\n")),
         "the link to this lesson cannot be opened: it contains neither a lesson nor an exercise"
     );
 }

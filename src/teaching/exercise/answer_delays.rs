@@ -1,4 +1,4 @@
-//! The answers in a room with a question: for how long nodes are wrong, and why.
+//! Watches the answers in a room with a question: for how long nodes are wrong, and the likely cause.
 
 use std::collections::BTreeMap;
 
@@ -16,56 +16,62 @@ const SILENT_ROUNDS: u64 = 3;
 
 /// A wrong answer, and the time since which the node could have known better.
 #[derive(Clone, Debug)]
-pub(super) struct Delay {
+pub(super) struct AnswerDelay {
     pub(super) wrong: WrongAnswer,
     pub(super) since: SimTime,
-    /// The latest time that the node's answer has become smaller.
-    fall: Option<Fall>,
+    /// The latest decrease of the node's answer.
+    decrease: Option<Decrease>,
 }
 
-/// A sum, or the size of a set, that has become smaller.
+/// A decrease of a sum, or of the size of a set.
 #[derive(Clone, Copy, Debug)]
-struct Fall {
+struct Decrease {
     at: SimTime,
     from: i64,
     to: i64,
 }
 
-/// What the polls of a room have shown.
+/// What the polls of a room have shown so far.
 #[derive(Debug, Default)]
-pub(super) struct Answers {
-    /// The time since which a node has been wrong about whether another runs.
+pub(super) struct AnswerWatch {
+    /// For each pair of a node and a member, the time since which the node has been wrong about whether the member runs.
     wrong_since: BTreeMap<(NodeId, NodeId), SimTime>,
-    /// Each node's latest sum, or size of its set, and its latest fall.
+    /// Each node's latest sum, or size of its set.
     amounts: BTreeMap<NodeId, i64>,
-    falls: BTreeMap<NodeId, Fall>,
-    /// The number of log entries that it has looked at.
-    entries: u64,
+    /// Each node's latest decrease.
+    decreases: BTreeMap<NodeId, Decrease>,
+    /// The number of log entries that have been examined.
+    examined_entries: u64,
 }
 
-impl Answers {
-    /// Asks the nodes. Returns the answer that has been wrong for the longest time, with only the oldest of its errors.
-    pub(super) fn longest_delay(&mut self, run: &Simulation, question: Question) -> Option<Delay> {
+impl AnswerWatch {
+    /// Polls the nodes. Returns the answer that has been wrong for the longest time, with only the oldest of its errors.
+    pub(super) fn longest_delay(
+        &mut self,
+        run: &Simulation,
+        question: Question,
+    ) -> Option<AnswerDelay> {
         let poll = run.poll(question);
-        self.note_falls(&poll, run.now());
-        let wrong: Vec<WrongAnswer> = poll
+        self.note_decreases(&poll, run.now());
+        let wrong_answers: Vec<WrongAnswer> = poll
             .replies
             .iter()
             .filter_map(|reply| run.wrong_answer(&poll, reply))
             .collect();
         // A dead node that comes back into an answer has not been noticed yet.
-        self.wrong_since.retain(|(node, other), _| {
-            let lacks = |wrong: &WrongAnswer| matches!(&wrong.flaw, Flaw::Members { missing, .. } if missing.contains(other));
-            !is_up(run, *other) || wrong.iter().any(|wrong| wrong.node == *node && lacks(wrong))
+        self.wrong_since.retain(|(node, member), _| {
+            let lacks_member = |wrong: &WrongAnswer| matches!(&wrong.flaw, Flaw::Members { missing, .. } if missing.contains(member));
+            !is_up(run, *member) || wrong_answers.iter().any(|wrong| wrong.node == *node && lacks_member(wrong))
         });
-        let delays: Vec<Delay> = wrong
+        let delays: Vec<AnswerDelay> = wrong_answers
             .into_iter()
-            .map(|wrong| self.delay(run, wrong))
+            .map(|wrong| self.measure_delay(run, wrong))
             .collect();
         delays.into_iter().min_by_key(|delay| delay.since)
     }
 
-    fn note_falls(&mut self, poll: &Poll, at: SimTime) {
+    /// Notes each answer that is smaller than in the previous poll.
+    fn note_decreases(&mut self, poll: &Poll, at: SimTime) {
         for reply in &poll.replies {
             let to = match &reply.answer {
                 Some(Answer::Sum(sum)) => *sum,
@@ -77,25 +83,26 @@ impl Answers {
                 .insert(reply.node, to)
                 .filter(|from| *from > to)
             {
-                self.falls.insert(reply.node, Fall { at, from, to });
+                self.decreases.insert(reply.node, Decrease { at, from, to });
             }
         }
     }
 
-    fn delay(&mut self, run: &Simulation, mut wrong: WrongAnswer) -> Delay {
+    /// Finds the time since which an answer has been wrong, and drops all but its oldest errors.
+    fn measure_delay(&mut self, run: &Simulation, mut wrong: WrongAnswer) -> AnswerDelay {
         let (now, requests) = (run.now(), run.requests().taken());
         let since = match (&mut wrong.flaw, &wrong.answer) {
             (Flaw::Members { missing, extra }, _) => {
-                let mut since =
-                    |other: &NodeId| *self.wrong_since.entry((wrong.node, *other)).or_insert(now);
+                let mut wrong_since =
+                    |member: &NodeId| *self.wrong_since.entry((wrong.node, *member)).or_insert(now);
                 let oldest = missing
                     .iter()
                     .chain(&*extra)
-                    .map(&mut since)
+                    .map(&mut wrong_since)
                     .min()
                     .unwrap_or(now);
-                missing.retain(|other| since(other) == oldest);
-                extra.retain(|other| since(other) == oldest);
+                missing.retain(|member| wrong_since(member) == oldest);
+                extra.retain(|member| wrong_since(member) == oldest);
                 Some(oldest)
             }
             (Flaw::Missing(values), _) => {
@@ -107,29 +114,29 @@ impl Answers {
             }
             (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => {
                 let mut sum = 0;
-                let mut owed = requests.iter().filter(|request| !request.is_orphan);
-                let first_beyond = owed.find(|request| {
+                let mut required = requests.iter().filter(|request| !request.is_orphan);
+                let first_uncounted = required.find(|request| {
                     sum += i64::from(request.value);
                     sum > *answer
                 });
-                first_beyond.map(|request| request.at)
+                first_uncounted.map(|request| request.at)
             }
             _ => requests.last().map(|request| request.at),
         };
-        Delay {
-            fall: self.falls.get(&wrong.node).copied(),
+        AnswerDelay {
+            decrease: self.decreases.get(&wrong.node).copied(),
             wrong,
             since: since.unwrap_or(now),
         }
     }
 
-    /// Returns a new entry of the log in which a node drops a running one from its answer, and that one.
-    pub(super) fn dropped_living<'a>(
+    /// Looks through the new log entries for a node that drops a running one from its answer. Returns the entry and the dropped node.
+    pub(super) fn find_dropped_running_node<'a>(
         &mut self,
         run: &'a Simulation,
     ) -> Option<(&'a Entry, NodeId)> {
         let length = run.journal().length();
-        let mut entries = (std::mem::replace(&mut self.entries, length)..length)
+        let mut entries = (std::mem::replace(&mut self.examined_entries, length)..length)
             .filter_map(|number| run.journal().get(number));
         entries.find_map(|entry| match entry.what {
             EventKind::Believes {
@@ -148,79 +155,79 @@ fn is_up(run: &Simulation, node: NodeId) -> bool {
         .is_some_and(|member| member.status == Status::Up)
 }
 
-/// Writes a span as people say it.
-pub(super) fn in_seconds(span: Span) -> String {
+/// Formats a span in seconds with one decimal.
+pub(super) fn format_seconds(span: Span) -> String {
     tenths(SimTime::ZERO + span)
 }
 
-/// Returns what the run shows about a wrong answer, in whole sentences.
-pub(super) fn cause(run: &Simulation, delay: &Delay) -> Option<String> {
+/// Returns the likely cause of a wrong answer, in whole sentences, if the run shows one.
+pub(super) fn likely_cause(run: &Simulation, delay: &AnswerDelay) -> Option<String> {
     let is_silent = run.network().tally().sent == 0;
-    let silence =
+    let silence_hint =
         || is_silent.then(|| "Nobody sent any message. Does a line with send ever run?".to_owned());
     delay
-        .fall
-        .map(|fall| fall_sentence(fall, &delay.wrong))
-        .or_else(|| forgotten_requests(run, &delay.wrong))
-        .or_else(silence)
+        .decrease
+        .map(|decrease| decrease_hint(decrease, &delay.wrong))
+        .or_else(|| forgotten_requests_hint(run, &delay.wrong))
+        .or_else(silence_hint)
         .or_else(|| match &delay.wrong.flaw {
             Flaw::Members { extra, .. } if !extra.is_empty() => {
-                returned_member(run, delay, extra[0])
+                returned_member_hint(run, delay, extra[0])
             }
-            Flaw::Members { missing, .. } => {
-                unlisted_sender(run, delay, missing).or_else(|| missing_messages(run, delay))
-            }
-            _ => missing_messages(run, delay),
+            Flaw::Members { missing, .. } => unlisted_sender_hint(run, delay, missing)
+                .or_else(|| missing_messages_hint(run, delay)),
+            _ => missing_messages_hint(run, delay),
         })
 }
 
 /// Returns the entries of the wrong node's log since it could have known better, the latest first.
-fn recent_log<'a>(run: &'a Simulation, delay: &'a Delay) -> impl Iterator<Item = &'a Entry> {
+fn recent_log<'a>(run: &'a Simulation, delay: &'a AnswerDelay) -> impl Iterator<Item = &'a Entry> {
     let log = run.journal().of_node(run.last_entry(delay.wrong.node));
     log.map(|(_, entry)| entry)
         .take_while(|entry| entry.at >= delay.since)
 }
 
-fn fall_sentence(Fall { at, from, to }: Fall, wrong: &WrongAnswer) -> String {
-    let what = match wrong.answer {
+/// Returns the hint for an answer that has decreased.
+fn decrease_hint(Decrease { at, from, to }: Decrease, wrong: &WrongAnswer) -> String {
+    let subject = match wrong.answer {
         Some(Answer::Values(_)) => "the number of its values",
         _ => "its answer",
     };
     format!(
-        "At {} {what} fell from {from} to {to}. Can an old message overwrite something newer?",
+        "At {} {subject} fell from {from} to {to}. Can an old message overwrite something newer?",
         tenths(at)
     )
 }
 
-/// Tells of requests that a node's answer lacks although the node took them.
-fn forgotten_requests(run: &Simulation, wrong: &WrongAnswer) -> Option<String> {
-    let taken_here = |request: &&Request| request.node == wrong.node && !request.is_orphan;
-    let mut taken = run
+/// Returns a hint if a node's answer lacks requests that the node took itself.
+fn forgotten_requests_hint(run: &Simulation, wrong: &WrongAnswer) -> Option<String> {
+    let is_taken_here = |request: &&Request| request.node == wrong.node && !request.is_orphan;
+    let mut taken_values = run
         .requests()
         .taken()
         .iter()
-        .filter(taken_here)
+        .filter(is_taken_here)
         .map(|request| i64::from(request.value));
-    let what = match (&wrong.flaw, &wrong.answer) {
+    let forgotten = match (&wrong.flaw, &wrong.answer) {
         (Flaw::Missing(values), _) => format!(
             "the request {}",
-            taken.find(|value| values.contains(value))?
+            taken_values.find(|value| values.contains(value))?
         ),
         (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => {
             format!(
                 "requests for {}",
-                Some(taken.sum::<i64>()).filter(|sum| sum > answer)?
+                Some(taken_values.sum::<i64>()).filter(|sum| sum > answer)?
             )
         }
         _ => return None,
     };
     Some(format!(
-        "It took {what} itself. Does on_request keep request.value where answer() finds it, and does it stay?"
+        "It took {forgotten} itself. Does on_request keep request.value where answer() finds it, and does it stay?"
     ))
 }
 
-/// Tells that a node has dropped a dead one, and lists it again.
-fn returned_member(run: &Simulation, delay: &Delay, dead: NodeId) -> Option<String> {
+/// Returns a hint if a node has dropped a dead one, and lists it again.
+fn returned_member_hint(run: &Simulation, delay: &AnswerDelay, dead: NodeId) -> Option<String> {
     let is_drop = |entry: &&Entry| matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == dead);
     Some(format!(
         "It had dropped {} at {}, and then took it back. Can an old message about a dead node count as news?",
@@ -229,9 +236,13 @@ fn returned_member(run: &Simulation, delay: &Delay, dead: NodeId) -> Option<Stri
     ))
 }
 
-/// Tells that a node does not list another from which it has had a message.
-fn unlisted_sender(run: &Simulation, delay: &Delay, missing: &[NodeId]) -> Option<String> {
-    let from_missing = |entry: &Entry| {
+/// Returns a hint if a node does not list another from which it has had a message.
+fn unlisted_sender_hint(
+    run: &Simulation,
+    delay: &AnswerDelay,
+    missing: &[NodeId],
+) -> Option<String> {
+    let arrival_from_missing = |entry: &Entry| {
         Some((
             entry
                 .what
@@ -241,7 +252,7 @@ fn unlisted_sender(run: &Simulation, delay: &Delay, missing: &[NodeId]) -> Optio
             entry.at,
         ))
     };
-    let (sender, at) = recent_log(run, delay).find_map(from_missing)?;
+    let (sender, at) = recent_log(run, delay).find_map(arrival_from_missing)?;
     Some(format!(
         "It got a message from {} at {}. Does on_message note the sender, and does answer() keep it for some rounds? \
         now() counts milliseconds.",
@@ -250,8 +261,8 @@ fn unlisted_sender(run: &Simulation, delay: &Delay, missing: &[NodeId]) -> Optio
     ))
 }
 
-/// Tells that no more messages come to a node, and how many were lost.
-fn missing_messages(run: &Simulation, delay: &Delay) -> Option<String> {
+/// Returns a hint if no more messages come to a node, with the number of lost ones.
+fn missing_messages_hint(run: &Simulation, delay: &AnswerDelay) -> Option<String> {
     let arrivals = || recent_log(run, delay).filter(|entry| entry.what.arrival().is_some());
     let is_fresh = |entry: &Entry| {
         run.now().since(entry.at).as_micros() < SILENT_ROUNDS * run.round().as_micros()
