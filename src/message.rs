@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::base::heap::RC_OVERHEAD;
 
-pub(crate) use parse::{extent, quoted_text};
+pub(crate) use parse::{SyntaxError, extent, quoted_text, read_message};
 
 mod parse;
 
@@ -442,7 +442,7 @@ impl WireMessage {
     /// # Errors
     /// Returns the problem, its position and its solution.
     pub fn read_in(text: &str, is_exact: bool) -> Result<ReadMessage, MessageError> {
-        parse::read(text, is_exact)
+        Ok(read_message(text, is_exact)?)
     }
 
     /// Returns the message as JSON with one field per line.

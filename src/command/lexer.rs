@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::base::text::{is_blank, is_invisible, strip_invisible};
-use crate::message::{extent, quoted_text};
+use crate::message::{SyntaxError, extent, quoted_text};
 
 /// A token of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,13 +51,10 @@ impl Placed {
     }
 
     /// Returns an error about it.
-    pub(super) fn wrong<T>(&self, sentence: impl Into<String>) -> Result<T, LexError> {
-        Err((self.start, self.end, sentence.into()))
+    pub(super) fn wrong<T>(&self, sentence: impl Into<String>) -> Result<T, SyntaxError> {
+        Err(SyntaxError::new(self.start, self.end, sentence))
     }
 }
-
-/// The first byte of an error, the byte after it, and the sentence.
-pub(super) type LexError = (usize, usize, String);
 
 /// The tokens of a line, and notes about corrections, one sentence each.
 type Cut = (Vec<Placed>, Vec<String>);
@@ -92,7 +89,11 @@ fn opens(c: char, is_exact: bool) -> bool {
 
 /// Splits a statement into tokens. If `is_exact`, the line was written by Watercooler itself, and no other spellings are accepted.
 /// `is_own` recognises the words of the language, which may stand before `=`.
-pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Result<Cut, LexError> {
+pub(super) fn lex(
+    line: &str,
+    is_exact: bool,
+    is_own: fn(&str) -> bool,
+) -> Result<Cut, SyntaxError> {
     let mut tokens: Vec<Placed> = Vec::new();
     let mut notes = Vec::new();
     let mut note = |sentence: String| {
@@ -146,14 +147,14 @@ pub(super) fn lex(line: &str, is_exact: bool, is_own: fn(&str) -> bool) -> Resul
                 (Token::Mark(mark), sign.len())
             }
             _ if opens(c, is_exact) && !(c == '`' && rest.starts_with("```")) => {
-                let (text, length) = quoted_text(rest).map_err(|(start, end, why)| {
-                    let hint = match c {
+                let (text, length) = quoted_text(rest).map_err(|mut error| {
+                    error.sentence += match c {
                         '\'' | '‘' | '‚' => {
                             "; if it belongs to the title, put all of it in double quotes"
                         }
                         _ => "",
                     };
-                    (at + start, at + end, format!("{why}{hint}"))
+                    error.shifted(at)
                 })?;
                 let written = &rest[..length];
                 match c {
@@ -456,7 +457,7 @@ mod tests {
     fn unfinished_and_misspelt_texts_are_refused() {
         assert_eq!(
             lex("book a \"x", false, crate::command::parse::is_own).map(|_| ()),
-            Err((7, 9, "a closing quote is missing".to_owned()))
+            Err(SyntaxError::unclosed(7, 9, "a closing quote is missing"))
         );
         assert!(
             lex(r#"book a "\q""#, false, crate::command::parse::is_own).is_err(),

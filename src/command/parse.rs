@@ -5,9 +5,9 @@ use std::fmt;
 use super::lexer::{Placed, Token, lex, statement};
 use super::{CommandLine, GRAMMAR};
 use crate::base::text::{nearest, printable};
-use crate::message::Place;
+use crate::message::{Place, SyntaxError};
 use grammar::ELSEWHERE;
-use reader::{Reader, SyntaxError};
+use reader::Reader;
 
 pub(super) mod grammar;
 mod links;
@@ -74,22 +74,14 @@ pub fn parse_recorded(line: &str) -> Result<Option<Parsed>, ParseError> {
     read(line, true)
 }
 
-/// The beginnings of errors about a missing end. Such a line is incomplete, not wrong.
-const UNCLOSED: [&str; 3] = [
-    "a closing quote is missing",
-    "the message begins here",
-    "its closing ]",
-];
-
 fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
     let end = line.trim_end().len();
-    let located = |(start, stop, sentence): SyntaxError| ParseError {
-        start,
-        end: stop,
-        place: Place::of(line, start),
-        is_unfinished: start >= end
-            || stop >= end && UNCLOSED.iter().any(|why| sentence.starts_with(why)),
-        sentence: printable(&sentence).into_owned(),
+    let to_parse_error = |error: SyntaxError| ParseError {
+        start: error.start,
+        end: error.end,
+        place: Place::of(line, error.start),
+        is_unfinished: error.start >= end || error.end >= end && error.is_unclosed,
+        sentence: printable(&error.sentence).into_owned(),
     };
     let has_script = || line.split_whitespace().take(4).any(|word| word == "script");
     let bytes_max = if line.len() > LINE_BYTES_MAX && has_script() {
@@ -100,14 +92,14 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
     if line.len() > bytes_max {
         let limit = bytes_max / 1_000;
         let why = format!("the line is longer than {limit} kB, the limit");
-        return Err(located((0, line.len(), why)));
+        return Err(to_parse_error(SyntaxError::new(0, line.len(), why)));
     }
-    let (tokens, notes) = lex(line, is_exact, is_own).map_err(|trouble| {
+    let (tokens, notes) = lex(line, is_exact, is_own).map_err(|error| {
         // After a command of another tool, errors in the rest of the line do not matter.
         let word = line.split_whitespace().next().unwrap_or_default();
         match elsewhere(word).filter(|_| !is_exact) {
-            Some(_) => located((0, word.len(), no_command(word))),
-            None => located(trouble),
+            Some(_) => to_parse_error(SyntaxError::new(0, word.len(), no_command(word))),
+            None => to_parse_error(error),
         }
     })?;
     if !is_exact {
@@ -115,7 +107,7 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
         let more = line[next..].trim_start();
         if !more.is_empty() && !more.starts_with('#') {
             let why = "enter one command at a time; the next one needs its own line";
-            return Err(located((length, end, why.to_owned())));
+            return Err(to_parse_error(SyntaxError::new(length, end, why)));
         }
     }
     // Documentation may show the whole command in quotes.
@@ -140,7 +132,7 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
         is_exact,
         depth: 0,
     };
-    let line = reader.line().map_err(located)?;
+    let line = reader.line().map_err(to_parse_error)?;
     Ok(line.map(|line| Parsed {
         line,
         notes: reader.notes,

@@ -16,15 +16,67 @@ mod cursor;
 mod fields;
 mod roles;
 
-type Read<T> = Result<T, MessageError>;
+/// An error in the text of a message or a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SyntaxError {
+    /// The offset of the first wrong byte.
+    pub(crate) start: usize,
+    /// The offset after the last wrong byte.
+    pub(crate) end: usize,
+    pub(crate) sentence: String,
+    /// Whether only a closing quote, brace or bracket is missing, so that more text can mend it.
+    pub(crate) is_unclosed: bool,
+}
+
+impl SyntaxError {
+    pub(crate) fn new(start: usize, end: usize, sentence: impl Into<String>) -> Self {
+        Self {
+            start,
+            end,
+            sentence: sentence.into(),
+            is_unclosed: false,
+        }
+    }
+
+    /// Returns the error of a quote, brace or bracket that is still open at the end of the text.
+    pub(crate) fn unclosed(start: usize, end: usize, sentence: &str) -> Self {
+        Self {
+            is_unclosed: true,
+            ..Self::new(start, end, sentence)
+        }
+    }
+
+    /// Returns the same error in a longer text, in which its own text begins at `offset`.
+    pub(crate) fn shifted(self, offset: usize) -> Self {
+        Self {
+            start: offset + self.start,
+            end: offset + self.end,
+            ..self
+        }
+    }
+}
+
+impl From<SyntaxError> for MessageError {
+    fn from(
+        SyntaxError {
+            start,
+            end,
+            sentence,
+            ..
+        }: SyntaxError,
+    ) -> Self {
+        Self {
+            start,
+            end,
+            sentence,
+        }
+    }
+}
+
+type Read<T> = Result<T, SyntaxError>;
 
 fn fail<T>(start: usize, end: usize, sentence: impl Into<String>) -> Read<T> {
-    let sentence = sentence.into();
-    Err(MessageError {
-        start,
-        end,
-        sentence,
-    })
+    Err(SyntaxError::new(start, end, sentence))
 }
 
 /// The number of known fields that identify a message.
@@ -36,7 +88,7 @@ const NO_MESSAGE: &str = "there is no message here; write one like {\"uuid\": \"
     \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
 
 /// Parses a message. With `is_exact` nothing is reinterpreted, as in a recording.
-pub(super) fn read(text: &str, is_exact: bool) -> Read<ReadMessage> {
+pub(crate) fn read_message(text: &str, is_exact: bool) -> Read<ReadMessage> {
     if text.len() > JSON_BYTES_MAX {
         let limit = JSON_BYTES_MAX / 1_024;
         let why = format!("the message is longer than {limit} kB, the limit");
@@ -113,13 +165,17 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> Read<Found> {
     }
     if is_quote(first)
         && first != '`'
-        && let Ok((said, length)) = quoted_text(cursor.rest())
-        && said.trim_start().starts_with('{')
+        && let Ok((content, length)) = quoted_text(cursor.rest())
+        && content.trim_start().starts_with('{')
         && text[begin + length..].trim().is_empty()
     {
         // It is a text that contains JSON, as programs print it. Positions in it do not match the outer text.
         notes.push("the quotes around the whole message were left out".to_owned());
-        return fields(&said, is_exact, notes).or_else(|e| fail(begin, begin + length, e.sentence));
+        return fields(&content, is_exact, notes).map_err(|error| SyntaxError {
+            start: begin,
+            end: begin + length,
+            ..error
+        });
     }
     if let Some(fields) = given_to_a_program(text, begin) {
         cursor.deviation(NO_BRACES);

@@ -5,6 +5,7 @@ use crate::base::text::nearest;
 use crate::base::time::Span;
 use crate::command::lexer::Token;
 use crate::command::{Command, LinkRef, Scope};
+use crate::message::SyntaxError;
 use crate::network::{
     Bandwidth, CITIES, City, LATENCY_MAX, Latency, LinkSetting, Loss, Order, QUEUE_MAX,
     QUEUE_USUAL, Quantiles, Ratio,
@@ -117,7 +118,7 @@ impl Reader<'_> {
             return self.missing("a table of quantiles, like 0%:5ms 50%:20ms 100%:400ms");
         }
         let (start, end) = (self.tokens[first].start, self.tokens[self.next - 1].end);
-        Quantiles::new(&entries).map_err(|sentence| (start, end, sentence))
+        Quantiles::new(&entries).map_err(|sentence| SyntaxError::new(start, end, sentence))
     }
 
     pub(super) fn loss(&mut self) -> Read<Loss> {

@@ -8,6 +8,7 @@ use crate::command::{
     Command, Flapping, Lie, LinkRef, Nemesis, NodeFault, REQUEST_VALUE_MAX, Rate, SLOW_MAX,
     Statement,
 };
+use crate::message::SyntaxError;
 
 impl Reader<'_> {
     pub(super) fn every(&mut self) -> Read<Nemesis> {
@@ -24,7 +25,7 @@ impl Reader<'_> {
         self.next -= 1;
         let Statement::Do(command) = self.statement()? else {
             let why = "only a command can be repeated, like isolate ada";
-            return Err((first.start, self.end, why.to_owned()));
+            return Err(SyntaxError::new(first.start, self.end, why));
         };
         let command = Box::new(command);
         Ok(Nemesis::Every {

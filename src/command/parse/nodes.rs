@@ -5,7 +5,7 @@ use super::reader::{Read, Reader, whole};
 use crate::base::text::printable;
 use crate::command::lexer::Token;
 use crate::command::{CROWD_MAX, Command, NodeRef, Target};
-use crate::message::{PAYLOAD_CHARS_MAX, WireMessage};
+use crate::message::{PAYLOAD_CHARS_MAX, SyntaxError, WireMessage, read_message};
 use crate::protocol::{Memory, ProtocolConfig};
 
 /// Accepted words and dashes between the two ends of a link, besides arrows.
@@ -13,9 +13,13 @@ const BETWEEN: [&str; 7] = ["-", "--", "–", "—", "and", "to", "with"];
 
 impl Reader<'_> {
     pub(super) fn node(&mut self, what: &str) -> Read<NodeRef> {
-        let is_exact = self.is_exact;
-        let what = format!("{what}: a name, a port, or name:port");
-        self.value(&what, |word| node_ref(word, is_exact))
+        self.node_described_as(&format!("{what}: a name, a port, or name:port"))
+    }
+
+    /// Reads one node. `description` says in an error what is expected.
+    fn node_described_as(&mut self, description: &str) -> Read<NodeRef> {
+        let word = self.name(description)?;
+        node_ref(word.token.text(), self.is_exact).or_else(|sentence| word.wrong(sentence))
     }
 
     /// Reads one node, or several separated by commas.
@@ -53,7 +57,7 @@ impl Reader<'_> {
             }
         }
         let whom = format!("whom to {verb}: a name, a port, name:port, or all");
-        let first = self.value(&whom, |word| node_ref(word, is_exact))?;
+        let first = self.node_described_as(&whom)?;
         self.and_more(first).map(Target::Node)
     }
 
@@ -121,7 +125,7 @@ impl Reader<'_> {
     // -- commands with their own syntax --
 
     pub(super) fn new_node(&mut self) -> Read<Command> {
-        let first = self.word("a name and a port, like jimmy:81, or how many, like 12")?;
+        let first = self.name("a name and a port, like jimmy:81, or how many, like 12")?;
         let word = first.token.text();
         if word.bytes().all(|b| b.is_ascii_digit()) {
             let count = whole(word, "how many nodes to create", 1, CROWD_MAX);
@@ -194,7 +198,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn script(&mut self) -> Read<Command> {
-        let word = self.word("a name for your protocol")?;
+        let word = self.name("a name for your protocol")?;
         let name = word.token.text().to_owned();
         if !ProtocolConfig::is_custom_name(&name) {
             let rule = "a name of up to 24 small letters, digits and hyphens";
@@ -214,14 +218,20 @@ impl Reader<'_> {
             return self.missing(missing);
         };
         let read = match &placed.token {
-            Token::Json(json) => WireMessage::read_in(json, self.is_exact).map_err(|e| {
-                let (start, end) = (placed.start + e.start, placed.start + e.end);
-                (start, end.min(placed.end), e.sentence)
+            Token::Json(json) => read_message(json, self.is_exact).map_err(|error| {
+                let error = error.shifted(placed.start);
+                SyntaxError {
+                    end: error.end.min(placed.end),
+                    ..error
+                }
             })?,
             // JSON in quotes, as in a shell. Positions inside it differ from those in the line.
             Token::Text(text) if !self.is_exact && text.trim_start().starts_with('{') => {
-                let read = WireMessage::read_in(text, false);
-                let read = read.or_else(|e| placed.wrong(e.sentence))?;
+                let read = read_message(text, self.is_exact).map_err(|error| SyntaxError {
+                    start: placed.start,
+                    end: placed.end,
+                    ..error
+                })?;
                 self.note("the message was taken out of its quotes");
                 read
             }
@@ -241,7 +251,7 @@ impl Reader<'_> {
         let names: Vec<&str> = words.iter().map(|word| word.token.text()).collect();
         let choice = ProtocolConfig::read(&names).or_else(|error| match words.get(error.word) {
             Some(word) => word.wrong(error.sentence),
-            None => Err((self.end, self.end, error.sentence)),
+            None => Err(SyntaxError::new(self.end, self.end, error.sentence)),
         })?;
         // A recording keeps what it says, so that it is written as it was.
         if names[0].contains('@') {

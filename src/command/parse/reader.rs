@@ -9,10 +9,9 @@ use crate::base::text::printable;
 use crate::base::time::Span;
 use crate::command::Moment;
 use crate::command::lexer::{Placed, Token};
+use crate::message::SyntaxError;
 use crate::network::Ratio;
 
-/// The first byte of an error, the byte after it, and the sentence.
-pub(super) type SyntaxError = (usize, usize, String);
 pub(super) type Read<T> = Result<T, SyntaxError>;
 
 pub(super) struct Reader<'a> {
@@ -132,7 +131,7 @@ impl<'a> Reader<'a> {
     pub(super) fn trouble<T>(&self, sentence: impl Into<String>) -> Read<T> {
         match self.tokens.get(self.next) {
             Some(placed) => placed.wrong(sentence),
-            None => Err((self.end, self.end, sentence.into())),
+            None => Err(SyntaxError::new(self.end, self.end, sentence)),
         }
     }
 
@@ -154,17 +153,24 @@ impl<'a> Reader<'a> {
             Token::Text(word) if !self.is_exact && node_ref(word, true).is_ok() => {
                 self.note(format!("the quotes around {word} were left out"));
             }
-            Token::Text(text) if what.contains("a name") => {
-                let name = text.split_whitespace().collect::<Vec<_>>().join("_");
-                if node_ref(&name, true).is_ok() {
-                    return next.wrong(format!("names cannot contain spaces: write {name}"));
-                }
-                return self.missing(what);
-            }
             Token::Text(_) | Token::Json(_) | Token::Mark(_) => return self.missing(what),
         }
         self.next += 1;
         Ok(next)
+    }
+
+    /// Reads a word that may be a name. Words in quotes are refused with the name that they could be joined to.
+    pub(super) fn name(&mut self, what: &str) -> Read<&'a Placed> {
+        self.word(what).or_else(|error| {
+            let Some(Token::Text(text)) = self.peek() else {
+                return Err(error);
+            };
+            let name = text.split_whitespace().collect::<Vec<_>>().join("_");
+            match node_ref(&name, true) {
+                Ok(_) => self.trouble(format!("names cannot contain spaces: write {name}")),
+                Err(_) => Err(error),
+            }
+        })
     }
 
     /// Reads a word and converts it with `read`.
@@ -248,7 +254,8 @@ impl<'a> Reader<'a> {
         };
         let meant = format!("{number}{symbol}");
         let last = self.tokens[next - 1].end;
-        let value = read(&meant).map_err(|sentence| (placed.start, last, sentence))?;
+        let value =
+            read(&meant).map_err(|sentence| SyntaxError::new(placed.start, last, sentence))?;
         self.next = next;
         self.note_written(placed.start, &meant);
         Ok(value)

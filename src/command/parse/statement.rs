@@ -11,6 +11,7 @@ use crate::command::{
     Command, CommandLine, GRAMMAR, Known, MessageAction, NAMES, NodeRef, OWN, RANGE_MAX,
     ROUNDS_MAX, Setting, Statement, Until,
 };
+use crate::message::SyntaxError;
 use crate::settings::{SettingId, Values, one_of, period};
 
 /// The most commands inside each other, as in `every 1s set loss 5%`. Without a limit a long line would overflow the stack.
@@ -33,7 +34,7 @@ impl Reader<'_> {
         let statement = self.statement()?;
         if let Some(extra) = self.tokens.get(self.next) {
             let why = self.why_too_long(&statement, extra);
-            return Err((extra.start, self.end, why));
+            return Err(SyntaxError::new(extra.start, self.end, why));
         }
         if let Statement::Do(command) = &statement {
             let named = command.nodes();
@@ -41,7 +42,11 @@ impl Reader<'_> {
             let ports: usize = ranges.filter(|count| *count > 1).sum();
             if ports > RANGE_MAX {
                 let limit = format!("the limit for a command is {RANGE_MAX}");
-                return Err((0, self.end, format!("these are {ports} ports; {limit}")));
+                return Err(SyntaxError::new(
+                    0,
+                    self.end,
+                    format!("these are {ports} ports; {limit}"),
+                ));
             }
         }
         Ok(Some(CommandLine { at, statement }))
@@ -96,7 +101,7 @@ impl Reader<'_> {
             if let Statement::Do(Command::Nemesis(nemesis)) = &statement {
                 nemesis
                     .check()
-                    .map_err(|why| (first.start, self.end, why))?;
+                    .map_err(|why| SyntaxError::new(first.start, self.end, why))?;
             }
             return Ok(statement);
         }

@@ -3,6 +3,7 @@
 use super::reader::{Read, Reader};
 use crate::command::lexer::Token;
 use crate::command::sweep::{Axis, RUNS_MAX, SEEDS_USUAL, Sweep, Value, change, named, range};
+use crate::message::SyntaxError;
 
 /// The hint in errors about a missing axis.
 const EXAMPLE: &str = "what to vary, like loss 0%..50% by 10%";
@@ -40,7 +41,7 @@ impl Reader<'_> {
         }
         if sweep.runs() > RUNS_MAX {
             let why = format!("these are {} runs; the limit is {RUNS_MAX}", sweep.runs());
-            return Err((0, self.end, why));
+            return Err(SyntaxError::new(0, self.end, why));
         }
         Ok(sweep)
     }
@@ -57,7 +58,7 @@ impl Reader<'_> {
             let (Some(begin), Some(end)) = (tokens.first(), tokens.last()) else {
                 return self.missing(&format!("the values of {name}, like 1..6"));
             };
-            let at = |sentence| (begin.start, end.end, sentence);
+            let at = |sentence| SyntaxError::new(begin.start, end.end, sentence);
             let words: Vec<&str> = tokens.iter().map(|located| located.token.text()).collect();
             let text = words.join(" ");
             let by = text.split_once(" by ");

@@ -1,7 +1,7 @@
 //! Parses JSON and similar text into values, with a note of each deviation from JSON.
 
 use super::roles::role;
-use super::{Read, fail};
+use super::{Read, SyntaxError, fail};
 use crate::base::text::{is_invisible, printable, quoted, strip_invisible};
 use crate::message::JSON_BYTES_MAX;
 
@@ -75,13 +75,13 @@ fn is_colon(c: char) -> bool {
 /// quotes.
 ///
 /// # Errors
-/// Returns the start and the end of the wrong part in `rest`, and the reason.
-pub(crate) fn quoted_text(rest: &str) -> Result<(String, usize), (usize, usize, String)> {
+/// Returns the wrong part of `rest`, and the reason.
+pub(crate) fn quoted_text(rest: &str) -> Read<(String, usize)> {
     let mut chars = rest.char_indices();
     let Some((closers, _)) = chars.next().and_then(|(_, c)| closing(c)) else {
-        return Err((0, 0, "this should be a text in quotes".to_owned()));
+        return fail(0, 0, "this should be a text in quotes");
     };
-    let mut said = String::new();
+    let mut content = String::new();
     let mut before = ' ';
     while let Some((i, c)) = chars.next() {
         let end = i + c.len_utf8();
@@ -90,7 +90,7 @@ pub(crate) fn quoted_text(rest: &str) -> Result<(String, usize), (usize, usize, 
             let is_within = before.is_alphanumeric() && after.is_alphanumeric();
             // These may be apostrophes.
             if !(is_within && matches!(c, '\'' | '‘' | '’')) {
-                return Ok((said, end));
+                return Ok((content, end));
             }
         }
         before = c;
@@ -111,18 +111,22 @@ pub(crate) fn quoted_text(rest: &str) -> Result<(String, usize), (usize, usize, 
                     }),
                     _ => Some(c).filter(|c| matches!(c, '/' | '\\') || is_quote(*c)),
                 };
-                said.push(plain.ok_or_else(|| {
+                content.push(plain.ok_or_else(|| {
                     let sign = printable(&rest[i..end]);
                     let advice = "write a backslash as \\\\ and a quote as \\\"";
                     let why = format!("{sign} is not a valid escape; {advice}");
-                    (i, end, why)
+                    SyntaxError::new(i, end, why)
                 })?);
             }
-            c => said.push(c),
+            c => content.push(c),
         }
     }
     let line = rest.lines().next().unwrap_or_default();
-    Err((0, line.len(), "a closing quote is missing".to_owned()))
+    Err(SyntaxError::unclosed(
+        0,
+        line.len(),
+        "a closing quote is missing",
+    ))
 }
 
 /// Parses the digits after `\u`. Returns the character and the number of bytes read, which are all ASCII.
@@ -157,7 +161,7 @@ pub(crate) fn extent(text: &str) -> Option<usize> {
             }
             _ if !before.is_alphanumeric() && is_quote(c) => match quoted_text(rest) {
                 Ok((_, length)) => length,
-                Err((_, end, _)) => end.max(c.len_utf8()),
+                Err(error) => error.end.max(c.len_utf8()),
             },
             _ => comment(rest)
                 .filter(|_| is_boundary(before))
@@ -245,7 +249,7 @@ impl<'a> Cursor<'a> {
             let Some(c) = self.peek() else {
                 let Some(start) = opened else { break };
                 let why = "the message begins here and has no end; its closing } is missing";
-                return fail(start, self.text.len(), why);
+                return Err(SyntaxError::unclosed(start, self.text.len(), why));
             };
             if c == '}' && opened.is_some() {
                 self.at += 1;
@@ -389,7 +393,13 @@ impl<'a> Cursor<'a> {
         loop {
             self.skip();
             match self.peek() {
-                None => return fail(start, self.text.len(), "its closing ] is missing"),
+                None => {
+                    return Err(SyntaxError::unclosed(
+                        start,
+                        self.text.len(),
+                        "its closing ] is missing",
+                    ));
+                }
                 Some(c) if c == close => {
                     self.at += 1;
                     return Ok(nodes);
@@ -403,8 +413,7 @@ impl<'a> Cursor<'a> {
 
     fn text(&mut self) -> Read<String> {
         let at = self.at;
-        let (said, length) = quoted_text(self.rest())
-            .or_else(|(start, end, sentence)| fail(at + start, at + end, sentence))?;
+        let (content, length) = quoted_text(self.rest()).map_err(|error| error.shifted(at))?;
         if let Some((_, Some(deviation))) = self.peek().and_then(closing) {
             self.deviation(deviation);
         }
@@ -412,10 +421,10 @@ impl<'a> Cursor<'a> {
         self.at += length;
         // Only literal invisible characters are removed: an escape was written on purpose.
         if self.is_exact || strip_invisible(written) == written {
-            return Ok(said);
+            return Ok(content);
         }
         self.deviation(UNSEEN);
-        Ok(strip_invisible(&said).into_owned())
+        Ok(strip_invisible(&content).into_owned())
     }
 
     /// Parses a function call like `UUID('a1')`, whose name has `length` bytes. Returns `None` if it is a text with
@@ -424,12 +433,12 @@ impl<'a> Cursor<'a> {
         let (start, rest) = (self.at, self.rest());
         let inside = &rest[length + 1..];
         if inside.starts_with(is_quote)
-            && let Ok((said, width)) = quoted_text(inside)
+            && let Ok((content, width)) = quoted_text(inside)
             && inside[width..].starts_with(')')
         {
             self.at += length + width + 2;
             self.deviation("calls of a program");
-            return Ok(Some(said));
+            return Ok(Some(content));
         }
         let end = rest.find(|c| is_separator(c) || matches!(c, '}' | '\n'));
         let written = rest[..end.unwrap_or(rest.len())].trim_end();
@@ -460,9 +469,9 @@ impl<'a> Cursor<'a> {
                 && length > 0
                 && !is_after_blank
                 && !self.is_exact
-                && let Some(said) = self.call(length)?
+                && let Some(content) = self.call(length)?
             {
-                return Ok(Value::Text(said));
+                return Ok(Value::Text(content));
             }
             // In Python some texts have a prefix letter before the quote.
             if length == 1 && is_quote(c) && rest.starts_with(['u', 'b', 'r', 'f']) {
