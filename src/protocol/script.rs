@@ -19,7 +19,7 @@ use books::{BooksChange, new_row, read_row};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
-pub(crate) use engine::{Condition, Token, Tokens, Trace};
+pub(crate) use engine::{CallTrace, Condition, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
 use memory::{GrowthWatch, SizeLimit, Timers};

@@ -20,7 +20,7 @@ use crate::base::english::whole;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::protocol::script::{Finding, Trace};
+use crate::protocol::script::{CallTrace, Finding};
 use crate::simulation::question::Judgement;
 
 mod answers;
@@ -363,7 +363,7 @@ impl Explainer<'_> {
     }
 
     /// Returns what the script does in a step.
-    fn trace(&self, step: &Step) -> Option<Trace> {
+    fn trace(&self, step: &Step) -> Option<CallTrace> {
         Some(self.source.as_ref()?.program.trace(step.call.as_ref()?))
     }
 
@@ -378,8 +378,8 @@ impl Explainer<'_> {
     fn sending_line(&self, step: &Step, to: NodeId) -> Option<usize> {
         let mut sends = self.trace(step)?.sends.into_iter();
         sends
-            .find(|(port, _)| *port == to.port())
-            .map(|(_, line)| line)
+            .find(|send| send.port == to.port())
+            .map(|send| send.line)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::journal::{Entry, EventKind};
 use crate::message::{Kind, NodeId, Packet};
 use crate::network::{Flight, LinkSetting};
 use crate::protocol::Answer;
-use crate::protocol::script::{Call, Trace};
+use crate::protocol::script::{Call, CallTrace};
 use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
 use payload::Row;
@@ -106,7 +106,7 @@ impl Step {
     }
 
     /// Returns the fields of `this` that its call changes, given the trace of that call.
-    pub(super) fn changed_fields<'a>(&self, trace: &'a Trace) -> impl Iterator<Item = &'a str> {
+    pub(super) fn changed_fields<'a>(&self, trace: &'a CallTrace) -> impl Iterator<Item = &'a str> {
         let before = |field: &str| self.call.as_ref()?.field(field);
         let after = trace.state.as_object().into_iter().flatten();
         after

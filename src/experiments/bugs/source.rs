@@ -1,6 +1,6 @@
 //! The lines of a script, as an explanation cites and classifies them.
 
-use crate::protocol::script::{Program, Token, Tokens, Trace};
+use crate::protocol::script::{CallTrace, Program, Token, Tokens};
 
 /// The most characters of a line that are quoted.
 const QUOTED_CHARS_MAX: usize = 80;
@@ -20,7 +20,7 @@ pub(super) struct Source<'a> {
 
 impl<'a> Source<'a> {
     pub(super) fn new(program: &'a Program) -> Self {
-        let tokens = Tokens::of(program.source());
+        let tokens = Tokens::new(program.source());
         Self { program, tokens }
     }
 
@@ -70,7 +70,7 @@ impl<'a> Source<'a> {
     fn cite_first_short(&self, line: usize, parts: &[&[Token<'a>]]) -> String {
         let source_text = |tokens: &&[Token<'a>]| {
             let (first, last) = (tokens.first()?, tokens.last()?);
-            let text = &self.program.source()[first.at..last.at + last.text.len()];
+            let text = &self.program.source()[first.offset..last.offset + last.text.len()];
             Some(
                 text.trim_start_matches(['}', ' '])
                     .trim_end_matches(['{', ' ']),
@@ -100,8 +100,8 @@ impl<'a> Source<'a> {
             .any(|token| matches!(token.text, "&&" | "||"));
         let is_comparison = |token: &Token<'_>| matches!(token.text, "==" | "!=");
         let compares_text = |pair: &[Token<'_>]| {
-            is_comparison(&pair[0]) && pair[1].is_text()
-                || pair[0].is_text() && (is_comparison(&pair[1]) || pair[1].text == "in")
+            is_comparison(&pair[0]) && pair[1].is_quoted()
+                || pair[0].is_quoted() && (is_comparison(&pair[1]) || pair[1].text == "in")
         };
         is_one_comparison && condition.windows(2).any(compares_text)
     }
@@ -136,7 +136,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the line by which a call changes a field of `this`, unless several may.
-    pub(super) fn changing_line(&self, trace: &Trace, field: &str) -> Option<usize> {
+    pub(super) fn changing_line(&self, trace: &CallTrace, field: &str) -> Option<usize> {
         // A line with a condition that was never true has run without effect.
         let is_skipped = |line: usize| {
             let mut results = trace

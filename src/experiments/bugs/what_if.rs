@@ -163,11 +163,9 @@ impl<'a> WhatIf<'a> {
                 || self.reaches_goal(&mut critical.fork.fork(), None, is_goal_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
             let reaches_always = || {
-                critical
-                    .fork
-                    .room
-                    .script()
-                    .is_some_and(|script| script.reversing(critical.condition, reaches_once))
+                critical.fork.room.script().is_some_and(|script| {
+                    script.with_reversed_condition(critical.condition, reaches_once)
+                })
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
             let does_help = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
@@ -217,7 +215,7 @@ impl<'a> WhatIf<'a> {
             let is_undone = forks_before_step[step]
                 .room
                 .script()
-                .is_some_and(|script| script.keeping(field, || fork.advance()));
+                .is_some_and(|script| script.with_field_kept(field, || fork.advance()));
             is_undone
                 && self.reaches_goal(&mut fork, None, is_goal_reached)
                 && self.misses_goal(&forks_before_step[step], is_goal_reached)
@@ -288,10 +286,11 @@ impl<'a> WhatIf<'a> {
                 .trace(call)
                 .sends
                 .iter()
-                .any(|(port, _)| *port == to.port())
+                .any(|send| send.port == to.port())
         };
         let silences = |condition: &Condition| {
-            !self.tests_message_kind(*condition) && script.reversing(*condition, sends)
+            !self.tests_message_kind(*condition)
+                && script.with_reversed_condition(*condition, sends)
         };
         // A rumor without any TTL does not leave its node, although the script sends it.
         self.conditions(step)
@@ -351,7 +350,7 @@ impl<'a> WhatIf<'a> {
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
     fn reversed_fork(&self, fork_before: &Replay, condition: Condition) -> Option<Replay> {
         let (script, mut fork) = (fork_before.room.script()?, fork_before.fork());
-        script.reversing(condition, || fork.advance());
+        script.with_reversed_condition(condition, || fork.advance());
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)
     }
 

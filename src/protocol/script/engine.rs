@@ -26,7 +26,7 @@ use variables::Variables;
 
 pub(super) use question::{AnswerCall, ON_REQUEST};
 pub(crate) use tokens::{Token, Tokens};
-pub(crate) use trace::{Condition, Trace};
+pub(crate) use trace::{CallTrace, Condition};
 
 mod bounded;
 mod foreign_idioms;
@@ -284,7 +284,7 @@ impl Program {
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
         let source = &*Self::source_of(source);
         if source.len() > SOURCE_BYTES_MAX
-            || source.len() > BYTES_MAX && Tokens::of(source).total_bytes() > BYTES_MAX
+            || source.len() > BYTES_MAX && Tokens::new(source).total_bytes() > BYTES_MAX
         {
             let (code_kb, source_kb) = (BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
             let sentence = format!(
@@ -311,7 +311,7 @@ impl Program {
 
     /// Compiles a script of any length.
     fn compile_without_limits(name: &str, source: &str) -> Result<Self, Mistake> {
-        let tokens = Tokens::of(source);
+        let tokens = Tokens::new(source);
         let turn = Rc::new(RefCell::new(Turn::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
         let mut engine = new_engine(&turn, &meter, &variables);
@@ -341,6 +341,7 @@ impl Program {
             work, mut warnings, ..
         } = run_top_level(&engine, &code, &tokens, &meter, &variables)?;
         warnings.extend(warnings::static_warnings(&tokens));
+        // What the top level has sent or printed belongs to no call.
         turn.take();
         let reference_protocol = reference_protocol::find(name, &variables, &tokens, &mut warnings);
         let question = question::find(&variables, &tokens, &signatures, &mut warnings)?;
@@ -549,7 +550,7 @@ impl Program {
         }
         let functions = self.meter.built_in_functions.get_or_init(Rc::default);
         let mistake =
-            explain_runtime_error(error, end, &Tokens::of(&self.source), functions, warnings);
+            explain_runtime_error(error, end, &Tokens::new(&self.source), functions, warnings);
         if explanations.len() == EXPLANATIONS_MAX {
             explanations.remove(0);
         }
@@ -592,7 +593,7 @@ impl Program {
 
     /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
     pub(super) fn helper_invariant_warning(&self) -> Option<Mistake> {
-        let tokens = Tokens::of(&self.source);
+        let tokens = Tokens::new(&self.source);
         let is_called = tokens
             .find(&[INVARIANT_FUNCTION, "(", ")"])
             .any(|index| tokens.text_before(index) != "fn");
@@ -603,7 +604,7 @@ impl Program {
 
     /// Returns the place that seems to add to a field of `this`, or else the first that names it.
     pub(super) fn place_that_grows_field(&self, field: &str) -> Place {
-        let (tokens, path) = (Tokens::of(&self.source), ["this", ".", field]);
+        let (tokens, path) = (Tokens::new(&self.source), ["this", ".", field]);
         let adds_to_field = |index: &usize| match tokens.text(index + path.len()) {
             "." => matches!(
                 tokens.text(index + path.len() + 1),

@@ -11,13 +11,13 @@ const CONTINUATIONS: [&str; 3] = ["else", "catch", "until"];
 ///
 /// This goes by braces and semicolons. Where it takes a part of an expression for a statement, the result cannot be compiled.
 pub(super) fn with_line_reports(source: &str) -> String {
-    let tokens = Tokens::of(source);
+    let tokens = Tokens::new(source);
     let (mut rewritten, mut copied_bytes) = (String::with_capacity(source.len() * 2), 0);
     for (index, token) in tokens.all.iter().enumerate() {
         let report_offset = if token.text == "{" && token.depth == 0 {
-            token.at + 1
+            token.offset + 1
         } else if begins_line_with_statement(&tokens, index) {
-            token.at
+            token.offset
         } else {
             continue;
         };

@@ -27,7 +27,7 @@ pub(super) fn explain(
     rows.find_map(|row| {
         let (row, remark) = row.split_once(" ## ").unwrap_or((row, ""));
         let (pattern, replacement) = row.split_once(" ==> ").unwrap_or((row, ""));
-        let pattern = Tokens::of(pattern).all;
+        let pattern = Tokens::new(pattern).all;
         (mistake_index.saturating_sub(REACH_TOKENS_MAX)..=mistake_index).find_map(|start| {
             let mut matcher = Matcher {
                 tokens,
@@ -107,8 +107,8 @@ impl Matcher<'_> {
             "$a" | "$b" => one_token_if(token.is_name()),
             "$n" => one_token_if(token.is_number()),
             "$f" => one_token_if(token.is_number() && token.text.contains('.')),
-            "$s" => one_token_if(token.is_text()),
-            "$q" => one_token_if(token.is_text() && token.text.starts_with('\'')),
+            "$s" => one_token_if(token.is_quoted()),
+            "$q" => one_token_if(token.is_quoted() && token.text.starts_with('\'')),
             "$u" | "$v" | "$w" => self.value_ends(index),
             "$e" | "$x" | "$y" | "$z" => self.expression_ends(index),
             "$r" | "$p" => self.list_ends(index).collect(),

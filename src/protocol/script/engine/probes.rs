@@ -384,11 +384,11 @@ impl WatchedOperand {
     #[cold]
     fn add_warning(&self, environment: &ProbeEnvironment) {
         let warning = self.warning.get_or_init(|| {
-            let tokens = Tokens::of(&environment.source);
+            let tokens = Tokens::new(&environment.source);
             let misspelt_origin = self
                 .source_value
                 .as_ref()
-                .filter(|origin| origin.missing.suggested_field(&tokens).is_some());
+                .filter(|source_value| source_value.missing.suggested_field(&tokens).is_some());
             let NamedValue { missing, position } = misspelt_origin.unwrap_or(&self.value);
             Mistake::new(
                 to_place(*position),

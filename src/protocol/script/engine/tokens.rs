@@ -21,7 +21,7 @@ const KEYWORDS: [&str; 16] = [
 pub(crate) struct Token<'a> {
     pub(crate) text: &'a str,
     /// Its offset in bytes.
-    pub(crate) at: usize,
+    pub(crate) offset: usize,
     pub(crate) place: Place,
     /// The number of brackets around it.
     pub(crate) depth: usize,
@@ -38,7 +38,7 @@ impl Token<'_> {
     }
 
     /// Returns whether it is a text in quotes.
-    pub(crate) fn is_text(&self) -> bool {
+    pub(crate) fn is_quoted(&self) -> bool {
         self.text.len() > 1 && self.text.starts_with(['"', '\'', '`'])
     }
 
@@ -69,14 +69,14 @@ pub(crate) struct Tokens<'a> {
 
 impl<'a> Tokens<'a> {
     /// Splits a text into its tokens.
-    pub(crate) fn of(source: &'a str) -> Self {
+    pub(crate) fn new(source: &'a str) -> Self {
         let mut all = Vec::new();
         let (mut offset, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
         while offset < source.len() {
             let text = &source[offset..offset + token_length(&source[offset..])];
             let mut token = Token {
                 text,
-                at: offset,
+                offset,
                 place,
                 depth,
             };
@@ -114,7 +114,7 @@ impl<'a> Tokens<'a> {
     /// Returns the source text of a range of tokens, with the spaces and comments between them.
     pub(crate) fn source_text(&self, range: Range<usize>) -> &'a str {
         match self.all.get(range) {
-            Some([first, .., last]) => &self.source[first.at..last.at + last.text.len()],
+            Some([first, .., last]) => &self.source[first.offset..last.offset + last.text.len()],
             Some([only]) => only.text,
             _ => "",
         }
@@ -159,7 +159,7 @@ impl<'a> Tokens<'a> {
         let begins_value = |token: &Token<'_>| {
             token.is_name()
                 || token.is_number()
-                || token.is_text()
+                || token.is_quoted()
                 || token.is_opening_bracket() && token.text != "{"
         };
         let has_value = self.all.get(start).is_some_and(begins_value);

@@ -23,16 +23,24 @@ pub(crate) struct Condition {
 
 /// What happens in a call.
 #[derive(Debug, Default)]
-pub(crate) struct Trace {
+pub(crate) struct CallTrace {
     pub(crate) lines: BTreeSet<usize>,
     /// Each condition with each of its results, the latest first.
     pub(crate) conditions: Vec<Condition>,
-    /// The receiver's port and the line of each message.
-    pub(crate) sends: Vec<(Option<u16>, usize)>,
+    /// The messages that it sends, in order.
+    pub(crate) sends: Vec<TracedSend>,
     /// The line of the last timer that it sets.
     pub(crate) timer_line: Option<usize>,
     /// `this` afterwards.
     pub(crate) state: Value,
+}
+
+/// A call of `send`.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct TracedSend {
+    /// The receiver's port; `None` if the script gave something else.
+    pub(crate) port: Option<u16>,
+    pub(crate) line: usize,
 }
 
 impl Turn {
@@ -77,20 +85,23 @@ impl Program {
     }
 
     /// Repeats a call, and returns what happens in it.
-    pub(crate) fn trace(&self, call: &Call) -> Trace {
+    pub(crate) fn trace(&self, call: &Call) -> CallTrace {
         let Some(traced) = self.traced_copy() else {
-            return Trace {
+            return CallTrace {
                 lines: BTreeSet::from([self.place_of(&call.function).line]),
-                ..Trace::default()
+                ..CallTrace::default()
             };
         };
         let mut call = call.clone();
         call.turn.reversed_condition = self.reversed_condition.get();
         let (turn, _) = traced.call(&call.function, call.arguments, &mut call.state, call.turn);
         let sends = turn.sent.iter();
-        Trace {
+        CallTrace {
             sends: sends
-                .map(|outgoing| (port_of(&outgoing.to), outgoing.place.line))
+                .map(|outgoing| TracedSend {
+                    port: port_of(&outgoing.to),
+                    line: outgoing.place.line,
+                })
                 .collect(),
             lines: turn.lines,
             conditions: turn.conditions,
@@ -100,7 +111,11 @@ impl Program {
     }
 
     /// Runs `action`. In its calls, `condition` gets the opposite result whenever it would have the given one.
-    pub(crate) fn reversing<T>(&self, condition: Condition, action: impl FnOnce() -> T) -> T {
+    pub(crate) fn with_reversed_condition<T>(
+        &self,
+        condition: Condition,
+        action: impl FnOnce() -> T,
+    ) -> T {
         self.reversed_condition.set(Some(condition));
         let result = action();
         self.reversed_condition.set(None);
@@ -108,7 +123,7 @@ impl Program {
     }
 
     /// Runs `action`. After each of its calls, a field of `this` is restored to what it was before.
-    pub(crate) fn keeping<T>(&self, field: &str, action: impl FnOnce() -> T) -> T {
+    pub(crate) fn with_field_kept<T>(&self, field: &str, action: impl FnOnce() -> T) -> T {
         self.kept_field.replace(Some(field.into()));
         let result = action();
         self.kept_field.take();
@@ -146,7 +161,7 @@ impl KeptField {
 
 /// Returns a script with a call of [`REPORT_CONDITION`] around each condition. Its lines keep their numbers.
 fn with_condition_reports(source: &str) -> String {
-    let tokens = Tokens::of(source);
+    let tokens = Tokens::new(source);
     let mut rewritten = String::new();
     let (mut copied_bytes, mut number) = (0, 0);
     // The depths of the conditions that have begun.
@@ -156,14 +171,14 @@ fn with_condition_reports(source: &str) -> String {
             matches!(token.text, "{" | "=>") && open_depths.last() == Some(&token.depth);
         if ends_condition {
             open_depths.pop();
-            rewritten = rewritten + &source[copied_bytes..token.at] + ")";
-            copied_bytes = token.at;
+            rewritten = rewritten + &source[copied_bytes..token.offset] + ")";
+            copied_bytes = token.offset;
         } else if token.text == "if" {
             open_depths.push(token.depth);
             number += 1;
             let call = format!("if {REPORT_CONDITION}({number}, {},", token.place.line);
-            rewritten = rewritten + &source[copied_bytes..token.at] + &call;
-            copied_bytes = token.at + token.text.len();
+            rewritten = rewritten + &source[copied_bytes..token.offset] + &call;
+            copied_bytes = token.offset + token.text.len();
         }
     }
     rewritten + &source[copied_bytes..]
@@ -218,7 +233,7 @@ mod tests {
     fn a_condition_is_reversed_only_where_it_has_that_result() {
         let program = Program::compile("mine", SOURCE).expect("a script");
         let (number, line, is_true) = (1, 4, true);
-        let (reversed_sum, _) = program.reversing(
+        let (reversed_sum, _) = program.with_reversed_condition(
             Condition {
                 number,
                 line,

@@ -316,31 +316,31 @@ impl Instrumenter<'_> {
     /// Returns a function whose body is a probe, which runs the real body with its probes.
     fn visit_function(&mut self, function: &Rc<ScriptFuncDef>) -> (ScriptFuncDef, EntryPoint) {
         let mut body = body_of(function);
-        let closure = self
+        let closure_name = self
             .closures
             .get(&function.name)
             .map(|closure| closure.name.clone());
         // Rhai takes no step to call an empty function.
         let steps = PROBE_STEPS + u64::from(body.is_empty());
-        (self.deepest_nesting, self.is_in_closure) = (0, closure.is_some());
+        (self.deepest_nesting, self.is_in_closure) = (0, closure_name.is_some());
         self.variable_sources.clear();
         self.visit_block(&mut body);
-        let name = closure.clone().unwrap_or_else(|| function.name.clone());
+        let name = closure_name
+            .clone()
+            .unwrap_or_else(|| function.name.clone());
         let parameters = function.params.to_vec();
         let action = Action::FunctionBody(FunctionBody {
             code: Expr::Stmt(body.into()),
             depth: self.deepest_nesting + CALL_DEPTH,
             parameters: parameters.clone(),
             is_curried: self.has_curry,
-            closure,
+            closure: closure_name,
         });
         let (id, probe) = self.new_probe(action, steps, function.body.start_position());
-        let stub = Engine::new_raw().compile(format!("fn f() {{ {PROBE_PREFIX}{id} }}"));
-        let stub = stub.expect("BUG: a probe is no expression");
-        let stub = stub.iter_fn_def().next().expect("BUG: a function is lost");
+
         let probed = ScriptFuncDef {
             name: name.clone(),
-            body: stub.body.clone(),
+            body: stub_function(id).body,
             ..(**function).clone()
         };
         (
@@ -392,12 +392,12 @@ impl Instrumenter<'_> {
             }
             Stmt::Var(parts, ..) => {
                 let (variable, value, _) = &mut **parts;
-                let origin = name_of_value(value);
+                let source_value = name_of_value(value);
                 let probe = instrumenter.visit_expression(value);
                 instrumenter.allow_shortcut(probe, Shortcut::Value);
                 instrumenter
                     .variable_sources
-                    .insert(variable.name.clone(), origin);
+                    .insert(variable.name.clone(), source_value);
             }
             // Rhai makes a closure with this statement and a call of `curry`.
             Stmt::Share(_) => {
@@ -453,10 +453,12 @@ impl Instrumenter<'_> {
         {
             return;
         }
-        if let [ChainLink::Index(Some(key)), ..] = chain.rest[..]
+        if let [ChainLink::Index(Some(key_probe)), ..] = chain.rest[..]
             && path.is_books()
         {
-            (self.probes[key].books_write, books_write) = (Some(BooksWrite::RowOfKey), None);
+            // The probe of the key knows which row changes.
+            self.probes[key_probe].books_write = Some(BooksWrite::RowOfKey);
+            books_write = None;
         }
         let refuses_read_only = path.variable.is_none() || self.is_in_closure;
         let action = if is_lookup {
@@ -465,10 +467,8 @@ impl Instrumenter<'_> {
             Action::Read { path, passes: 1 }
         };
         let id = self.probe_before(&mut sides.rhs, action);
-        (
-            self.probes[id].books_write,
-            self.probes[id].refuses_read_only,
-        ) = (books_write, refuses_read_only);
+        self.probes[id].books_write = books_write;
+        self.probes[id].refuses_read_only = refuses_read_only;
     }
 
     /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and counting it would assume the longest.
@@ -567,7 +567,7 @@ impl Instrumenter<'_> {
         let value = name_of_value(expr).filter(|_| VALUE_OPERATORS.contains(&operator));
         let id = self.visit_expression(expr)?;
         if let Some(value) = value {
-            let origin = match &value.missing {
+            let source_value = match &value.missing {
                 MissingValue::Variable(name) => {
                     self.variable_sources.get(name.as_str()).cloned().flatten()
                 }
@@ -576,7 +576,7 @@ impl Instrumenter<'_> {
             let (operator, warning) = (operator.into(), OnceCell::new());
             self.probes[id].operand = Some(Box::new(WatchedOperand {
                 value,
-                source_value: origin,
+                source_value,
                 operator,
                 warning,
             }));
@@ -785,6 +785,14 @@ impl Instrumenter<'_> {
             && !self.is_only_script_function(method)
             && arguments().contains("this")
     }
+}
+
+/// Returns a function that only runs a probe. It is compiled from text, because Rhai offers no way to build a body.
+fn stub_function(id: ProbeId) -> ScriptFuncDef {
+    let code = Engine::new_raw().compile(format!("fn f() {{ {PROBE_PREFIX}{id} }}"));
+    let code = code.expect("BUG: a probe is no expression");
+    let function = code.iter_fn_def().next().expect("BUG: a function is lost");
+    (**function).clone()
 }
 
 /// Returns the statements of a function, which Rhai shows only to a walk through a tree.
