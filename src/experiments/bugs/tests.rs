@@ -269,6 +269,47 @@ fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
     assert_eq!(room.run("1s"), Ok(()));
 }
 
+/// Returns a script whose rounds count as much work and take little time: it looks at a long text so many times.
+fn laborious(times: u32) -> String {
+    format!(
+        r#"fn on_start(book) {{ this.text = "x"; this.text.pad(90000, "x"); }}
+        fn on_timer() {{ let text = this.text; for i in 0..{times} {{ text.is_empty(); }} }}"#
+    )
+}
+
+#[test]
+fn a_run_that_takes_too_much_work_ends_without_a_verdict() {
+    let code = format!("{}\nfn invariant() {{ true }}", laborious(100));
+    let (_, verdict) = run_as_random(&code, "set gossip 1s; new 2; at 10m book 8001 \"Emma\"");
+    assert!(matches!(verdict, Verdict::Unclear), "{verdict:?}");
+}
+
+#[test]
+fn a_laborious_protocol_is_judged_before_its_work_runs_out() {
+    let code = format!(
+        "{}\nfn on_message(m, from) {{ this.books[m.port] = m.row; }}",
+        laborious(15)
+    );
+    let bug = bug_in(&code, "set gossip 1s; new 2");
+    assert!(bug.to_string().contains("never learns"), "{bug}");
+}
+
+#[test]
+fn endless_messages_are_compared_only_with_the_room_that_was_tried() {
+    let greeting = r#"fn on_timer() {
+        if this.has_heard == true && this.has_greeted == true { return; }
+        for peer in this.peers { send(peer, #{ kind: "hi" }); this.has_greeted = true; }
+    }
+    fn on_message(m, from) { this.has_heard = true; }
+    fn invariant() { true }"#;
+    let bug = bug_in(
+        greeting,
+        "set topology complete; new 2; message 1 of 8001 -> 8002 drop",
+    );
+    let observed = "A small room that was tried without faults fell silent.";
+    assert!(bug.to_string().ends_with(observed), "{bug}");
+}
+
 #[test]
 fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
     let token = r#"fn on_timer() {

@@ -1,6 +1,7 @@
 //! Scripts in rooms: the protocols that students write, and their mistakes.
 
 use super::*;
+use crate::analysis::narration::Narrator;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::journal::EventKind;
@@ -166,6 +167,22 @@ fn three_tables_of_200_nodes_and_5000_numbers_fit() {
 }
 
 #[test]
+fn a_memory_that_is_too_large_is_blamed_on_its_largest_field() {
+    let text = "fn on_timer() {
+        let rows = []; rows.pad(900, #{ k: 1 });
+        this.hoard = []; for i in 0..9 { this.hoard.push(rows); }
+        this.innocent = 1;
+    }";
+    let mut run = scripted_room(1, "mine", text, "set gossip 1s\nnew 1");
+    run.run("2s").expect("time passes");
+    let notes = logged_notes(&run).concat();
+    assert!(
+        notes.contains("forget old things, above all in this.hoard"),
+        "{notes}"
+    );
+}
+
+#[test]
 fn a_memory_that_keeps_growing_gets_a_warning_and_no_mistake() {
     let text = "fn on_start(book) { this.ids = []; }\nfn on_timer() { for i in 0..10 { this.ids.push(new_id()); } }";
     let mut run = scripted_room(1, "mine", text, "set gossip 1s\nnew 1");
@@ -197,6 +214,12 @@ fn the_log_does_not_call_an_older_version_newer() {
         log.contains("(version 1): it replaced version 2, although it was not newer"),
         "{log}"
     );
+    let heard = run
+        .journal()
+        .entries()
+        .filter(|entry| matches!(entry.what, EventKind::Heard { .. }));
+    let predicted = Narrator::of(&run).predicted(heard.last().expect("the older rumor"));
+    assert!(predicted.contains("it replaces version 2"), "{predicted}");
 }
 
 #[test]

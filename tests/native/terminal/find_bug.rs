@@ -1,5 +1,7 @@
 //! Tests of `watercooler find-bug`, and of `watercooler run` with the scenarios that it finds.
 
+use std::fs;
+use std::path::Path;
 use std::process::Command;
 
 use super::{fed, object, printed, refused, text, write};
@@ -55,6 +57,19 @@ fn a_found_scenario_fails_until_the_script_is_mended() {
     );
     let violations = object(text(&linked.stdout))["violations"].to_string();
     assert!(violations.contains("No version goes back"), "{violations}");
+}
+
+#[test]
+fn a_script_in_windows_1252_is_searched() {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("windows-1252.rhai");
+    let code = include_bytes!("../../../protocols/anti-entropy.rhai");
+    fs::write(path, [&b"// J\xfcrgen\r\n"[..], code].concat()).expect("a writable folder");
+    let output = fed(&["find-bug", "windows-1252.rhai", "--runs", "2"], "");
+    assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
+    assert!(
+        text(&output.stdout).starts_with("No bug found"),
+        "{output:?}"
+    );
 }
 
 #[test]
