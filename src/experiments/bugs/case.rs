@@ -67,7 +67,7 @@ pub(super) enum Action {
     Repick(u64),
     /// A request with its value.
     Request(NodeIndex, u32),
-    /// A new node with this one as its peer, or with all if the question is who is alive. No other line names it.
+    /// A new node with this one as its peer, or with all that live if the question is who is alive. No other line names it.
     Join(NodeIndex),
     /// Gives the link between two nodes this latency, and first makes them peers if they are not.
     Lag((NodeIndex, NodeIndex), u64),
@@ -248,7 +248,7 @@ impl Case {
         };
         vec![match self.lines[index].action {
             Action::Join(peer) => {
-                return self.join_commands(join_count(&self.lines[..index]), peer, subject);
+                return self.join_commands(&self.lines[..index], peer, subject);
             }
             Action::Lag(ends, latency) => {
                 return self.lag_commands(ends, Span::from_millis(latency));
@@ -298,13 +298,14 @@ impl Case {
         }]
     }
 
-    /// Returns the commands by which a node joins after so many others. An introducer would greet it with a message of its own.
+    /// Returns the commands by which a node joins after some lines. An introducer would greet it with a message of its own.
     fn join_commands(
         &self,
-        earlier_joins: NodeIndex,
+        earlier_lines: &[ScenarioLine],
         peer: NodeIndex,
         subject: &Subject,
     ) -> Vec<Command> {
+        let earlier_joins = join_count(earlier_lines);
         let (newcomer, name) = match earlier_joins {
             0 => (self.node_count, "newcomer".to_owned()),
             _ => (
@@ -312,10 +313,17 @@ impl Case {
                 format!("newcomer{}", earlier_joins + 1),
             ),
         };
+        // A link to a dead node is refused. Nobody joins after the first node has crashed, so it counts as alive.
+        let is_alive = |node: &NodeIndex| {
+            *node == 0
+                || earlier_lines
+                    .iter()
+                    .all(|line| line.action != Action::Kill(*node))
+        };
         let peers = if subject.asks_for_members() {
-            0..newcomer
+            (0..newcomer).filter(is_alive).collect()
         } else {
-            peer..peer + 1
+            vec![peer]
         };
         vec![
             Command::New {
