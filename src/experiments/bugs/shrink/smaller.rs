@@ -398,10 +398,11 @@ fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
 }
 
 /// Returns the case without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
-/// its test runs every scenario.
+/// its test runs every scenario, and those of a script with a question, whose timeouts are made for the length of its rounds.
 pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
     let is_needed = |setting: usize| {
         subject.rust_protocol.is_some()
+            || subject.question.is_some()
             || matches!(
                 subject.settings[setting],
                 Command::Protocol(_) | Command::Script { .. }
