@@ -79,9 +79,10 @@ fn why_cannot_tell(tried: &Tried) -> String {
         _ if tried.unrepeated.is_some() => {
             "a run failed only once; please report this as a bug of Watercooler"
         }
-        Some(Vacuity::NoCriterion | Vacuity::NoMessages) => {
+        Some(Vacuity::NoCriterion) => {
             "it cannot be judged; give it a QUESTION, and let its nodes send messages"
         }
+        Some(Vacuity::NoMessages) => "it cannot be judged; let its nodes send messages",
         Some(Vacuity::ConstantAnswers) => "it cannot be judged; write fn on_request(request)",
         None => "most runs could not be judged; try fewer kinds of faults",
     };

@@ -53,10 +53,10 @@ enum Slot {
     Trigger,
     /// The message with this number, which is sent in the step.
     Sending(u64),
-    /// What no longer happens from this step on.
-    Silence,
     /// What the step does to its node.
     Effect,
+    /// What no longer happens from this step on.
+    Silence,
 }
 
 impl Slot {

@@ -538,13 +538,18 @@ impl Replay {
             .collect()
     }
 
-    /// Returns the last step with a command or a fault.
+    /// Returns the last step with a command or a fault, also if that is only a message to a dead node.
     pub(super) fn last_fault_step(&self) -> usize {
-        let last_command = self.steps.iter().rposition(|step| step.command.is_some());
         let last_blocked = self.messages.values().rfind(|message| message.is_blocked());
-        let last_blocked = last_blocked.map(|message| message.step);
+        self.last_disturbance_step()
+            .max(last_blocked.map_or(0, |message| message.step))
+    }
+
+    /// Returns the last step with a command or an intercepted message.
+    pub(super) fn last_disturbance_step(&self) -> usize {
+        let last_command = self.steps.iter().rposition(|step| step.command.is_some());
         self.last_intercepted_step()
-            .max(last_command.max(last_blocked).unwrap_or_default())
+            .max(last_command.unwrap_or_default())
     }
 
     /// Returns the last step in which a message is sent that is lost, duplicated or delayed.

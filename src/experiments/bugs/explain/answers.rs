@@ -9,13 +9,17 @@ use crate::display::question::script::describe_with;
 use crate::experiments::bugs::replay::Step;
 use crate::experiments::bugs::report::rough_duration;
 use crate::experiments::bugs::what_if::CriticalCondition;
-use crate::message::NodeId;
+use crate::journal::{Entry, EventKind};
+use crate::message::{Liveness, NodeId};
 use crate::protocol::Answer;
 use crate::scenario::room::Room;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
 /// How a fork that reaches its goal ends.
 const ALL_RIGHT_CLAUSE: &str = "all answers would become right";
+
+/// The shortest rest of a run about which it is worth saying that an answer does not change.
+const UNCHANGED_SPAN_MIN: Span = Span::from_secs(5);
 
 /// The part of an answer that is wrong.
 #[derive(Clone, Copy)]
@@ -138,6 +142,12 @@ impl Explainer<'_> {
             return still_wrong;
         };
         self.decisive_step = self.replay.last_fault_step();
+        if self.try_narrate_flapping(&wrong) {
+            return format!(
+                "The answers do not stay right, even after {} without a fault.",
+                rough_duration(waited)
+            );
+        }
         let relapse = self.narrate_relapse(&wrong);
         if self.blamed_line.is_none() {
             let first_step = self
@@ -147,6 +157,38 @@ impl Explainer<'_> {
             self.narrate_obstacle(&wrong, first_step);
         }
         format!("{}. {still_wrong}", self.describe(&wrong))
+    }
+
+    /// Says that a node keeps dropping a living member and taking it back, if it does so after the last fault.
+    fn try_narrate_flapping(&mut self, wrong: &WrongAnswer) -> bool {
+        let (replay, Some(WrongItem::MissingMember(member))) =
+            (self.replay, WrongItem::from_flaw(&wrong.flaw))
+        else {
+            return false;
+        };
+        // The log has what the polls have seen, also between the node's steps.
+        let is_drop = |entry: &Entry| {
+            entry.node == wrong.node
+                && matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == member)
+        };
+        let drop_steps: Vec<usize> = (replay.last_disturbance_step()..replay.steps.len())
+            .filter(|index| {
+                replay.steps[*index]
+                    .entries
+                    .iter()
+                    .any(|(_, entry)| is_drop(entry))
+            })
+            .collect();
+        let [first_drop, _, ..] = drop_steps[..] else {
+            return false;
+        };
+        let (name, member) = (self.name(wrong.node), self.name(member));
+        let sentence =
+            format!("{name} takes {member} for dead again and again, and for alive in between.");
+        self.sentences
+            .insert(Slot::Effect.in_step(first_drop), sentence);
+        self.decisive_step = first_drop;
+        true
     }
 
     /// Narrates the step in which a node that was right about an item has become wrong about it, and returns that step.
@@ -167,9 +209,22 @@ impl Explainer<'_> {
             self.name(wrong.node),
             self.line_that_changes_answer(&replay.steps[step_index]),
         );
+        let has_listed_before = || {
+            let earlier_steps = replay.steps[..step_index]
+                .iter()
+                .filter(|step| step.node == Some(wrong.node));
+            earlier_steps
+                .filter_map(|step| step.answer.as_ref())
+                .any(|answer| item.is_wrong_in(answer))
+        };
         let sentence = match item {
             // A timeout does what it should, and an answer that reads the clock changes without any call.
             WrongItem::MissingMember(node) => format!("{name} takes {} for dead.", self.name(node)),
+            // Nothing has told it of the crash, so it is right to believe the news.
+            WrongItem::DeadMember(node) if !has_listed_before() => {
+                let lead_in = self.narrate_lead_up(step_index, wrong.node, 1);
+                format!("{lead_in}, {name} first hears of {}.", self.name(node))
+            }
             WrongItem::DeadMember(node) => {
                 let lead_in = self.narrate_lead_up(step_index, wrong.node, 1);
                 let (dead, citation) = (self.name(node), self.blame_line(line, ", at"));
@@ -217,7 +272,12 @@ impl Explainer<'_> {
             .critical_condition(arrivals.into_iter(), &is_all_right)
         {
             Some(critical) if critical.is_direct() => self.narrate_ignored_message(&critical),
-            _ => self.narrate_unchanged_answer(wrong.node, calm_from.max(self.decisive_step)),
+            _ => self.narrate_unchanged_answer(
+                wrong.node,
+                first_step
+                    .saturating_sub(1)
+                    .max(replay.last_disturbance_step()),
+            ),
         }
     }
 
@@ -235,15 +295,19 @@ impl Explainer<'_> {
         self.decisive_step = step_index;
     }
 
-    /// Says that a node gets no messages after a step, or none that changes its answer, if that is so.
+    /// Says that a node gets no messages after a step, or none that changes its answer, for as long as the replay goes on.
     fn narrate_unchanged_answer(&mut self, node: NodeId, after_step: usize) {
         let replay = self.replay;
         let after_step = replay
             .answer_changes(node)
             .last()
             .map_or(after_step, |change| change.step.max(after_step));
+        let observed = replay.room.now().since(self.time_of(after_step));
+        if observed < UNCHANGED_SPAN_MIN {
+            return;
+        }
         let is_arrival = |step: &&Step| step.node == Some(node) && step.arrived_number.is_some();
-        let name = self.name(node);
+        let (name, observed) = (self.name(node), rough_duration(observed));
         let sentence = match replay
             .steps
             .iter()
@@ -251,9 +315,9 @@ impl Explainer<'_> {
             .filter(is_arrival)
             .count()
         {
-            0 => format!("From then on {name} gets no message."),
+            0 => format!("In the next {observed} {name} gets no message."),
             count => format!(
-                "{name} gets {} after that, but the answer stays the same.",
+                "In the next {observed} {name} gets {}, but the answer stays the same.",
                 counted(count as u64, "message")
             ),
         };

@@ -76,6 +76,7 @@ fn right_solutions_pass_after_requests_crashes_and_joins() {
     );
     let Search { bug, tried, .. } = finished_search(HEARTBEATS, Faults::default(), 20);
     assert_eq!(bug.map(|bug| bug.to_string()), None);
+    assert_eq!(tried.unclear, 0, "a node may also join after a crash");
     let summary = tried.to_string();
     assert!(
         tried.is_telling() && summary.contains(" crashes") && summary.contains(" that joined"),
@@ -161,6 +162,44 @@ fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
         bug.to_string().contains("takes Alba for alive again"),
         "{bug}"
     );
+}
+
+#[test]
+fn the_line_that_first_hears_of_a_dead_member_is_not_blamed() {
+    let no_timeout = replaced(HEARTBEATS, "now() - this.heard[port] < 9000", "true");
+    let bug = bug_in(
+        &no_timeout,
+        "set gossip 1s; new 2; message 1..9 of 8002 -> 8001 delay 3s; at 2s kill 8002",
+    );
+    let explanation = bug.to_string();
+    assert!(
+        bug.line.is_none()
+            && explanation.contains("first hears of Ivo")
+            && !explanation.contains("again"),
+        "{bug}"
+    );
+    assert!(explanation.contains("In the next "), "{bug}");
+}
+
+#[test]
+fn a_timeout_that_is_too_short_is_not_taken_for_silence() {
+    let code = HEARTBEATS.replace("this.answer().filter", "this.heard.keys().filter");
+    for timeout in ["700", "850"] {
+        let explanation =
+            bug_in(&replaced(&code, "9000", timeout), "set gossip 1s; new 2").to_string();
+        assert!(
+            explanation.contains("for dead again and again") && !explanation.contains("no message"),
+            "{explanation}"
+        );
+    }
+}
+
+#[test]
+fn the_rounds_of_a_script_with_a_question_keep_their_length() {
+    let bug = finished_search(&replaced(HEARTBEATS, "9000", "700"), Faults::default(), 5)
+        .bug
+        .expect("a bug");
+    assert!(bug.scenario.contains("set gossip 1s"), "{}", bug.scenario);
 }
 
 #[test]
