@@ -261,13 +261,21 @@ fn unlisted_sender_hint(
     ))
 }
 
+/// Returns the time of the latest message that has come to a node, if that was some rounds ago.
+pub(super) fn silent_since(run: &Simulation, node: NodeId) -> Option<SimTime> {
+    let mut log = run.journal().of_node(run.last_entry(node));
+    let (_, latest) = log.find(|(_, entry)| entry.what.arrival().is_some())?;
+    (!is_recent(run, latest)).then_some(latest.at)
+}
+
+fn is_recent(run: &Simulation, entry: &Entry) -> bool {
+    run.now().since(entry.at).as_micros() < SILENT_ROUNDS * run.round().as_micros()
+}
+
 /// Returns a hint if no more messages come to a node, with the number of lost ones.
 fn missing_messages_hint(run: &Simulation, delay: &AnswerDelay) -> Option<String> {
     let arrivals = || recent_log(run, delay).filter(|entry| entry.what.arrival().is_some());
-    let is_fresh = |entry: &Entry| {
-        run.now().since(entry.at).as_micros() < SILENT_ROUNDS * run.round().as_micros()
-    };
-    if run.journal().dropped() > 0 || arrivals().next().is_some_and(is_fresh) {
+    if run.journal().dropped() > 0 || arrivals().next().is_some_and(|entry| is_recent(run, entry)) {
         return None;
     }
     let lost = recent_log(run, delay).filter(|entry| entry.what.undelivered().is_some());

@@ -247,6 +247,13 @@ fn wrong_broadcasts_get_true_hints() {
                 step: 3,
                 hint_parts: ["and its 2 s are over", "about 150 ms at each node"],
             },
+            WrongSolution {
+                solution: repair,
+                from: "values: this.values.keys()",
+                to: "values: { let all = this.values.keys().map(|key| parse_int(key)); all.sort(); all.extract(-40) }",
+                step: 3,
+                hint_parts: ["lacks the value", "not only the latest"],
+            },
         ],
     );
 }
@@ -280,7 +287,7 @@ fn wrong_detectors_get_true_hints() {
                 step: 2,
                 hint_parts: [
                     "who is dead, and its 30 s are over",
-                    "leave out the silent ones?",
+                    "leave out the silent ones, and soon enough?",
                 ],
             },
             WrongSolution {
@@ -296,7 +303,7 @@ fn wrong_detectors_get_true_hints() {
                 to: "if this.port != \"8001\" { targets = [\"8001\"]; } \
                 targets.shuffle();",
                 step: 3,
-                hint_parts: ["dropped", "who is alive"],
+                hint_parts: ["who is alive", "No message has come to"],
             },
             WrongSolution {
                 solution: all_to_all,

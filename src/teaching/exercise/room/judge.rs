@@ -10,7 +10,7 @@ use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 use crate::teaching::exercise::TestRoom;
 use crate::teaching::exercise::answer_delays::{
-    AnswerDelay, AnswerWatch, format_seconds, likely_cause,
+    AnswerDelay, AnswerWatch, format_seconds, likely_cause, silent_since,
 };
 use crate::teaching::exercise::traffic::Traffic;
 
@@ -147,11 +147,11 @@ impl Judge {
         }
         self.answers.find_dropped_running_node(run).map_or(Ok(()), |(entry, dropped)| {
             let [name, dropped] = [entry.node, dropped].map(|node| run.directory().label(node));
-            let sentence = format!(
-                "at {}, {name} dropped {dropped}, who is alive. Does fresh news of every node keep coming, and does \
-                 {name} wait long enough for it?",
-                tenths(entry.at)
-            );
+            let hint = match silent_since(run, entry.node) {
+                Some(since) => format!("No message has come to {name} since {}. Who should have told it?", tenths(since)),
+                None => format!("Does fresh news of every node keep coming, and does {name} wait long enough for it?"),
+            };
+            let sentence = format!("at {}, {name} dropped {dropped}, who is alive. {hint}", tenths(entry.at));
             Err(RoomFailure { at: Some(entry.at), ..RoomFailure::broken_rule(sentence, Some(entry.node)) })
         })
     }
