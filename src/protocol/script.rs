@@ -14,7 +14,7 @@ use super::{
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
-use answers::Answers;
+use answers::AnswerCache;
 use books::{BooksChange, new_row, read_row};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
@@ -23,7 +23,7 @@ pub(crate) use engine::{CallTrace, Condition, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
 use memory::{GrowthWatch, SizeLimit, Timers};
-use messages::{Content, extra_field_warning, prepare_message, rumor_to_map};
+use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod answers;
@@ -75,7 +75,7 @@ pub struct Script {
     /// The map `this`.
     state: Dynamic,
     /// The nodes that random draws choose from: those in `this.peers`, and the node itself if it can contact everybody.
-    pool: Rc<[NodeId]>,
+    peer_pool: Rc<[NodeId]>,
     /// The number of calls so far. It gives each call different random draws.
     call_count: u64,
     /// Whether all of `this.books` may differ from the stored table, not only the row that a rumor is about.
@@ -89,7 +89,7 @@ pub struct Script {
     timers: Timers,
     size_limit: SizeLimit,
     growth_watch: GrowthWatch,
-    answers: Answers,
+    answer_cache: AnswerCache,
 }
 
 /// A version of a node's favourite book.
@@ -100,7 +100,7 @@ struct Favourite {
 }
 
 /// The messages of a call that can be sent, each with its receiver.
-type Messages = Vec<(NodeId, Content)>;
+type PreparedMessages = Vec<(NodeId, MessageContent)>;
 
 /// A limit of the room that a call has exceeded.
 struct LimitExceeded {
@@ -157,7 +157,7 @@ impl CustomProtocol for Script {
 
     fn timer(&mut self, timer_id: u32, node: &mut Host<'_, '_>) {
         if let Some(value) = node.request.take() {
-            node.cx.out.findings().request = Some(value);
+            node.cx.out.findings().request_value = Some(value);
             let request = map_of([("value", i64::from(value).into())]);
             return self.handle_event(ON_REQUEST, vec![request], node);
         }
@@ -180,7 +180,7 @@ impl CustomProtocol for Script {
                 node.cx.out.budget.work += BYTE_WORK * packet.data.len() as u64;
                 let sent = self.call(
                     "on_message",
-                    vec![json::parse(&packet.data), sender],
+                    vec![json::parse_lossy(&packet.data), sender],
                     None,
                     node.cx,
                 );
@@ -211,7 +211,10 @@ impl CustomProtocol for Script {
     }
 
     fn heap_bytes(&self) -> usize {
-        heap_bytes(&self.state) + self.timers.heap_bytes() + size_of_val(&*self.pool) + RC_OVERHEAD
+        heap_bytes(&self.state)
+            + self.timers.heap_bytes()
+            + size_of_val(&*self.peer_pool)
+            + RC_OVERHEAD
     }
 }
 
@@ -222,7 +225,7 @@ impl Script {
         Self {
             program,
             state: Map::new().into(),
-            pool: Rc::default(),
+            peer_pool: Rc::default(),
             call_count: 0,
             may_all_rows_differ: false,
             own_row: None,
@@ -231,15 +234,15 @@ impl Script {
             timers: Timers::default(),
             size_limit: SizeLimit::default(),
             growth_watch: GrowthWatch::default(),
-            answers: Answers::default(),
+            answer_cache: AnswerCache::default(),
         }
     }
 
     /// Updates `this.peers` if the node's peers have changed.
     fn update_peers(&mut self, cx: &Context<'_>) {
-        let have_peers_changed = *self.pool != *cx.pool();
+        let have_peers_changed = *self.peer_pool != *cx.pool();
         if have_peers_changed {
-            self.pool = cx.pool().into();
+            self.peer_pool = cx.pool().into();
         }
         write_peers(&mut self.state, have_peers_changed, cx);
     }
@@ -276,7 +279,7 @@ impl Script {
         arguments: Vec<Dynamic>,
         peers_key: Option<DrawKey>,
         cx: &mut Context<'_>,
-    ) -> Messages {
+    ) -> PreparedMessages {
         if !self.program.has(function) || cx.out.budget.is_stopped {
             return Vec::new();
         }
@@ -317,7 +320,7 @@ impl Script {
                 nth: self.call_count,
                 ..cx.round_key(PURPOSE_OTHER)
             }),
-            pool: Rc::clone(&self.pool),
+            peer_pool: Rc::clone(&self.peer_pool),
             id_source: Some(IdSource {
                 seed: cx.around.seed,
                 node: cx.me.id(),
@@ -356,7 +359,7 @@ impl Script {
         turn: &mut Turn,
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<Messages, LimitExceeded> {
+    ) -> Result<PreparedMessages, LimitExceeded> {
         let last_timer_place = turn.timers.last().map(|timer| timer.place);
         let last_effect_place = turn
             .sent
@@ -407,17 +410,17 @@ impl Script {
         outgoing_messages: &[Outgoing],
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
-    ) -> Result<Messages, LimitExceeded> {
+    ) -> Result<PreparedMessages, LimitExceeded> {
         let (mut ready, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
         for outgoing in outgoing_messages {
             let exceeded_here = LimitExceeded::at(Some(outgoing.place));
             let message = prepare_message(outgoing, &mut latest_rumor, cx);
-            if ready.is_empty() && matches!(message, Ok((_, Content::Rumor(_)))) {
+            if ready.is_empty() && matches!(message, Ok((_, MessageContent::Rumor(_)))) {
                 add_warnings(Vec::from_iter(extra_field_warning(outgoing)), cx);
             }
             let (work, bytes) = match &message {
-                Ok((_, Content::Rumor(_))) => (RUMOR_WORK, 0),
-                Ok((_, Content::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
+                Ok((_, MessageContent::Rumor(_))) => (RUMOR_WORK, 0),
+                Ok((_, MessageContent::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
                 Err(_) => (
                     DATA_WORK,
                     self.program
@@ -481,7 +484,7 @@ impl Script {
     /// Calls the script's `fn invariant()`, and adds the result to the findings.
     fn check_invariant(&self, cx: &mut Context<'_>) {
         let mut state = self.state.clone();
-        let have_peers_changed = *self.pool != *cx.pool();
+        let have_peers_changed = *self.peer_pool != *cx.pool();
         write_peers(&mut state, have_peers_changed, cx);
         let turn = Turn {
             now: cx.now,
@@ -505,7 +508,7 @@ impl Script {
             findings.warnings.push(warning);
         } else {
             findings.warnings.extend(turn.warnings);
-            findings.broken = violation;
+            findings.invariant_violation = violation;
         }
     }
 
@@ -584,9 +587,9 @@ fn write_peers(state: &mut Dynamic, have_peers_changed: bool, cx: &Context<'_>) 
 }
 
 /// Returns whether a node has forwarded a rumor, judging by the messages that it sent.
-fn forwarding_of(rumor: &Message, sent: &Messages, is_news: bool) -> Forwarding {
+fn forwarding_of(rumor: &Message, sent: &PreparedMessages, is_news: bool) -> Forwarding {
     let receivers = sent.iter().filter_map(|(to, content)| match content {
-        Content::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
+        MessageContent::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
         _ => None,
     });
     let receivers: Vec<NodeId> = receivers.collect();
@@ -607,12 +610,12 @@ fn add_warnings(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
 }
 
 /// Hands a call's messages to the network. `trigger` is the rumor whose arrival caused the call.
-fn send_all(messages: Messages, trigger: Option<Message>, node: &mut Host<'_, '_>) {
+fn send_all(messages: PreparedMessages, trigger: Option<Message>, node: &mut Host<'_, '_>) {
     let trigger_id = trigger.map(|rumor| rumor.uuid);
     report_started_rumors(&messages, trigger_id, node.cx);
     for (to, content) in messages {
         match content {
-            Content::Rumor(message) => {
+            MessageContent::Rumor(message) => {
                 let row = node.cx.me.row(message.origin);
                 let hops = if Some(message.uuid) == trigger_id {
                     node.cx.hops()
@@ -621,16 +624,20 @@ fn send_all(messages: Messages, trigger: Option<Message>, node: &mut Host<'_, '_
                 };
                 node.cx.tell(&[to], message, hops + 1);
             }
-            Content::Data(packet) => node.send(to, packet),
+            MessageContent::Data(packet) => node.send(to, packet),
         }
     }
 }
 
 /// Logs each rumor that the node starts about itself, with all its receivers. The one with `trigger_id` is only forwarded.
-fn report_started_rumors(messages: &Messages, trigger_id: Option<Uuid>, cx: &mut Context<'_>) {
+fn report_started_rumors(
+    messages: &PreparedMessages,
+    trigger_id: Option<Uuid>,
+    cx: &mut Context<'_>,
+) {
     let mut started: Vec<(Message, Vec<NodeId>)> = Vec::new();
     for (to, content) in messages {
-        if let Content::Rumor(message) = content
+        if let MessageContent::Rumor(message) = content
             && message.origin == cx.me.id()
             && Some(message.uuid) != trigger_id
         {

@@ -55,13 +55,13 @@ impl Simulation {
                 known.push(finding(warning));
             }
         }
-        if let (Some(broken), None) = (findings.broken, &self.broken_invariant) {
+        if let (Some(broken), None) = (findings.invariant_violation, &self.broken_invariant) {
             self.broken_invariant = Some(Box::new(finding(broken)));
         }
-        if let Some(value) = findings.request {
+        if let Some(value) = findings.request_value {
             self.count_request(node, value);
         }
-        for (origin, before) in findings.rows {
+        for (origin, before) in findings.changed_rows {
             let source = self.members.get(origin).filter(|_| !self.is_recounting);
             let Some((book, version)) =
                 source.map(|member| (member.node.favourite(), member.node.version()))

@@ -78,7 +78,7 @@ impl Simulation {
     #[inline(never)]
     pub(super) fn lend_budget(&self, outputs: &mut Outbox) {
         outputs.budget = self.budget;
-        outputs.budget.nodes = self.members.len() as u64;
+        outputs.budget.node_count = self.members.len() as u64;
         outputs.budget.bytes_in_flight = self.network.amount_in_flight().bytes;
     }
 

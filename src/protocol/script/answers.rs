@@ -9,7 +9,7 @@ use crate::protocol::{Answer, Context, Question};
 
 /// The cached answer of a node, and what its answers have cost.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Answers {
+pub(super) struct AnswerCache {
     /// The node's own port, which every answer about the members implies.
     port: u16,
     /// The latest call since the node's last event.
@@ -27,12 +27,12 @@ impl Script {
 
     /// Returns the node's answer; `None` if the script has no question.
     pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
-        let Answers {
+        let AnswerCache {
             port,
             latest_call,
             uncounted_work,
             ..
-        } = &self.answers;
+        } = &self.answer_cache;
         let mut latest_call = latest_call.borrow_mut();
         if latest_call
             .as_ref()
@@ -47,7 +47,7 @@ impl Script {
 
     /// Returns whether the latest answer has read the clock, so that it can change without an event.
     pub(crate) fn answers_by_the_clock(&self) -> bool {
-        self.answers
+        self.answer_cache
             .latest_call
             .borrow()
             .as_ref()
@@ -56,19 +56,19 @@ impl Script {
 
     /// Returns the work of its answers since the last call of this function.
     pub(crate) fn take_answer_work(&self) -> u64 {
-        self.answers.uncounted_work.take()
+        self.answer_cache.uncounted_work.take()
     }
 
     /// Returns its answer at the start, if the question is whether all give the same.
     pub(crate) fn initial_answer(&self) -> Option<&Answer> {
-        self.answers.initial.as_ref()
+        self.answer_cache.initial.as_ref()
     }
 
     /// Prepares the answers of a node that has just started.
     pub(super) fn init_answers(&mut self, cx: &Context<'_>) {
-        self.answers.port = cx.me.id().port().unwrap_or_default();
+        self.answer_cache.port = cx.me.id().port().unwrap_or_default();
         if self.program.question() == Some(Question::Same) {
-            self.answers.initial = self.answer(cx.now).and_then(Result::ok);
+            self.answer_cache.initial = self.answer(cx.now).and_then(Result::ok);
         }
     }
 
@@ -76,7 +76,7 @@ impl Script {
     pub(super) fn invalidate_answer(&mut self, cx: &Context<'_>) {
         if self.program.question().is_some() {
             self.update_peers(cx);
-            self.answers.latest_call.take();
+            self.answer_cache.latest_call.take();
         }
     }
 }

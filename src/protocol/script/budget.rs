@@ -26,7 +26,7 @@ pub(crate) struct Budget {
     /// The work so far.
     pub(crate) work: u64,
     /// The number of nodes and the bytes in flight. The run updates them before each input.
-    pub(crate) nodes: u64,
+    pub(crate) node_count: u64,
     pub(crate) bytes_in_flight: u64,
     /// The part of the work that the allowance has covered.
     covered_work: u64,
@@ -65,7 +65,7 @@ impl Budget {
 
     /// Adds work, and fails if the room is too far ahead of its allowance.
     pub(super) fn add_work(&mut self, work: u64, now: SimTime) -> Result<(), String> {
-        let work_per_micro = (WORK_PER_MICRO_PER_NODE * self.nodes).max(WORK_PER_MICRO_MIN);
+        let work_per_micro = (WORK_PER_MICRO_PER_NODE * self.node_count).max(WORK_PER_MICRO_MIN);
         let allowance = now
             .since(self.covered_until)
             .as_micros()
@@ -99,7 +99,7 @@ impl Budget {
 
     /// Returns the most bytes that a node may remember.
     pub(super) fn state_bytes_max(&self) -> u64 {
-        (ROOM_STATE_BYTES_MAX / self.nodes.max(1)).min(NODE_STATE_BYTES_MAX)
+        (ROOM_STATE_BYTES_MAX / self.node_count.max(1)).min(NODE_STATE_BYTES_MAX)
     }
 
     /// Checks the number of a node's timers.

@@ -18,7 +18,7 @@ use crate::message::{NodeId, Place};
 use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey, Question};
 use functions::new_engine;
-use meter::{Meter, Usage};
+use meter::{Meter, MeterReading};
 use mistakes::{explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use probes::{EntryPoint, PROBE_PREFIX, ProbeEnvironment, ProbedScript};
 use trace::KeptField;
@@ -158,7 +158,7 @@ pub struct Turn {
     /// The key of the next other draw.
     pub(super) next_key: Option<DrawKey>,
     /// The nodes that `random_peers` chooses from.
-    pub(super) pool: Rc<[NodeId]>,
+    pub(super) peer_pool: Rc<[NodeId]>,
     pub(super) id_source: Option<IdSource>,
     /// The simulated time.
     pub(super) now: SimTime,
@@ -337,7 +337,7 @@ impl Program {
         };
         let ProbedScript { code, entry_points } =
             probes::install(&code, &tokens, &mut engine, environment)?;
-        let Usage {
+        let MeterReading {
             work, mut warnings, ..
         } = run_top_level(&engine, &code, &tokens, &meter, &variables)?;
         warnings.extend(warnings::static_warnings(&tokens));
@@ -465,11 +465,11 @@ impl Program {
     ) -> (Turn, Result<Returned, Mistake>) {
         self.turn.replace(turn);
         let result = self.evaluate(function, arguments, state);
-        let Usage {
+        let MeterReading {
             work,
             growth_bytes,
-            exceeded,
-            end,
+            exceeded_limit,
+            end_position,
             books_change,
             warnings,
         } = self.meter.finish();
@@ -484,12 +484,12 @@ impl Program {
             Ok(_) => 0,
         };
         turn.work = CALL_WORK + work + failure_work;
-        let end = if end.is_none() {
+        let end = if end_position.is_none() {
             self.place_of(function)
         } else {
-            to_place(end)
+            to_place(end_position)
         };
-        let result = match (exceeded, result) {
+        let result = match (exceeded_limit, result) {
             (Some(mistake), _) => Err(mistake),
             (None, Err(error)) => Err(self.explain_error(&error, end, &turn.warnings)),
             (None, Ok(value)) => kept_closure.map_or(Ok(Returned { value, place: end }), Err),
@@ -701,27 +701,27 @@ fn run_top_level(
     tokens: &Tokens<'_>,
     meter: &Meter,
     variables: &Variables,
-) -> Result<Usage, Mistake> {
+) -> Result<MeterReading, Mistake> {
     let result = engine.run_ast_with_scope(&mut Scope::new(), code);
-    let usage = meter.finish();
+    let reading = meter.finish();
     variables.finish();
-    if let Some(mistake) = usage.exceeded {
+    if let Some(mistake) = reading.exceeded_limit {
         return Err(mistake);
     }
     if let Err(error) = result {
-        let place = to_place(error.position().or_else(usage.end));
+        let place = to_place(error.position().or_else(reading.end_position));
         let functions = meter.built_in_functions.get_or_init(Rc::default);
         return Err(explain_runtime_error(
             &error,
             place,
             tokens,
             functions,
-            &usage.warnings,
+            &reading.warnings,
         ));
     }
     match tokens.declared_names("let").next() {
         Some(name) => Err(top_level_variable_mistake(name.text, name.place)),
-        None => Ok(usage),
+        None => Ok(reading),
     }
 }
 

@@ -18,24 +18,24 @@ pub(crate) struct Finding {
 pub(crate) struct Findings {
     pub(crate) warnings: Vec<Mistake>,
     /// Why the script's invariant does not hold.
-    pub(crate) broken: Option<Mistake>,
+    pub(crate) invariant_violation: Option<Mistake>,
     /// The value of the request that `on_request` has taken.
-    pub(crate) request: Option<u32>,
+    pub(crate) request_value: Option<u32>,
     /// The work of the invariant, which is no part of the room's budget.
     pub(crate) work: u64,
     /// The origins whose rows have changed in the table that the node shows, and their rows before.
-    pub(crate) rows: Vec<(NodeId, Option<KnownBook>)>,
+    pub(crate) changed_rows: Vec<(NodeId, Option<KnownBook>)>,
 }
 
 impl Findings {
     /// Notes that the row of `origin` has changed. Only its first `previous` value in an input is kept.
     pub(crate) fn note_row_change(&mut self, origin: NodeId, previous: Option<KnownBook>) {
         if self
-            .rows
+            .changed_rows
             .iter()
             .all(|(changed_origin, _)| *changed_origin != origin)
         {
-            self.rows.push((origin, previous));
+            self.changed_rows.push((origin, previous));
         }
     }
 }

@@ -10,12 +10,12 @@ use serde::ser::{Serialize, Serializer};
 const NESTING_MAX: usize = 100;
 
 /// A script's value that can be serialized as JSON. Types that JSON lacks are written as texts.
-pub(super) struct Json<'a> {
+pub(super) struct AsJson<'a> {
     value: &'a Dynamic,
     levels_left: usize,
 }
 
-impl<'a> Json<'a> {
+impl<'a> AsJson<'a> {
     pub(super) fn new(value: &'a Dynamic) -> Self {
         Self {
             value,
@@ -24,7 +24,7 @@ impl<'a> Json<'a> {
     }
 }
 
-impl Serialize for Json<'_> {
+impl Serialize for AsJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (value, Some(levels_left)) = (self.value, self.levels_left.checked_sub(1)) else {
             return serializer.serialize_unit();
@@ -34,10 +34,10 @@ impl Serialize for Json<'_> {
         } else if let Some(map) = value.read_lock::<Map>() {
             serializer.collect_map(
                 map.iter()
-                    .map(|(key, value)| (key.as_str(), Json { value, levels_left })),
+                    .map(|(key, value)| (key.as_str(), AsJson { value, levels_left })),
             )
         } else if let Some(list) = value.read_lock::<Array>() {
-            serializer.collect_seq(list.iter().map(|value| Json { value, levels_left }))
+            serializer.collect_seq(list.iter().map(|value| AsJson { value, levels_left }))
         } else if let Ok(number) = value.as_int() {
             serializer.serialize_i64(number)
         } else if let Ok(boolean) = value.as_bool() {
@@ -51,7 +51,7 @@ impl Serialize for Json<'_> {
 }
 
 /// Parses JSON into a script's value; `()` if it is invalid. Fractions and numbers beyond `i64` become 0.
-pub(super) fn parse(json: &[u8]) -> Dynamic {
+pub(super) fn parse_lossy(json: &[u8]) -> Dynamic {
     let parsed = str::from_utf8(json)
         .ok()
         .and_then(|json| serde_json::from_str(json).ok());
@@ -145,8 +145,9 @@ mod tests {
 
     #[test]
     fn json_is_read_and_written_again() {
-        let round_trip =
-            |json: &str| serde_json::to_string(&Json::new(&parse(json.as_bytes()))).expect(json);
+        let round_trip = |json: &str| {
+            serde_json::to_string(&AsJson::new(&parse_lossy(json.as_bytes()))).expect(json)
+        };
         let every_type = r#"{"a\"\n":[null,true,-9223372036854775808,"é\u0001"],"b":{},"c":[]}"#;
         assert_eq!(round_trip(every_type), every_type);
         assert_eq!(round_trip("[0.5, 18446744073709551615]"), "[0,0]");

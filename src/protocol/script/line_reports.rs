@@ -5,7 +5,7 @@ use super::Tokens;
 /// The function that reports a line. The engine has it for all scripts, and only rewritten ones call it.
 pub(super) const REPORT_LINE: &str = "__ran";
 /// The words that continue a statement after a block.
-const CONTINUATIONS: [&str; 3] = ["else", "catch", "until"];
+const CONTINUATION_KEYWORDS: [&str; 3] = ["else", "catch", "until"];
 
 /// Returns a script whose functions report their first line, and each line that begins with a statement.
 ///
@@ -46,7 +46,7 @@ fn begins_line_with_statement(tokens: &Tokens<'_>, index: usize) -> bool {
         && previous.place.line < token.place.line
         && matches!(previous.text, "{" | ";" | "}")
         && is_word
-        && !CONTINUATIONS.contains(&token.text)
+        && !CONTINUATION_KEYWORDS.contains(&token.text)
         && rest_of_line.all(|later| later.text != "=>")
 }
 

@@ -29,7 +29,7 @@ const GROWN_BYTES_MIN: u64 = 100_000;
 /// The values of the timers that a node waits for.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Timers {
-    waiting: BTreeMap<u32, TimerValue>,
+    values_by_id: BTreeMap<u32, TimerValue>,
     /// The bytes of all waiting values.
     bytes: u64,
     latest_id: u32,
@@ -45,7 +45,7 @@ impl Timers {
     /// Keeps a value of that size, and returns the ID of its timer.
     pub(super) fn add(&mut self, value: Dynamic, bytes: u64) -> u32 {
         self.latest_id = self.latest_id.wrapping_add(1);
-        self.waiting
+        self.values_by_id
             .insert(self.latest_id, TimerValue { value, bytes });
         self.bytes += bytes;
         self.latest_id
@@ -53,17 +53,17 @@ impl Timers {
 
     /// Removes the value of a timer that has fired, and returns it.
     pub(super) fn take(&mut self, timer_id: u32) -> Dynamic {
-        let TimerValue { value, bytes } = self.waiting.remove(&timer_id).unwrap_or_default();
+        let TimerValue { value, bytes } = self.values_by_id.remove(&timer_id).unwrap_or_default();
         self.bytes -= bytes;
         value
     }
 
     pub(super) fn len(&self) -> usize {
-        self.waiting.len()
+        self.values_by_id.len()
     }
 
     pub(super) fn heap_bytes(&self) -> usize {
-        let timers = self.waiting.values();
+        let timers = self.values_by_id.values();
         timers
             .map(|timer| 2 * size_of_val(timer) + heap_bytes(&timer.value))
             .sum()
@@ -134,15 +134,15 @@ impl SizeLimit {
 pub(super) struct GrowthWatch {
     measured_at: SimTime,
     /// The fields that the script has added, at the latest measurement.
-    fields: BTreeMap<String, Growth>,
+    fields: BTreeMap<String, FieldGrowth>,
 }
 
 /// The size of a field, and for how long it has been growing.
 #[derive(Clone, Copy, Debug, Default)]
-struct Growth {
+struct FieldGrowth {
     bytes: u64,
     /// The number of periods in a row in which it has grown.
-    periods: u32,
+    periods_in_a_row: u32,
 }
 
 impl GrowthWatch {
@@ -162,18 +162,24 @@ impl GrowthWatch {
         let with_growth = |(name, bytes): (String, u64)| {
             let previous = self.fields.get(&name).copied().unwrap_or_default();
             let periods = if bytes > previous.bytes {
-                previous.periods + 1
+                previous.periods_in_a_row + 1
             } else {
                 0
             };
-            (name, Growth { bytes, periods })
+            (
+                name,
+                FieldGrowth {
+                    bytes,
+                    periods_in_a_row: periods,
+                },
+            )
         };
         self.fields = sizes.into_iter().map(with_growth).collect();
         let mut fields = self.fields.iter_mut();
         let (name, growth) = fields.find(|(_, growth)| {
-            growth.periods >= GROWTH_PERIODS_MIN && growth.bytes >= GROWN_BYTES_MIN
+            growth.periods_in_a_row >= GROWTH_PERIODS_MIN && growth.bytes >= GROWN_BYTES_MIN
         })?;
-        growth.periods = 0;
+        growth.periods_in_a_row = 0;
         let sentence = format!(
             "the memory of this node keeps growing: this.{name:.40} has {} kB by now; forget old things, or a long run will be stopped",
             growth.bytes / 1_000

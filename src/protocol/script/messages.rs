@@ -3,7 +3,7 @@
 use rhai::{Dynamic, Map};
 
 use super::engine::{Mistake, Outgoing, Program};
-use super::json::Json;
+use super::json::AsJson;
 use super::values::{describe_briefly, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
@@ -19,7 +19,7 @@ const MESSAGE_BYTES_MAX: usize = 250_000;
 const KIND_CHARS_MAX: usize = 24;
 
 /// A message that a script has sent: a rumor, or data in any shape.
-pub(super) enum Content {
+pub(super) enum MessageContent {
     Rumor(Message),
     Data(CustomPacket),
 }
@@ -52,7 +52,7 @@ pub(super) fn prepare_message<'a>(
     outgoing: &'a Outgoing,
     latest_rumor: &mut Option<(&'a Dynamic, Message)>,
     cx: &Context<'_>,
-) -> Result<(NodeId, Content), Mistake> {
+) -> Result<(NodeId, MessageContent), Mistake> {
     let Outgoing { to, message, place } = outgoing;
     let mistake_here = |sentence: String| Mistake {
         place: *place,
@@ -71,7 +71,7 @@ pub(super) fn prepare_message<'a>(
     };
     *latest_rumor = rumor.map(|rumor| (message, rumor));
     if let Some(rumor) = rumor {
-        return Ok((to, Content::Rumor(rumor)));
+        return Ok((to, MessageContent::Rumor(rumor)));
     }
     let kind = message
         .read_lock::<Map>()
@@ -84,14 +84,14 @@ pub(super) fn prepare_message<'a>(
         .take(KIND_CHARS_MAX)
         .collect();
     let packet = CustomPacket::new(&name)
-        .with_data(serde_json::to_vec(&Json::new(message)).unwrap_or_default());
+        .with_data(serde_json::to_vec(&AsJson::new(message)).unwrap_or_default());
     if packet.data.len() > MESSAGE_BYTES_MAX {
         let kilobytes_max = MESSAGE_BYTES_MAX / 1_000;
         return Err(mistake_here(format!(
             "a message has at most {kilobytes_max} kB"
         )));
     }
-    Ok((to, Content::Data(packet)))
+    Ok((to, MessageContent::Data(packet)))
 }
 
 /// Returns the mistake of a call of `send` whose first argument is no port.

@@ -3,7 +3,7 @@
 use rhai::{Dynamic, FnPtr, Map};
 use serde_json::Value;
 
-use super::json::Json;
+use super::json::AsJson;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
@@ -62,7 +62,7 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
 /// Returns a value as JSON.
 #[must_use]
 pub fn to_json(value: &Dynamic) -> Value {
-    serde_json::to_value(Json::new(value)).unwrap_or_default()
+    serde_json::to_value(AsJson::new(value)).unwrap_or_default()
 }
 
 /// Returns a value as JSON in one line, or `nothing` for `()`.

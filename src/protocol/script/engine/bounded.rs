@@ -107,7 +107,7 @@ fn pad_text(
     filler: &str,
 ) -> RhaiResult<()> {
     let length = to_length(length);
-    meter.check(Limit::Text, length <= TEXT_BYTES_MAX)?;
+    meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX)?;
     let missing = length.saturating_sub(text.chars().count());
     if missing > 0 && filler.is_empty() {
         return Err(
@@ -123,7 +123,7 @@ fn pad_text(
 /// Appends copies of `filler` to a list until it has `length` items.
 fn pad_list(meter: &Meter, list: &mut Array, length: i64, filler: Dynamic) -> RhaiResult<()> {
     let length = to_length(length);
-    meter.check(Limit::List, length <= LIST_ITEMS_MAX)?;
+    meter.check(Limit::ListItems, length <= LIST_ITEMS_MAX)?;
     let missing = length.saturating_sub(list.len()) as u64;
     meter.count_copies(&filler, missing)?;
     meter.count_allocation(ITEM_BYTES * missing)?;
@@ -139,7 +139,7 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
     let occurrences = text.matches(old).count() as u64;
     let length =
         text.len() as u64 - occurrences * old.len() as u64 + occurrences * new.len() as u64;
-    meter.check(Limit::Text, length <= TEXT_BYTES_MAX as u64)?;
+    meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX as u64)?;
     meter.count_allocation(length)?;
     meter.count_work(REPLACEMENT_WORK * occurrences)?;
     *text = text.replace(old, new).into();

@@ -8,7 +8,7 @@ use std::ops::Range;
 use super::Mistake;
 use super::tokens::{Token, Tokens};
 
-const TABLE: &str = include_str!("foreign_idioms.txt");
+const IDIOM_TABLE: &str = include_str!("foreign_idioms.txt");
 /// The most tokens that an idiom may extend to either side of the mistake.
 const REACH_TOKENS_MAX: usize = 60;
 /// The most characters of a piece of the script that is repeated in a sentence.
@@ -45,7 +45,7 @@ pub(super) fn explain(
 /// Returns the rows of a section.
 fn section_rows(section: &str) -> impl Iterator<Item = &'static str> {
     let is_not_heading = move |line: &&str| line.strip_prefix("@ ") != Some(section);
-    let lines = TABLE.lines().skip_while(is_not_heading).skip(1);
+    let lines = IDIOM_TABLE.lines().skip_while(is_not_heading).skip(1);
     let lines = lines.take_while(|line| !line.starts_with("@ "));
     lines.filter(|line| !line.is_empty())
 }

@@ -376,13 +376,13 @@ impl Turn {
     /// Returns the ports of `count` peers, picked at random.
     fn pick_peers(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
         let count = u32::try_from(count).unwrap_or_default();
-        let count = count.min(u32::try_from(self.pool.len()).unwrap_or_default());
+        let count = count.min(u32::try_from(self.peer_pool.len()).unwrap_or_default());
         meter.count_work(u64::from(count) * PORT_WORK)?;
         let key = self.peers_key.take().or_else(|| self.reserve_draws(count));
         let chosen = match key.zip(self.draws) {
-            Some((key, draws)) => draws.some_others(&self.pool, count, key),
+            Some((key, draws)) => draws.some_others(&self.peer_pool, count, key),
             // Outside a room, so that checks have known results.
-            None => self.pool[..count as usize].to_vec(),
+            None => self.peer_pool[..count as usize].to_vec(),
         };
         Ok(chosen.into_iter().map(port_text).collect())
     }

@@ -71,12 +71,12 @@ const TEXT_BYTE_WORK: u64 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Limit {
     Work,
-    Copied,
-    Value,
-    Text,
-    List,
-    Levels,
-    Stack,
+    CopiedBytes,
+    ValueBytes,
+    TextBytes,
+    ListItems,
+    ValueNesting,
+    StackLevels,
 }
 
 impl Limit {
@@ -87,26 +87,26 @@ impl Limit {
                 "stopped after the work of {} million steps; long lists and texts take many, so use fewer or shorter ones",
                 WORK_MAX / STEP_WORK / 1_000_000
             ),
-            Self::Copied => format!(
+            Self::CopiedBytes => format!(
                 "one call copies more than {} MB of lists, maps and texts; use fewer or shorter ones",
                 COPIED_BYTES_MAX / 1_000_000
             ),
-            Self::Value => format!(
+            Self::ValueBytes => format!(
                 "a value is larger than {} MB; does it contain copies of itself?",
                 VALUE_BYTES_MAX / 1_000_000
             ),
-            Self::Text => format!(
+            Self::TextBytes => format!(
                 "a text is longer than {} kB; use shorter ones",
                 TEXT_BYTES_MAX / 1_000
             ),
-            Self::List => format!(
+            Self::ListItems => format!(
                 "a list has more than {} items; forget old ones",
                 grouped(LIST_ITEMS_MAX as u64)
             ),
-            Self::Levels => format!(
+            Self::ValueNesting => format!(
                 "a value is nested more than {LEVELS_MAX} deep; does it contain copies of itself?"
             ),
-            Self::Stack => format!(
+            Self::StackLevels => format!(
                 "calls, blocks and brackets are nested more than {STACK_LEVELS_MAX} deep; does a function call itself without end?"
             ),
         }
@@ -115,28 +115,28 @@ impl Limit {
 
 /// The size of a value, and the work of reading all of it.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Size {
+pub(super) struct ValueSize {
     pub(super) bytes: u64,
     work: u64,
     /// The depth of its nesting.
     levels: u64,
     /// The bytes of its longest text.
-    longest_text: usize,
+    longest_text_bytes: usize,
     /// The items of its longest list.
-    longest_list: usize,
+    longest_list_items: usize,
     /// The most bytes that a call of a function pointer in it makes, if no probe would see that.
     callback_bytes: u64,
 }
 
 /// What a call has used, and how it has ended.
-pub(super) struct Usage {
+pub(super) struct MeterReading {
     pub(super) work: u64,
     /// The most bytes by which it can have made `this` grow.
     pub(super) growth_bytes: u64,
     /// The limit that it has exceeded.
-    pub(super) exceeded: Option<Mistake>,
+    pub(super) exceeded_limit: Option<Mistake>,
     /// The position at which it has ended.
-    pub(super) end: Position,
+    pub(super) end_position: Position,
     pub(super) books_change: Option<BooksChange>,
     /// The warnings, one for each place.
     pub(super) warnings: Vec<Mistake>,
@@ -160,7 +160,7 @@ pub(super) struct Meter {
     /// The latest known position in the script.
     pub(super) position: Cell<Position>,
     /// The first limit that the call has exceeded, and where.
-    exceeded: Cell<Option<(Limit, Position)>>,
+    exceeded_limit: Cell<Option<(Limit, Position)>>,
     /// The position at which Rhai has stopped the call at a limit of its own. Its error forgets that.
     pub(super) stopped_at: Cell<Option<Position>>,
     books_change: RefCell<Option<BooksChange>>,
@@ -172,20 +172,20 @@ pub(super) struct Meter {
 
 impl Meter {
     /// Ends a call: returns what it has used, and resets the counters.
-    pub(super) fn finish(&self) -> Usage {
+    pub(super) fn finish(&self) -> MeterReading {
         self.latest_step.take();
         self.callback_bytes.take();
         self.callback_work.take();
         let to_mistake =
             |(limit, position): (Limit, _)| Mistake::new(to_place(position), &limit.sentence());
-        Usage {
+        MeterReading {
             work: self.work.take().min(WORK_MAX),
             growth_bytes: self
                 .copied_bytes
                 .take()
                 .saturating_add(STEP_BYTES * self.steps.take()),
-            exceeded: self.exceeded.take().map(to_mistake),
-            end: self.stopped_at.take().unwrap_or(self.position.take()),
+            exceeded_limit: self.exceeded_limit.take().map(to_mistake),
+            end_position: self.stopped_at.take().unwrap_or(self.position.take()),
             books_change: self.books_change.take(),
             warnings: self.warnings.take(),
         }
@@ -206,7 +206,7 @@ impl Meter {
     /// Fails if a limit is exceeded, now or earlier in the call.
     #[inline]
     pub(super) fn check(&self, limit: Limit, is_within: bool) -> RhaiResult<()> {
-        if is_within && self.exceeded.get().is_none() {
+        if is_within && self.exceeded_limit.get().is_none() {
             Ok(())
         } else {
             Err(self.note_exceeded(limit))
@@ -216,8 +216,11 @@ impl Meter {
     /// Notes an exceeded limit, unless one is noted already, and returns the error that ends the call.
     #[cold]
     fn note_exceeded(&self, limit: Limit) -> Box<EvalAltResult> {
-        let (limit, position) = self.exceeded.get().unwrap_or((limit, self.position.get()));
-        self.exceeded.set(Some((limit, position)));
+        let (limit, position) = self
+            .exceeded_limit
+            .get()
+            .unwrap_or((limit, self.position.get()));
+        self.exceeded_limit.set(Some((limit, position)));
         EvalAltResult::ErrorTerminated(Dynamic::UNIT, position).into()
     }
 
@@ -243,12 +246,12 @@ impl Meter {
     }
 
     /// Counts `times` passes through a value, and returns its size. Fails if the value is too large.
-    pub(super) fn count_reads(&self, value: &Dynamic, times: u64) -> RhaiResult<Size> {
+    pub(super) fn count_reads(&self, value: &Dynamic, times: u64) -> RhaiResult<ValueSize> {
         let size = self.size_of(value);
-        self.check(Limit::Levels, size.levels <= LEVELS_MAX)?;
-        self.check(Limit::Value, size.bytes <= VALUE_BYTES_MAX)?;
-        self.check(Limit::Text, size.longest_text <= TEXT_BYTES_MAX)?;
-        self.check(Limit::List, size.longest_list <= LIST_ITEMS_MAX)?;
+        self.check(Limit::ValueNesting, size.levels <= LEVELS_MAX)?;
+        self.check(Limit::ValueBytes, size.bytes <= VALUE_BYTES_MAX)?;
+        self.check(Limit::TextBytes, size.longest_text_bytes <= TEXT_BYTES_MAX)?;
+        self.check(Limit::ListItems, size.longest_list_items <= LIST_ITEMS_MAX)?;
         self.count_work(size.work.saturating_mul(times))?;
         self.callback_bytes
             .set(self.callback_bytes.get().max(size.callback_bytes));
@@ -256,7 +259,7 @@ impl Meter {
         self.callback_work.set(
             self.callback_work
                 .get()
-                .max(size.longest_list as u64 / MOVED_ITEMS_PER_WORK),
+                .max(size.longest_list_items as u64 / MOVED_ITEMS_PER_WORK),
         );
         Ok(size)
     }
@@ -273,7 +276,7 @@ impl Meter {
     /// Counts a method that does not look inside the items of a list or a map.
     pub(super) fn count_shallow_method(&self, value: &Dynamic, method: &str) -> RhaiResult<()> {
         if let Some(list) = value.read_lock::<Array>() {
-            self.check(Limit::List, list.len() <= LIST_ITEMS_MAX)?;
+            self.check(Limit::ListItems, list.len() <= LIST_ITEMS_MAX)?;
             return self.count_work(list.len() as u64);
         }
         // A field with the name of the method is called in its place, and can have curried arguments.
@@ -302,7 +305,10 @@ impl Meter {
     pub(super) fn count_allocation(&self, bytes: u64) -> RhaiResult<()> {
         self.copied_bytes
             .set(self.copied_bytes.get().saturating_add(bytes));
-        self.check(Limit::Copied, self.copied_bytes.get() <= COPIED_BYTES_MAX)?;
+        self.check(
+            Limit::CopiedBytes,
+            self.copied_bytes.get() <= COPIED_BYTES_MAX,
+        )?;
         self.count_work(bytes / ALLOCATED_BYTES_PER_WORK)
     }
 
@@ -313,7 +319,7 @@ impl Meter {
         run: impl FnOnce() -> RhaiResult<T>,
     ) -> RhaiResult<T> {
         let outer_depth = self.stack_levels.get();
-        self.check(Limit::Stack, outer_depth + depth <= STACK_LEVELS_MAX)?;
+        self.check(Limit::StackLevels, outer_depth + depth <= STACK_LEVELS_MAX)?;
         self.stack_levels.set(outer_depth + depth);
         let result = run();
         self.stack_levels.set(outer_depth);
@@ -322,22 +328,22 @@ impl Meter {
 
     /// Returns the bytes of a value outside a call, or the sentence for one that is nested too deep.
     pub(super) fn bytes_of(&self, value: &Dynamic) -> Result<u64, String> {
-        let Size { bytes, levels, .. } = self.size_of(value);
+        let ValueSize { bytes, levels, .. } = self.size_of(value);
         let is_within = levels <= LEVELS_MAX;
         is_within
             .then_some(bytes)
-            .ok_or_else(|| Limit::Levels.sentence())
+            .ok_or_else(|| Limit::ValueNesting.sentence())
     }
 
     /// Returns the size of a value, which includes keys, curried arguments and streams of characters.
-    pub(super) fn size_of(&self, value: &Dynamic) -> Size {
-        let mut size = Size::default();
+    pub(super) fn size_of(&self, value: &Dynamic) -> ValueSize {
+        let mut size = ValueSize::default();
         self.add_size(value, 0, &mut size);
         size
     }
 
     /// Adds the size of a value at that level of nesting to `size`.
-    fn add_size(&self, value: &Dynamic, level: u64, size: &mut Size) {
+    fn add_size(&self, value: &Dynamic, level: u64, size: &mut ValueSize) {
         // Printing and comparing go through a value again at each level.
         let passes = 1 + level.saturating_sub(2);
         size.levels = size.levels.max(level);
@@ -350,7 +356,7 @@ impl Meter {
         } else if let Some(list) = value.read_lock::<Array>() {
             size.bytes += LIST_BYTES + ITEM_BYTES * list.len() as u64;
             size.work += passes * (LIST_WORK + ITEM_WORK * list.len() as u64);
-            size.longest_list = size.longest_list.max(list.len());
+            size.longest_list_items = size.longest_list_items.max(list.len());
             if !list.is_empty() {
                 size.levels = size.levels.max(level + 1);
             }
@@ -374,7 +380,7 @@ impl Meter {
         } else if let Some(bytes) = value.read_lock::<Blob>() {
             size.bytes += LIST_BYTES + bytes.len() as u64;
             size.work += bytes.len() as u64;
-            size.longest_text = size.longest_text.max(bytes.len());
+            size.longest_text_bytes = size.longest_text_bytes.max(bytes.len());
         } else if value.is_variant() && value.type_name().ends_with("CharsStream") {
             // Its length cannot be read.
             size.bytes += CHAR_BYTES * TEXT_BYTES_MAX as u64;
@@ -382,15 +388,16 @@ impl Meter {
     }
 
     /// Adds the size of a function pointer and its curried arguments to `size`.
-    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut Size) {
-        let mut curried = Size::default();
+    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut ValueSize) {
+        let mut curried = ValueSize::default();
         for item in pointer.iter_curry() {
             curried.bytes += ITEM_BYTES;
             self.add_size(item, level + 1, &mut curried);
         }
         // `map` and its like copy the arguments for each item. Only a function of the script counts them itself.
         if self.is_built_in(pointer.fn_name()) {
-            let result_bytes = curried.bytes + TEXT_GROWTH_FACTOR * curried.longest_text as u64;
+            let result_bytes =
+                curried.bytes + TEXT_GROWTH_FACTOR * curried.longest_text_bytes as u64;
             size.callback_bytes = size.callback_bytes.max(result_bytes);
         }
         size.callback_bytes = size.callback_bytes.max(curried.callback_bytes);
@@ -400,12 +407,12 @@ impl Meter {
     }
 }
 
-impl Size {
+impl ValueSize {
     /// Adds a text at that level of nesting, which is read `passes` times. Reading a short one inside a list or a map is included in that.
     fn add_text(&mut self, text: &str, level: u64, passes: u64) {
         let length = text.len() as u64;
         self.bytes += TEXT_BYTES + length;
-        self.longest_text = self.longest_text.max(text.len());
+        self.longest_text_bytes = self.longest_text_bytes.max(text.len());
         if level == 0 || length > LONG_TEXT_BYTES {
             self.work += TEXT_BYTE_WORK * length;
         }

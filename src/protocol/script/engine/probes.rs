@@ -27,7 +27,7 @@ use super::tokens::Tokens;
 use super::variables::Variables;
 use super::warnings::MissingValue;
 use super::{Mistake, RhaiResult, to_place};
-use path::{Found, Path};
+use path::{Path, PathEnd};
 
 mod instrumenter;
 mod path;
@@ -102,12 +102,12 @@ enum BooksWrite {
 struct FunctionBody {
     code: Expr,
     /// The stack that it takes, in levels of nesting.
-    depth: u64,
+    stack_levels: u64,
     parameters: Vec<ImmutableString>,
     /// Whether its parameters may be curried.
     is_curried: bool,
     /// The name of the function if it is a closure.
-    closure: Option<ImmutableString>,
+    closure_name: Option<ImmutableString>,
 }
 
 /// How a warning names an expression that is `()`, and where.
@@ -262,9 +262,9 @@ impl Probe {
                 EvalAltResult::ErrorAssignmentToConstant(String::new(), self.position).into(),
             );
         }
-        let result = path.follow(context, |found| match found {
-            Found::Value(value) | Found::Container(value) => count(value),
-            Found::ListProperty => Ok(()),
+        let result = path.follow(context, |path_end| match path_end {
+            PathEnd::Value(value) | PathEnd::Container(value) => count(value),
+            PathEnd::ListProperty => Ok(()),
         });
         result.unwrap_or(Ok(()))
     }
@@ -276,8 +276,8 @@ impl Probe {
         environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let shortcut = path.follow(context, |found| {
-            let Found::Value(value) = found else {
+        let shortcut = path.follow(context, |path_end| {
+            let PathEnd::Value(value) = path_end else {
                 return None;
             };
             self.observe(Some(value), environment);
@@ -332,9 +332,9 @@ fn count_parts(
     meter: &Meter,
     context: &EvalContext<'_, '_, '_, '_, '_, '_>,
 ) -> RhaiResult<()> {
-    let result = path.follow(context, |found| match found {
-        Found::Value(value) | Found::Container(value) => meter.count_copies(value, 1),
-        Found::ListProperty => Ok(()),
+    let result = path.follow(context, |path_end| match path_end {
+        PathEnd::Value(value) | PathEnd::Container(value) => meter.count_copies(value, 1),
+        PathEnd::ListProperty => Ok(()),
     });
     result.transpose()?;
     path.indices()
@@ -351,8 +351,8 @@ fn search_container(
     let Some(item) = item.scalar(context) else {
         return Ok(Dynamic::UNIT);
     };
-    let is_found = container.follow(context, |found| -> RhaiResult<Option<bool>> {
-        let Found::Value(container) = found else {
+    let is_found = container.follow(context, |path_end| -> RhaiResult<Option<bool>> {
+        let PathEnd::Value(container) = path_end else {
             return Ok(None);
         };
         let text = item.read_lock::<ImmutableString>();
@@ -423,17 +423,17 @@ impl FunctionBody {
                 return error;
             }
         }
-        if self.closure.is_some() {
+        if self.closure_name.is_some() {
             environment
                 .variables
                 .bind_captured(&self.parameters, context.scope_mut());
         }
         let code = &(&self.code).into();
-        let run = || match &self.closure {
+        let run = || match &self.closure_name {
             Some(name) => environment.variables.run_closure(name, code, context),
             None => context.eval_expression_tree(code),
         };
-        let error = match meter.run_nested(self.depth, run) {
+        let error = match meter.run_nested(self.stack_levels, run) {
             Ok(value) => return EvalAltResult::Return(value, Position::NONE).into(),
             Err(error) => error,
         };

@@ -8,7 +8,7 @@ use super::{Mistake, SCRIPT_START};
 use crate::protocol::Dissemination;
 
 /// The constant that names the reference protocol.
-const SAME_AS: &str = "SAME_AS";
+const SAME_AS_CONSTANT: &str = "SAME_AS";
 /// Without that constant, the script's own name selects the reference protocol, but only among this many at the start of the list. Shared
 /// runs depend on that, and on other names having no effect.
 const PROTOCOLS_SELECTED_BY_NAME: usize = 13;
@@ -26,11 +26,11 @@ pub(super) fn find(
             .position(|protocol| protocol.name == name)
     };
 
-    let Some(constant) = variables.constant(SAME_AS) else {
+    let Some(constant) = variables.constant(SAME_AS_CONSTANT) else {
         let number = number_of(name).filter(|number| *number < PROTOCOLS_SELECTED_BY_NAME)?;
         let sentence = format!(
             "the name {name} gives this script the random draws of that protocol, so another name gives another run; \
-             write const {SAME_AS} = \"{name}\"; to keep them, or const {SAME_AS} = \"\"; to do without"
+             write const {SAME_AS_CONSTANT} = \"{name}\"; to keep them, or const {SAME_AS_CONSTANT} = \"\"; to do without"
         );
         warnings.push(Mistake::new(SCRIPT_START, &sentence));
         return u8::try_from(number).ok();
@@ -40,9 +40,9 @@ pub(super) fn find(
     if number.is_none() && !protocol_name.is_empty() {
         let declaration = tokens
             .declared_names("const")
-            .find(|token| token.text == SAME_AS);
+            .find(|token| token.text == SAME_AS_CONSTANT);
         let sentence = format!(
-            "the constant {SAME_AS} has no effect: it needs a built-in protocol that spreads news, like \"flooding\""
+            "the constant {SAME_AS_CONSTANT} has no effect: it needs a built-in protocol that spreads news, like \"flooding\""
         );
         warnings.push(Mistake::new(
             declaration.map_or(SCRIPT_START, |token| token.place),

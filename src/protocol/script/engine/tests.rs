@@ -8,8 +8,10 @@ use rhai::{Map, OptimizationLevel};
 use super::*;
 use crate::base::rng::mix;
 
-/// A text of 100,000 bytes, and a list of 900 small maps.
-const LARGE: &str = r#"let s = ""; s.pad(100000, "x"); let a = []; a.pad(900, #{ k: 1 });"#;
+/// Statements that declare `s`, a text of 100,000 bytes, and `a`, a list of 900 small maps. They replace the word `LARGE_S_AND_A` in a
+/// case.
+const DECLARE_LARGE_S_AND_A: &str =
+    r#"let s = ""; s.pad(100000, "x"); let a = []; a.pad(900, #{ k: 1 });"#;
 
 /// Returns the state after a call of `on_timer` with that body, or its mistake. The stack is as small as that of the page.
 fn run_body(body: &str) -> Result<String, String> {
@@ -56,77 +58,93 @@ fn run_in_plain_rhai(body: &str) -> Option<String> {
 
 #[test]
 fn hostile_calls_name_the_limit() {
-    const WORK: &str = "the work of 8 million steps";
-    const COPIED: &str = "copies more than 128 MB";
-    const VALUE: &str = "larger than 8 MB";
-    const LEVELS: &str = "nested more than 100 deep";
-    const ITEMS: &str = "more than 50,000 items";
-    const TEXT: &str = "longer than 100 kB";
-    let doubled = (1..60).map(|n| format!("const c{n} = [c{0}, c{0}];", n - 1));
-    let doubled = format!(
+    const TOO_MUCH_WORK: &str = "the work of 8 million steps";
+    const TOO_MUCH_COPIED: &str = "copies more than 128 MB";
+    const VALUE_TOO_LARGE: &str = "larger than 8 MB";
+    const NESTED_TOO_DEEP: &str = "nested more than 100 deep";
+    const TOO_MANY_ITEMS: &str = "more than 50,000 items";
+    const TEXT_TOO_LONG: &str = "longer than 100 kB";
+    // Each constant holds the one before it twice.
+    let doubling_constants = (1..60).map(|n| format!("const c{n} = [c{0}, c{0}];", n - 1));
+    let huge_constant = format!(
         "const c0 = [1]; {} this.c = c59;",
-        doubled.collect::<String>()
+        doubling_constants.collect::<String>()
     );
-    let deep = format!("{}this.on_timer(){};", "[".repeat(17), "]".repeat(17));
-    let sum = format!("this.a = this.b{};", " + 1".repeat(3_000));
-    let chain = format!("this{};", ".a".repeat(6_000));
+    let recursion_in_brackets = format!("{}this.on_timer(){};", "[".repeat(17), "]".repeat(17));
+    let long_sum = format!("this.a = this.b{};", " + 1".repeat(3_000));
+    let long_chain = format!("this{};", ".a".repeat(6_000));
     let mut failures = Vec::new();
-    for (body, expected) in [
+    for (body, expected_message) in [
         (
             r#"let p = Fn("f"); for i in 0..60 { p = Fn("f").curry(p, p); }"#,
-            VALUE,
+            VALUE_TOO_LARGE,
         ),
         (
             r#"this.p = Fn("f"); loop { this.p = curry(this.p, this.p); }"#,
-            VALUE,
-        ),
-        (r#"let p = Fn("f"); loop { p = Fn("f").curry(p); }"#, LEVELS),
-        (
-            r#"LARGE let b = []; b.pad(900, 0); b.map(Fn("extract").curry(a));"#,
-            COPIED,
+            VALUE_TOO_LARGE,
         ),
         (
-            r#"LARGE let p = Fn("f").curry(a); loop { a.map(p); }"#,
-            COPIED,
+            r#"let p = Fn("f"); loop { p = Fn("f").curry(p); }"#,
+            NESTED_TOO_DEEP,
+        ),
+        (
+            r#"LARGE_S_AND_A let b = []; b.pad(900, 0); b.map(Fn("extract").curry(a));"#,
+            TOO_MUCH_COPIED,
+        ),
+        (
+            r#"LARGE_S_AND_A let p = Fn("f").curry(a); loop { a.map(p); }"#,
+            TOO_MUCH_COPIED,
         ),
         (r#"let s = "ab"; s.pad(50, "");"#, "pad cannot fill"),
-        ("let a = []; a.pad(9223372036854775807, [1, 2]);", ITEMS),
-        (r#"LARGE s.replace("", s);"#, TEXT),
-        ("LARGE s.replace('x', s);", TEXT),
         (
-            "LARGE let m = #{}; m[s] = 1; let b = []; b.pad(400, m); this.b = b;",
-            VALUE,
+            "let a = []; a.pad(9223372036854775807, [1, 2]);",
+            TOO_MANY_ITEMS,
+        ),
+        (r#"LARGE_S_AND_A s.replace("", s);"#, TEXT_TOO_LONG),
+        ("LARGE_S_AND_A s.replace('x', s);", TEXT_TOO_LONG),
+        (
+            "LARGE_S_AND_A let m = #{}; m[s] = 1; let b = []; b.pad(400, m); this.b = b;",
+            VALUE_TOO_LARGE,
         ),
         (
-            "LARGE s.pop(9); let m = #{}; for i in 0..999 { m[s + i] = 1; }",
-            WORK,
+            "LARGE_S_AND_A s.pop(9); let m = #{}; for i in 0..999 { m[s + i] = 1; }",
+            TOO_MUCH_WORK,
         ),
         (
-            "LARGE let m = #{}; for i in 0..9999 { m[`${i}`] = a; }",
-            COPIED,
+            "LARGE_S_AND_A let m = #{}; for i in 0..9999 { m[`${i}`] = a; }",
+            TOO_MUCH_COPIED,
         ),
-        ("LARGE let b = []; b.pad(900, s.chars());", COPIED),
         (
-            "LARGE a.map(|x| { let b = []; b.pad(900, #{ k: 1 }); b });",
-            COPIED,
+            "LARGE_S_AND_A let b = []; b.pad(900, s.chars());",
+            TOO_MUCH_COPIED,
         ),
-        (r#"let a = ["ab"]; loop { a[0][999999999..0] = ""; }"#, TEXT),
-        ("LARGE loop { s.len(); }", WORK),
+        (
+            "LARGE_S_AND_A a.map(|x| { let b = []; b.pad(900, #{ k: 1 }); b });",
+            TOO_MUCH_COPIED,
+        ),
+        (
+            r#"let a = ["ab"]; loop { a[0][999999999..0] = ""; }"#,
+            TEXT_TOO_LONG,
+        ),
+        ("LARGE_S_AND_A loop { s.len(); }", TOO_MUCH_WORK),
         (
             "let a = []; for i in 0..999 { a.push(i * 79 % 997); } loop { a.order(); }",
-            WORK,
+            TOO_MUCH_WORK,
         ),
-        ("LARGE loop { s[5]; this.i = s[6]; }", WORK),
-        ("LARGE loop { a.index_of(#{ k: 2 }); }", WORK),
-        ("LARGE loop { a.contains(1); }", WORK),
-        ("let a = [1]; loop { a = [a]; }", LEVELS),
-        ("let a = [1]; loop { a[0] = a; }", LEVELS),
-        ("loop { this.a = #{ a: this.a }; }", LEVELS),
+        ("LARGE_S_AND_A loop { s[5]; this.i = s[6]; }", TOO_MUCH_WORK),
+        (
+            "LARGE_S_AND_A loop { a.index_of(#{ k: 2 }); }",
+            TOO_MUCH_WORK,
+        ),
+        ("LARGE_S_AND_A loop { a.contains(1); }", TOO_MUCH_WORK),
+        ("let a = [1]; loop { a = [a]; }", NESTED_TOO_DEEP),
+        ("let a = [1]; loop { a[0] = a; }", NESTED_TOO_DEEP),
+        ("loop { this.a = #{ a: this.a }; }", NESTED_TOO_DEEP),
         ("[1, 2].sort(|a, b| { loop { } });", "50000 steps"),
         ("[1, 2].dedup(|a, b| { loop { } });", "50000 steps"),
         (
-            "LARGE a.map(|x| { let s = \"\"; s.pad(99999, 'x'); loop { try { s.len(); } catch { } } });",
-            WORK,
+            "LARGE_S_AND_A a.map(|x| { let s = \"\"; s.pad(99999, 'x'); loop { try { s.len(); } catch { } } });",
+            TOO_MUCH_WORK,
         ),
         (
             r#"parse_json("{\"a\": sleep(1)}");"#,
@@ -134,15 +152,15 @@ fn hostile_calls_name_the_limit() {
         ),
         (r#"eval("1");"#, "eval"),
         ("let __probe1 = 1;", "choose another name"),
-        (&doubled, VALUE),
-        (&deep, "nested more than 640 deep"),
-        (&sum, "nested too deep"),
-        (&chain, "nested too deep"),
+        (&huge_constant, VALUE_TOO_LARGE),
+        (&recursion_in_brackets, "nested more than 640 deep"),
+        (&long_sum, "nested too deep"),
+        (&long_chain, "nested too deep"),
     ] {
-        let result = run_body(&body.replace("LARGE", LARGE));
+        let result = run_body(&body.replace("LARGE_S_AND_A", DECLARE_LARGE_S_AND_A));
         if !result
             .as_ref()
-            .is_err_and(|sentence| sentence.contains(expected))
+            .is_err_and(|sentence| sentence.contains(expected_message))
         {
             failures.push(format!(
                 "{body:.99}: {:.200}",
@@ -155,7 +173,8 @@ fn hostile_calls_name_the_limit() {
 
 #[test]
 fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
-    let value = "if this.is_empty() { let v = 1; for i in 0..98 { v = #{ a: v }; } this.v = v; } this == this; `${this}`; this.to_json();";
+    let build_and_use_deep_value = "if this.is_empty() { let v = 1; for i in 0..98 { v = #{ a: v }; } this.v = v; \
+        } this == this; `${this}`; this.to_json();";
     for (open, close) in [
         ("[", "]"),
         ("(1 + ", ")"),
@@ -166,7 +185,9 @@ fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
     ] {
         for depth in [1, 3, 6, 12, 18] {
             let (open, close) = (open.repeat(depth), close.repeat(depth));
-            let result = run_body(&format!("{value} {open}this.on_timer(){close}"));
+            let result = run_body(&format!(
+                "{build_and_use_deep_value} {open}this.on_timer(){close}"
+            ));
             assert!(
                 result
                     .as_ref()
@@ -293,12 +314,12 @@ fn closures_use_local_variables() {
             "more than 50,000 items",
         ),
         (
-            "LARGE let all = #{}; for i in 0..9999 { let b = a; all[`${i}`] = || b; }",
+            "LARGE_S_AND_A let all = #{}; for i in 0..9999 { let b = a; all[`${i}`] = || b; }",
             "128 MB",
         ),
-        ("LARGE loop { a.some(|x| a.len() > 0); }", "128 MB"),
+        ("LARGE_S_AND_A loop { a.some(|x| a.len() > 0); }", "128 MB"),
     ] {
-        let result = run_body(&body.replace("LARGE", LARGE));
+        let result = run_body(&body.replace("LARGE_S_AND_A", DECLARE_LARGE_S_AND_A));
         assert!(
             result
                 .as_ref()
@@ -340,14 +361,20 @@ fn a_call_leaves_no_captured_value_behind() {
     let (witness, mut state) = (Rc::new(()), Dynamic::from(Map::new()));
     let arguments = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
     let (_, result) = program.call("on_message", arguments, &mut state, Turn::default());
-    assert_eq!(result.expect_err("it is kept").place.line, 1);
+    assert_eq!(
+        result
+            .expect_err("keeping the closure is a mistake")
+            .place
+            .line,
+        1
+    );
     assert_eq!(state.to_string(), r#"#{"f": ()}"#);
     assert_eq!(Rc::strong_count(&witness), 1);
 }
 
 #[test]
 fn functions_see_the_constants_at_the_top() {
-    let call = |source: &str| {
+    let state_after_call = |source: &str| {
         let program = Program::compile("mine", source).map_err(|mistake| mistake.to_string())?;
         let mut state = Dynamic::from(Map::new());
         let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
@@ -355,11 +382,11 @@ fn functions_see_the_constants_at_the_top() {
             .map(|()| state.to_string())
             .map_err(|mistake| mistake.to_string())
     };
-    let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + hidden(1));
+    let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + shadows_ttl(1));
         this.s = [2 in LIST, LIST.contains(3), LIST.len(), LIST[0], MAP.a]; }
-        fn hidden(TTL) { TTL } fn twice() { 2 * TTL } const TTL = 8; const LIST = [2, twice()]; const MAP = #{ a: 1 };";
+        fn shadows_ttl(TTL) { TTL } fn twice() { 2 * TTL } const TTL = 8; const LIST = [2, twice()]; const MAP = #{ a: 1 };";
     let state = r#"#{"r": [11, 25, 17], "s": [true, false, 2, 2, 1]}"#;
-    assert_eq!(call(source), Ok(state.to_owned()));
+    assert_eq!(state_after_call(source), Ok(state.to_owned()));
     for (source, expected) in [
         ("const A = 1; fn on_timer() { A = 2; }", "can only be read"),
         (
@@ -379,7 +406,7 @@ fn functions_see_the_constants_at_the_top() {
             "if it never changes (line 3, column 5)",
         ),
     ] {
-        let result = call(source);
+        let result = state_after_call(source);
         assert!(
             result
                 .as_ref()
@@ -444,17 +471,17 @@ fn a_closure_is_printed_by_its_number() {
 
 #[test]
 fn probes_do_not_count_as_steps() {
-    let body = |rounds| {
+    let loop_of = |rounds| {
         format!("let a = [0]; for i in 0..{rounds} {{ a[0] = i; f(a, this); this.a = a.len(); }}")
     };
     // Without probes, 3,845 rounds fit into 50,000 steps.
-    assert_eq!(run_body(&body(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
-    assert!(run_body(&body(3_846)).is_err_and(|sentence| sentence.contains("50000 steps")));
+    assert_eq!(run_body(&loop_of(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
+    assert!(run_body(&loop_of(3_846)).is_err_and(|sentence| sentence.contains("50000 steps")));
 }
 
 #[test]
 fn scripts_mean_what_they_mean_in_rhai() {
-    let numbers = "let a = []; for i in 0..90 { a.push([i * 37 % 11, i]); }";
+    let declare_pairs = "let a = []; for i in 0..90 { a.push([i * 37 % 11, i]); }";
     for body in [
         "let a = [1]; push(a, 2); a.grow(); this.a = a; this.a.grow(); this.b = this.a.len;",
         "this.m = #{ a: [[1, 2], [3]] }; let i = 1; this.m.a[i - 1][this.m.a[1].len()] += 5; this.n = this.x?.y ?? 7;",
@@ -466,9 +493,9 @@ fn scripts_mean_what_they_mean_in_rhai() {
         r#"let n = 0; for i in 0..600 { for c in "abc".chars() { n += 1; } } this.n = n;"#,
         "let m = #{}; for i in 0..1500 { m[`${i}`] = i; } let copy = m; this.n = copy[\"1499\"];",
         r#"this.j = parse_json("{\"a\": [1, null]}"); this.i = [1, [2], 'c', 1].index_of(1, -2);"#,
-        &format!("{numbers} a.sort(|a, b| a[0] - b[0]); this.a = a;"),
+        &format!("{declare_pairs} a.sort(|a, b| a[0] - b[0]); this.a = a;"),
         &format!(
-            "{numbers} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
+            "{declare_pairs} this.a = a.order(|a, b| a[0] > b[0]); this.a.dedup(|a, b| a[0] == b[0]);"
         ),
         r#"this.a = [3, -1, 2].order(); this.b = ["b", "é", "a"]; this.b.sort_desc();
         this.c = ['a', 'c'].order_desc(); this.d = [true, false]; this.d.sort();"#,
@@ -486,15 +513,16 @@ fn scripts_mean_what_they_mean_in_rhai() {
 
 /// A generator of random scripts that call all functions of the engine.
 struct ScriptGenerator {
-    seed: u64,
+    /// The input of the next random choice. Each choice raises it.
+    counter: u64,
     /// The name of each function, and the types of its parameters.
     functions: Vec<(String, Vec<std::any::TypeId>)>,
 }
 
 impl ScriptGenerator {
     fn pick<'a, T>(&mut self, choices: &'a [T]) -> &'a T {
-        self.seed += 1;
-        &choices[(mix(self.seed) % choices.len() as u64) as usize]
+        self.counter += 1;
+        &choices[(mix(self.counter) % choices.len() as u64) as usize]
     }
 
     /// Returns an expression, of that type if the type is known.
@@ -561,6 +589,7 @@ impl ScriptGenerator {
             .iter()
             .map(|type_id| self.random_value(*type_id))
             .collect();
+        // Rhai names the accessors of a property like `get$len`.
         match (name.split_once('$'), &arguments[..]) {
             (Some((_, field)), [first, ..]) => format!("({first}).{field}"),
             (_, [left, right]) if !name.starts_with(char::is_alphabetic) => {
@@ -584,7 +613,7 @@ impl ScriptGenerator {
         let call = self.random_call(&self.functions[function_index].clone());
         let any_type = std::any::TypeId::of::<Dynamic>();
         let (index, value) = (self.random_value(any_type), self.random_value(any_type));
-        let feedback = self.pick(&[
+        let feedback_statement = self.pick(&[
             "a.push(r)",
             "a[0] = r",
             "m[`${i}`] = r",
@@ -607,7 +636,7 @@ impl ScriptGenerator {
         let rounds = self.pick(&[1, 1, 3, 12]);
         format!(
             "let s = \"a b\"; let a = [3, 1, 2]; let m = #{{ t: s, l: a }}; let p = Fn(\"f\"); let r = ();
-            for i in 0..{rounds} {{ r = {call}; {feedback}; {extra_statement}; }} this.all = [r, s, a, m];"
+            for i in 0..{rounds} {{ r = {call}; {feedback_statement}; {extra_statement}; }} this.all = [r, s, a, m];"
         )
     }
 }
@@ -616,7 +645,8 @@ impl ScriptGenerator {
 fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     // Our `contains` compares values of any type, and `exit` has another result outside a call. The compiler decides Rhai's order of
     // functions, and of items whose comparison fails.
-    const DIFFERENT: [&str; 5] = ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
+    const DIFFERS_FROM_RHAI: [&str; 5] =
+        ["contains", "exit", "get_fn_metadata_list", "sort", "order"];
     let env_number = |name: &str| std::env::var(name).ok()?.parse::<u64>().ok();
     let engine = new_engine(&Rc::default(), &Rc::default(), &Rc::default());
     let signature_of = |function: rhai::FuncInfo<'_>| {
@@ -629,21 +659,24 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     functions.sort();
     functions.dedup();
     assert!(functions.len() > 250, "{}", functions.len());
-    let count = functions.len();
+    let function_count = functions.len();
     let seed = mix(env_number("PROPTEST_RNG_SEED").unwrap_or(1)) >> 1;
-    let mut generator = ScriptGenerator { seed, functions };
-    let mut compared = 0;
-    for case in 0..env_number("PROPTEST_CASES").map_or(2 * count, |cases| cases as usize) {
-        let body = generator.random_body(case % count);
+    let mut generator = ScriptGenerator {
+        counter: seed,
+        functions,
+    };
+    let mut compared_cases = 0;
+    for case in 0..env_number("PROPTEST_CASES").map_or(2 * function_count, |cases| cases as usize) {
+        let body = generator.random_body(case % function_count);
         match run_body(&body) {
-            Ok(_) if DIFFERENT.iter().any(|name| body.contains(name)) => {}
+            Ok(_) if DIFFERS_FROM_RHAI.iter().any(|name| body.contains(name)) => {}
             // Closures have other names here.
             Ok(state) if state.contains(CLOSURE_PREFIX) => {}
             // Plain Rhai lacks our functions.
             Ok(state) => {
-                if let Some(plain) = run_in_plain_rhai(&body) {
-                    assert_eq!(state, plain, "{body}");
-                    compared += 1;
+                if let Some(plain_state) = run_in_plain_rhai(&body) {
+                    assert_eq!(state, plain_state, "{body}");
+                    compared_cases += 1;
                 }
             }
             Err(sentence) => assert!(
@@ -652,5 +685,8 @@ fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
             ),
         }
     }
-    assert!(compared > count / 2, "{compared} of {count}");
+    assert!(
+        compared_cases > function_count / 2,
+        "{compared_cases} of {function_count}"
+    );
 }

@@ -6,7 +6,7 @@ use crate::base::text::{is_blank, is_joiner};
 use crate::message::Place;
 
 /// The signs of several characters, in Rhai, JavaScript and Python; longer ones first.
-const SIGNS: [&str; 25] = [
+const MULTI_CHAR_SIGNS: [&str; 25] = [
     "===", "!==", "...", "..=", "??=", "||=", "#{", "==", "!=", "<=", ">=", "=>", "->", "&&", "||",
     "??", "?.", "++", "--", "+=", "-=", "*=", "/=", "**", "..",
 ];
@@ -218,7 +218,9 @@ fn token_length(rest: &str) -> usize {
         _ if is_word_char(first) => word_length(rest),
         _ if first.is_whitespace() => first.len_utf8(),
         _ => {
-            let sign = SIGNS.iter().find(|sign| rest.starts_with(**sign));
+            let sign = MULTI_CHAR_SIGNS
+                .iter()
+                .find(|sign| rest.starts_with(**sign));
             sign.map_or(first.len_utf8(), |sign| sign.len())
         }
     }

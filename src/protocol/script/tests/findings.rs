@@ -55,7 +55,7 @@ fn a_field_that_a_rumor_does_not_carry_gets_a_warning() {
 
 #[test]
 fn every_way_to_change_the_books_is_seen_at_once() {
-    for forget in [
+    for forgetting_code in [
         "this.books.remove(\"8002\");",
         "this.books = #{ \"8001\": this.books[\"8001\"] };",
         "let copy = this; copy.books.remove(\"8002\"); this = copy;",
@@ -64,7 +64,7 @@ fn every_way_to_change_the_books_is_seen_at_once() {
         "this[\"books\"].remove(\"8002\");",
     ] {
         let text = format!(
-            "fn without() {{ remove(this, \"8002\"); }} fn on_news() {{ {forget} }} fn on_timer() {{ }}"
+            "fn without() {{ remove(this, \"8002\"); }} fn on_news() {{ {forgetting_code} }} fn on_timer() {{ }}"
         );
         let mut run = scripted_room(1, "mine", &text, "new 2\nrun 8s");
         run.tell("run 1s").expect("time passes");
@@ -77,7 +77,7 @@ fn every_way_to_change_the_books_is_seen_at_once() {
         assert_eq!(
             (shown_row_counts(&run), run.mistakes()),
             (vec![1, 2], 0),
-            "{forget}"
+            "{forgetting_code}"
         );
     }
 }
@@ -113,8 +113,8 @@ fn books_of_another_shape_are_a_warning() {
 
 #[test]
 fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
-    let typo = SOLUTION.replace("known.version", "known.verison");
-    let mut run = scripted_room(1, "mine", &typo, "new 4");
+    let misspelt_solution = SOLUTION.replace("known.version", "known.verison");
+    let mut run = scripted_room(1, "mine", &misspelt_solution, "new 4");
     run.tell("run 8s").expect("time passes");
     let warnings = run.script_warnings().iter();
     let warnings: Vec<String> = warnings
@@ -127,8 +127,8 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
 
 #[test]
 fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
-    let run = |rule: &str| {
-        let text = format!("fn invariant() {{\n{rule}\n}}\n{SOLUTION}");
+    let run = |invariant_body: &str| {
+        let text = format!("fn invariant() {{\n{invariant_body}\n}}\n{SOLUTION}");
         let mut run = scripted_room(1, "mine", &text, "new 3");
         run.tell("run 8s").expect("time passes");
         let entries = run
@@ -142,7 +142,7 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
         "send(this.peers[0], 1); print(new_id()); random(6); wake(1); this.seen.contains(1) || true",
     );
     assert_eq!(violation, None);
-    for (rule, expected, line) in [
+    for (invariant_body, expected, line) in [
         ("this.books.len() < 3", "the invariant is false", 2),
         (
             "if now() < 5 { return; }\nreturn `${this.peers.len() > 0}`;",
@@ -160,27 +160,30 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
             2,
         ),
     ] {
-        let (events_with_rule, violation) = run(rule);
-        let Finding { node, at, mistake } = violation.expect(rule);
+        let (events_with_rule, violation) = run(invariant_body);
+        let Finding { node, at, mistake } = violation.expect(invariant_body);
         assert!(
             mistake.sentence.starts_with(expected) && mistake.place.line == line,
-            "{rule}: {mistake}"
+            "{invariant_body}: {mistake}"
         );
         assert!(
             events_with_rule == events && node.port().is_some() && at.as_micros() < 4_000_000,
-            "{rule}"
+            "{invariant_body}"
         );
     }
 }
 
 #[test]
 fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
-    let keeps_ttl = SOLUTION.replace("m.ttl -= 1;", "");
-    let repeats = SOLUTION
+    let code_that_keeps_ttl = SOLUTION.replace("m.ttl -= 1;", "");
+    let code_that_repeats = SOLUTION
         .replace("if m.uuid in this.seen { return; }", "")
         .replace("ttl: 8", "ttl: 4");
-    for (text, rule) in [(keeps_ttl, Invariant::Ttl), (repeats, Invariant::Floods)] {
-        for (name, claim) in [
+    for (text, rule) in [
+        (code_that_keeps_ttl, Invariant::Ttl),
+        (code_that_repeats, Invariant::Floods),
+    ] {
+        for (name, claim_code) in [
             ("mine", ""),
             ("mine", "const FLOODS = true;"),
             ("flooding", ""),
@@ -188,14 +191,18 @@ fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
             let mut run = scripted_room(
                 1,
                 name,
-                &format!("{claim}{text}"),
+                &format!("{claim_code}{text}"),
                 "set topology complete\nnew 4",
             );
             run.tell("run 4s").expect("time passes");
             let standing = run.invariants().standing(rule);
-            let is_claimed = name != "mine" || !claim.is_empty();
+            let is_claimed = name != "mine" || !claim_code.is_empty();
             let actual = (standing.violation.is_some(), standing.excuse.is_some());
-            assert_eq!(actual, (is_claimed, !is_claimed), "{rule:?} {name} {claim}");
+            assert_eq!(
+                actual,
+                (is_claimed, !is_claimed),
+                "{rule:?} {name} {claim_code}"
+            );
         }
     }
 }

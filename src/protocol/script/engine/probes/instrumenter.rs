@@ -10,7 +10,7 @@ use rhai::{
     Ident, ImmutableString, Module, OpAssignment, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
-use super::path::{CHAIN_DEPTH, Link, Path, property_name, split_chain};
+use super::path::{CHAIN_DEPTH, ChainLink, Path, property_name, split_chain};
 use super::{
     Action, BooksWrite, EntryPoint, FunctionBody, NamedValue, PROBE_PREFIX, Probe,
     ProbeEnvironment, ProbedScript, Shortcut, WatchedOperand,
@@ -30,12 +30,12 @@ const SMALL_RESULT_FUNCTIONS: [&str; 10] = [
     "send", "wake", "print", "push", "contains", "len", "is_empty", "new_id", "now", "random",
 ];
 /// The methods that only read, and that do not look inside the items of a list or a map or count that themselves.
-const SHALLOW_READS: [&str; 6] = ["len", "is_empty", "contains", "get", "keys", "values"];
+const SHALLOW_READ_METHODS: [&str; 6] = ["len", "is_empty", "contains", "get", "keys", "values"];
 /// The methods of that kind that change the list or the map.
-const SHALLOW_WRITES: [&str; 5] = ["push", "pop", "shift", "remove", "set"];
+const SHALLOW_WRITE_METHODS: [&str; 5] = ["push", "pop", "shift", "remove", "set"];
 /// The operators for which an operand that is `()` is a mistake.
 const VALUE_OPERATORS: [&str; 9] = ["<", ">", "<=", ">=", "+", "-", "*", "/", "%"];
-const COMPARISONS: [&str; 6] = ["==", "!=", "<", ">", "<=", ">="];
+const COMPARISON_OPERATORS: [&str; 6] = ["==", "!=", "<", ">", "<=", ">="];
 
 /// The steps that Rhai counts for a probe that stands before an expression, as a statement, or as the body of a function.
 const PROBE_STEPS: u64 = 2;
@@ -72,7 +72,7 @@ pub(super) fn instrument(
         meter: &environment.meter,
         tokens,
         probes: Vec::new(),
-        depth: 0,
+        stack_levels: 0,
         deepest_nesting: 0,
         is_capturing: false,
         lends_this: false,
@@ -147,25 +147,30 @@ fn name_of_value(expr: &Expr) -> Option<NamedValue> {
 }
 
 /// A chain whose indices and arguments have their probes.
-struct Chain {
+struct VisitedChain {
     /// Its root with the fields that follow, if the root is a variable or `this`.
     path: Option<Path>,
-    /// The links after those.
-    rest: Vec<ChainLink>,
+    /// The links after its path.
+    later_links: Vec<VisitedLink>,
 }
 
-/// A link of a [`Chain`] after its path.
-enum ChainLink {
+/// A link of a [`VisitedChain`] after its path.
+enum VisitedLink {
     Field,
     /// An index, with the probe that sees its value.
     Index(Option<ProbeId>),
     Method(ImmutableString),
 }
 
-impl Chain {
-    /// Returns whether the rest is an index with nothing but fields after it.
+impl VisitedChain {
+    /// Returns whether the links after its path are an index with nothing but fields after it.
     fn is_lookup(&self) -> bool {
-        matches!(&self.rest[..], [ChainLink::Index(_), fields @ ..] if fields.iter().all(|link| matches!(link, ChainLink::Field)))
+        let [VisitedLink::Index(_), after_index @ ..] = &self.later_links[..] else {
+            return false;
+        };
+        after_index
+            .iter()
+            .all(|link| matches!(link, VisitedLink::Field))
     }
 }
 
@@ -183,7 +188,7 @@ struct Instrumenter<'a> {
     tokens: &'a Tokens<'a>,
     probes: Vec<Probe>,
     /// The nesting of the current part.
-    depth: u64,
+    stack_levels: u64,
     /// The deepest nesting in the current function so far.
     deepest_nesting: u64,
     /// Whether the next call gives a closure its captured variables.
@@ -271,10 +276,10 @@ impl Instrumenter<'_> {
 
     /// Runs `instrument` for a part that takes `levels` more levels of the stack.
     fn with_deeper_stack<T>(&mut self, levels: u64, instrument: impl FnOnce(&mut Self) -> T) -> T {
-        self.depth += levels;
-        self.deepest_nesting = self.deepest_nesting.max(self.depth);
+        self.stack_levels += levels;
+        self.deepest_nesting = self.deepest_nesting.max(self.stack_levels);
         let result = instrument(self);
-        self.depth -= levels;
+        self.stack_levels -= levels;
         result
     }
 
@@ -331,10 +336,10 @@ impl Instrumenter<'_> {
         let parameters = function.params.to_vec();
         let action = Action::FunctionBody(FunctionBody {
             code: Expr::Stmt(body.into()),
-            depth: self.deepest_nesting + CALL_DEPTH,
+            stack_levels: self.deepest_nesting + CALL_DEPTH,
             parameters: parameters.clone(),
             is_curried: self.has_curry,
-            closure: closure_name,
+            closure_name,
         });
         let (id, probe) = self.new_probe(action, steps, function.body.start_position());
 
@@ -443,17 +448,17 @@ impl Instrumenter<'_> {
             .map_or("", |(.., sign)| sign);
         self.visit_operand(&mut sides.rhs, sign);
         let chain = self.visit_chain(&mut sides.lhs);
-        let is_lookup = chain.rest.is_empty() || chain.is_lookup();
+        let is_lookup = chain.later_links.is_empty() || chain.is_lookup();
         let Some(path) = chain.path else { return };
         let mut books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
         if path.is_root()
-            && chain.rest.is_empty()
+            && chain.later_links.is_empty()
             && !operator.is_op_assignment()
             && books_write.is_none()
         {
             return;
         }
-        if let [ChainLink::Index(Some(key_probe)), ..] = chain.rest[..]
+        if let [VisitedLink::Index(Some(key_probe)), ..] = chain.later_links[..]
             && path.is_books()
         {
             // The probe of the key knows which row changes.
@@ -474,7 +479,7 @@ impl Instrumenter<'_> {
     /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and counting it would assume the longest.
     fn visit_loop_items(&mut self, expr: &mut Expr) {
         let (_, links) = split_chain(expr);
-        if matches!(links.last(), Some(Link::Method(call, _)) if call.name == "chars") {
+        if matches!(links.last(), Some(ChainLink::Method(call, _)) if call.name == "chars") {
             self.visit_parts(expr);
         } else {
             self.visit_expression(expr);
@@ -548,7 +553,7 @@ impl Instrumenter<'_> {
                 };
                 (Path::from_expr(container)?, Path::from_expr(item)?)
             }
-            (root, [keys @ .., Link::Method(call, _)]) if is_search(call) => {
+            (root, [keys @ .., ChainLink::Method(call, _)]) if is_search(call) => {
                 let [item] = &mut call.args[..] else {
                     return None;
                 };
@@ -647,7 +652,10 @@ impl Instrumenter<'_> {
             let probe = self.with_deeper_stack(OPERATOR_DEPTH, |instrumenter| {
                 instrumenter.visit_operand(operand, operator)
             });
-            self.allow_shortcut(probe.filter(|_| COMPARISONS.contains(&operator)), shortcut);
+            self.allow_shortcut(
+                probe.filter(|_| COMPARISON_OPERATORS.contains(&operator)),
+                shortcut,
+            );
         }
     }
 
@@ -701,23 +709,24 @@ impl Instrumenter<'_> {
         let is_lookup = chain.is_lookup();
         let Some(path) = chain.path else { return true };
         let only_reads =
-            |name: &str| SHALLOW_READS.contains(&name) && !self.is_script_function(name);
+            |name: &str| SHALLOW_READ_METHODS.contains(&name) && !self.is_script_function(name);
         let may_write =
-            |link: &ChainLink| matches!(link, ChainLink::Method(name) if !only_reads(name));
-        let books_write = (path.overlaps_books() && chain.rest.iter().any(may_write))
+            |link: &VisitedLink| matches!(link, VisitedLink::Method(name) if !only_reads(name));
+        let books_write = (path.overlaps_books() && chain.later_links.iter().any(may_write))
             .then_some(BooksWrite::AnyRow);
-        let is_shallow =
-            |name: &str| SHALLOW_READS.contains(&name) || SHALLOW_WRITES.contains(&name);
-        let action = match &chain.rest[..] {
+        let is_shallow = |name: &str| {
+            SHALLOW_READ_METHODS.contains(&name) || SHALLOW_WRITE_METHODS.contains(&name)
+        };
+        let action = match &chain.later_links[..] {
             _ if is_lookup => Action::Lookup(path),
             // The function has probes of its own. But they would take a part of `this.books` for `this`.
-            [ChainLink::Method(name)]
+            [VisitedLink::Method(name)]
                 if self.is_only_script_function(name)
                     && (path.is_root() || books_write.is_none()) =>
             {
                 return true;
             }
-            [ChainLink::Method(name)] if is_shallow(name) => Action::ShallowMethod {
+            [VisitedLink::Method(name)] if is_shallow(name) => Action::ShallowMethod {
                 path,
                 method: name.clone(),
             },
@@ -728,15 +737,15 @@ impl Instrumenter<'_> {
         };
         let id = self.probe_before(expr, action);
         self.probes[id].books_write = books_write;
-        !matches!(chain.rest.last(), Some(ChainLink::Method(name)) if SMALL_RESULT_FUNCTIONS.contains(&name.as_str()))
+        !matches!(chain.later_links.last(), Some(VisitedLink::Method(name)) if SMALL_RESULT_FUNCTIONS.contains(&name.as_str()))
     }
 
     /// Adds probes to the root, the indices and the arguments of a chain, and returns its shape.
-    fn visit_chain(&mut self, expr: &mut Expr) -> Chain {
+    fn visit_chain(&mut self, expr: &mut Expr) -> VisitedChain {
         let (root, links) = split_chain(expr);
-        let mut chain = Chain {
+        let mut chain = VisitedChain {
             path: Path::from_root(root),
-            rest: Vec::new(),
+            later_links: Vec::new(),
         };
         if chain.path.is_none() {
             self.visit_nested(CHAIN_DEPTH, [root]);
@@ -744,16 +753,20 @@ impl Instrumenter<'_> {
         let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
         for (link, depth) in links.into_iter().zip(CHAIN_DEPTH..) {
             self.with_deeper_stack(depth, |instrumenter| match (link, &mut chain.path) {
-                (Link::Field(name), Some(path)) if chain.rest.is_empty() => path.push_field(name),
-                (Link::Field(_), _) => chain.rest.push(ChainLink::Field),
-                (Link::Index(index), _) => {
-                    chain
-                        .rest
-                        .push(ChainLink::Index(instrumenter.visit_expression(index)));
+                (ChainLink::Field(name), Some(path)) if chain.later_links.is_empty() => {
+                    path.push_field(name);
                 }
-                (Link::Method(call, position), _) => {
+                (ChainLink::Field(_), _) => chain.later_links.push(VisitedLink::Field),
+                (ChainLink::Index(index), _) => {
+                    chain
+                        .later_links
+                        .push(VisitedLink::Index(instrumenter.visit_expression(index)));
+                }
+                (ChainLink::Method(call, position), _) => {
                     instrumenter.visit_method_arguments(call, position, variable.clone());
-                    chain.rest.push(ChainLink::Method(call.name.clone()));
+                    chain
+                        .later_links
+                        .push(VisitedLink::Method(call.name.clone()));
                 }
             });
         }

@@ -8,14 +8,14 @@ use rhai::{
 pub(super) const CHAIN_DEPTH: u64 = 5;
 
 /// A part of a chain like `a.b[1].f()`, after its root.
-pub(super) enum Link<'a> {
+pub(super) enum ChainLink<'a> {
     Field(ImmutableString),
     Index(&'a mut Expr),
     Method(&'a mut FnCallExpr, Position),
 }
 
 /// The part of a chain after a dot or an opening bracket.
-struct Tail<'a> {
+struct ChainTail<'a> {
     expr: &'a mut Expr,
     /// Whether it follows a bracket, and not a dot.
     is_index: bool,
@@ -31,10 +31,10 @@ pub(super) fn property_name<Accessor>(
 }
 
 /// Returns the root of a chain and its links. Any other expression is a root without links.
-pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
+pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<ChainLink<'_>>) {
     let (root, mut tail) = split_first(chain);
     let mut links = Vec::new();
-    while let Some(Tail {
+    while let Some(ChainTail {
         expr,
         is_index,
         is_last,
@@ -46,9 +46,11 @@ pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
             split_first(expr)
         };
         links.push(match (part, is_index) {
-            (Expr::Property(property, _), false) => Link::Field(property_name(property).clone()),
-            (Expr::MethodCall(call, position), false) => Link::Method(call, *position),
-            (index, _) => Link::Index(index),
+            (Expr::Property(property, _), false) => {
+                ChainLink::Field(property_name(property).clone())
+            }
+            (Expr::MethodCall(call, position), false) => ChainLink::Method(call, *position),
+            (index, _) => ChainLink::Index(index),
         });
         tail = rest;
     }
@@ -56,7 +58,7 @@ pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<Link<'_>>) {
 }
 
 /// Returns the first part of a chain, and the rest if there is one.
-fn split_first(chain: &mut Expr) -> (&mut Expr, Option<Tail<'_>>) {
+fn split_first(chain: &mut Expr) -> (&mut Expr, Option<ChainTail<'_>>) {
     let (sides, is_index, is_last) = match chain {
         Expr::Dot(sides, ..) => (&mut **sides, false, false),
         Expr::Index(sides, flags, _) => (&mut **sides, true, flags.contains(ASTFlags::BREAK)),
@@ -65,7 +67,7 @@ fn split_first(chain: &mut Expr) -> (&mut Expr, Option<Tail<'_>>) {
     let expr = &mut sides.rhs;
     (
         &mut sides.lhs,
-        Some(Tail {
+        Some(ChainTail {
             expr,
             is_index,
             is_last,
@@ -78,11 +80,11 @@ pub(super) struct Path {
     pub(super) variable: Option<ImmutableString>,
     /// Whether the variable is known to be no constant, so that a probe finds it in the scope.
     is_in_scope: bool,
-    keys: Vec<Key>,
+    keys: Vec<PathKey>,
 }
 
 /// A step from a value to one of its parts.
-enum Key {
+enum PathKey {
     Field(ImmutableString),
     /// A number or a text in brackets.
     Literal(Dynamic),
@@ -92,7 +94,7 @@ enum Key {
 
 /// The value at which a probe arrives when it follows a path.
 #[derive(Clone, Copy)]
-pub(super) enum Found<'a> {
+pub(super) enum PathEnd<'a> {
     /// The value of the whole path.
     Value(&'a Dynamic),
     /// A list of which a property is read, like `len`.
@@ -129,16 +131,16 @@ impl Path {
     }
 
     /// Returns the path extended by `links`, if all of them are keys.
-    pub(super) fn extended_by(mut self, links: &mut [Link<'_>]) -> Option<Self> {
+    pub(super) fn extended_by(mut self, links: &mut [ChainLink<'_>]) -> Option<Self> {
         for link in links {
             self.keys.push(match link {
-                Link::Field(name) => Key::Field(name.clone()),
-                Link::Index(index) if self.is_in_scope => match &mut **index {
-                    Expr::IntegerConstant(number, _) => Key::Literal((*number).into()),
-                    Expr::StringConstant(text, _) => Key::Literal(text.clone().into()),
-                    index => Key::Path(Self::from_expr(index).filter(|path| path.is_in_scope)?),
+                ChainLink::Field(name) => PathKey::Field(name.clone()),
+                ChainLink::Index(index) if self.is_in_scope => match &mut **index {
+                    Expr::IntegerConstant(number, _) => PathKey::Literal((*number).into()),
+                    Expr::StringConstant(text, _) => PathKey::Literal(text.clone().into()),
+                    index => PathKey::Path(Self::from_expr(index).filter(|path| path.is_in_scope)?),
                 },
-                Link::Index(_) | Link::Method(..) => return None,
+                ChainLink::Index(_) | ChainLink::Method(..) => return None,
             });
         }
         Some(self)
@@ -146,7 +148,7 @@ impl Path {
 
     /// Extends the path by a field.
     pub(super) fn push_field(&mut self, name: ImmutableString) {
-        self.keys.push(Key::Field(name));
+        self.keys.push(PathKey::Field(name));
     }
 
     /// Returns whether it is a variable or `this` alone.
@@ -161,16 +163,17 @@ impl Path {
 
     /// Returns whether its value can be `this.books`, a part of that, or the whole of `this`.
     pub(super) fn overlaps_books(&self) -> bool {
-        let is_other_field = matches!(self.keys.first(), Some(Key::Field(name)) if name != "books");
+        let is_other_field =
+            matches!(self.keys.first(), Some(PathKey::Field(name)) if name != "books");
         self.variable.is_none() && !is_other_field
     }
 
     /// Returns the number of steps that Rhai takes to follow it.
     pub(super) fn steps(&self) -> u64 {
-        let steps_of = |key: &Key| match key {
-            Key::Field(_) => 1,
-            Key::Literal(_) => 1 + u64::from(self.keys.len() > 1),
-            Key::Path(path) => 1 + path.steps(),
+        let steps_of = |key: &PathKey| match key {
+            PathKey::Field(_) => 1,
+            PathKey::Literal(_) => 1 + u64::from(self.keys.len() > 1),
+            PathKey::Path(path) => 1 + path.steps(),
         };
         1 + u64::from(!self.is_root()) + self.keys.iter().map(steps_of).sum::<u64>()
     }
@@ -182,8 +185,8 @@ impl Path {
             .iter()
             .zip(CHAIN_DEPTH..)
             .map(|(key, depth)| match key {
-                Key::Path(path) => depth + path.depth(),
-                Key::Field(_) | Key::Literal(_) => depth,
+                PathKey::Path(path) => depth + path.depth(),
+                PathKey::Field(_) | PathKey::Literal(_) => depth,
             });
         depths.max().unwrap_or_default()
     }
@@ -191,8 +194,8 @@ impl Path {
     /// Returns the paths in its brackets.
     pub(super) fn indices(&self) -> impl Iterator<Item = &Self> {
         self.keys.iter().filter_map(|key| match key {
-            Key::Path(path) => Some(path),
-            Key::Field(_) | Key::Literal(_) => None,
+            PathKey::Path(path) => Some(path),
+            PathKey::Field(_) | PathKey::Literal(_) => None,
         })
     }
 
@@ -211,7 +214,7 @@ impl Path {
     pub(super) fn follow<T>(
         &self,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-        visit: impl FnOnce(Found<'_>) -> T,
+        visit: impl FnOnce(PathEnd<'_>) -> T,
     ) -> Option<T> {
         Some(follow_keys(self.root(context)?, &self.keys, context, visit))
     }
@@ -219,7 +222,7 @@ impl Path {
     /// Returns its value, if that is a number or a text.
     pub(super) fn scalar(&self, context: &EvalContext<'_, '_, '_, '_, '_, '_>) -> Option<Dynamic> {
         self.follow(context, |found| match found {
-            Found::Value(value) if value.is_string() || value.is_int() => {
+            PathEnd::Value(value) if value.is_string() || value.is_int() => {
                 Some(value.flatten_clone())
             }
             _ => None,
@@ -230,15 +233,15 @@ impl Path {
 /// Follows `keys` into a value as far as possible, and calls `visit` with what is there.
 fn follow_keys<T>(
     value: &Dynamic,
-    keys: &[Key],
+    keys: &[PathKey],
     context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-    visit: impl FnOnce(Found<'_>) -> T,
+    visit: impl FnOnce(PathEnd<'_>) -> T,
 ) -> T {
     let [key, rest @ ..] = keys else {
-        return visit(Found::Value(value));
+        return visit(PathEnd::Value(value));
     };
     let index = match key {
-        Key::Field(name) => {
+        PathKey::Field(name) => {
             return match value.read_lock::<Map>() {
                 Some(map) => follow_keys(
                     map.get(name.as_str()).unwrap_or(&Dynamic::UNIT),
@@ -246,12 +249,12 @@ fn follow_keys<T>(
                     context,
                     visit,
                 ),
-                None if value.is_array() => visit(Found::ListProperty),
-                None => visit(Found::Container(value)),
+                None if value.is_array() => visit(PathEnd::ListProperty),
+                None => visit(PathEnd::Container(value)),
             };
         }
-        Key::Literal(index) => index.clone(),
-        Key::Path(path) => path.scalar(context).unwrap_or_default(),
+        PathKey::Literal(index) => index.clone(),
+        PathKey::Path(path) => path.scalar(context).unwrap_or_default(),
     };
     if let (Some(name), Some(map)) = (
         index.read_lock::<ImmutableString>(),
@@ -270,7 +273,7 @@ fn follow_keys<T>(
         .and_then(|list| list_item(list, index.as_int().ok()?))
     {
         Some(item) => follow_keys(item, rest, context, visit),
-        None => visit(Found::Container(value)),
+        None => visit(PathEnd::Container(value)),
     }
 }
 
