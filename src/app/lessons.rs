@@ -21,7 +21,7 @@ use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::writing::Writing;
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::is_exercise;
-use crate::teaching::lesson::check::problems;
+use crate::teaching::lesson::lint::problems;
 use crate::teaching::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
 
 /// Returns the name of the node that the lesson is about.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
-use crate::teaching::lesson::directions::{Directions, Show, Usage};
+use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};
 use crate::teaching::lesson::{
     BuiltIn, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill, time_in_words,
 };
@@ -116,10 +116,10 @@ pub(crate) struct Setting {
     /// At the answer: the guesses, and the index of the right one.
     pub judged: Option<(Vec<String>, usize)>,
     /// After the answer: a system that uses the idea.
-    pub usage: Option<Usage>,
+    pub used_in: Option<UsedIn>,
     /// The index of the thing to try that the main button runs.
     pub next_try: Option<usize>,
-    /// The line of the usage, or the main button, leads to the playground.
+    /// The line about the system that uses the idea, or the main button, leads to the playground.
     pub leads_to_playground: bool,
 }
 
@@ -141,7 +141,7 @@ pub struct OpenLesson {
     series: Series,
     at: usize,
     lesson: Lesson,
-    directions: Directions,
+    presentation: LessonPresentation,
     place: Place,
     /// The place that playback leads to.
     towards: Option<Place>,
@@ -210,7 +210,7 @@ impl OpenLesson {
             series,
             at,
             lesson: Lesson::default(),
-            directions: Directions::default(),
+            presentation: LessonPresentation::default(),
             place: Place::Question,
             towards: None,
             guess: None,
@@ -298,7 +298,7 @@ impl OpenLesson {
     fn open(&mut self, at: usize) -> Vec<Cue> {
         self.at = at.min(self.count() - 1);
         self.lesson = self.series.lesson(self.at);
-        self.directions = Directions::of(&self.lesson);
+        self.presentation = LessonPresentation::of(&self.lesson);
         (self.guess, self.before) = (None, None);
         self.put(self.first());
         vec![Cue::Begin]
@@ -441,13 +441,13 @@ impl OpenLesson {
 
     /// Returns the choices for the picture: those of the stop that playback leads to.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-    pub(crate) fn show(&self) -> Show {
-        let directions = &self.directions;
+    pub(crate) fn show(&self) -> PictureOptions {
+        let presentation = &self.presentation;
         let show = match self.towards.unwrap_or(self.place) {
-            Place::Story | Place::Question => Some(&directions.question),
-            Place::Step(at) => directions.steps.get(at),
-            Place::Answer | Place::Recap => directions.steps.last(),
-            Place::Tried(which) => directions.results.get(which),
+            Place::Story | Place::Question => Some(&presentation.question_picture),
+            Place::Step(at) => presentation.caption_pictures.get(at),
+            Place::Answer | Place::Recap => presentation.caption_pictures.last(),
+            Place::Tried(which) => presentation.result_pictures.get(which),
         };
         show.cloned().unwrap_or_default()
     }
@@ -466,14 +466,14 @@ impl OpenLesson {
         };
         let summed_up = LESSONS.iter().filter(|_| place == Place::Recap);
         let story = lesson.account.clone().filter(|_| place == Place::Story);
-        let usage = self
-            .directions
-            .usage
+        let used_in = self
+            .presentation
+            .used_in
             .clone()
             .filter(|_| self.is_done() && place != Place::Recap);
         let is_last = is_paused && self.neighbour(1).is_none() && self.at + 1 == self.count();
         Setting {
-            leads_to_playground: usage.is_some() || is_last,
+            leads_to_playground: used_in.is_some() || is_last,
             series: self.series.clone(),
             progress: (at.unwrap_or_default(), places.len()),
             is_playing: !is_paused,
@@ -483,7 +483,7 @@ impl OpenLesson {
             }),
             recap: summed_up.map(summary).collect(),
             judged: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
-            usage,
+            used_in,
             next_try: match self.neighbour(1) {
                 Some(Place::Tried(which)) if is_paused => Some(which),
                 _ => None,

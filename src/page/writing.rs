@@ -9,7 +9,7 @@ use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake, Program};
-use crate::teaching::exercise::grading::{Fault, Grading, Item, Outcome, Scope};
+use crate::teaching::exercise::grading::{Fault, GradedItem, Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN, Exercise, Task};
 use crate::teaching::trace::Trace;
 use report::{CostChart, Problem, Report, ScrollRequest, rows};
@@ -243,7 +243,7 @@ impl Writing {
     }
 
     /// Returns the checks and rooms of the current step.
-    fn items_of_step(&self) -> impl Iterator<Item = &Item> {
+    fn items_of_step(&self) -> impl Iterator<Item = &GradedItem> {
         let items = self.grading.items().iter();
         items.filter(|item| item.step == self.step)
     }
@@ -435,11 +435,11 @@ impl Writing {
                 .first_fault()
                 .map(|(_, fault)| fault.hint.clone()),
         };
-        let check = |item: &Item| {
+        let check = |item: &GradedItem| {
             let has_run = item.outcome != Outcome::Waiting;
             (item.title.clone(), has_run.then(|| item.passes()))
         };
-        let room = |item: &Item| {
+        let room = |item: &GradedItem| {
             let fault = item.fault();
             let result = RoomResult {
                 rooms: item.seeds.as_ref()?.passed + u64::from(fault.is_some()),
@@ -447,8 +447,8 @@ impl Writing {
             };
             Some((item.title.clone(), result))
         };
-        let is_check = |item: &&Item| item.seeds.is_none();
-        let passes = |item: &Item| item.passes();
+        let is_check = |item: &&GradedItem| item.seeds.is_none();
+        let passes = |item: &GradedItem| item.passes();
         WritingView {
             title: self.exercise.title.clone(),
             at: (

@@ -18,11 +18,11 @@ pub use count::{Count, fill, heard, node};
 pub use link::{LINK, link_of_text, text_of_link};
 
 mod built_in;
-pub(crate) mod check;
 mod count;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod directions;
 pub(crate) mod link;
+pub(crate) mod lint;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod presentation;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rehearsal;
 
@@ -500,37 +500,44 @@ mod tests {
 
     #[test]
     fn a_file_can_have_several_lessons() {
-        let both = format!(
+        let two_lessons = format!(
             "{SMALL_LESSON}# lesson:\n{}",
             SMALL_LESSON.replace("Small", "Second")
         );
-        let titles =
-            Lesson::read_all(&both).map(|lessons| lessons.into_iter().map(|lesson| lesson.title));
+        let titles = Lesson::read_all(&two_lessons)
+            .map(|lessons| lessons.into_iter().map(|lesson| lesson.title));
         let titles: Vec<String> = titles.expect("both can be read").collect();
         assert_eq!(titles, ["Small", "Second"]);
-        assert!(is_lesson(&both) && !is_lesson("# question: why?\nnew 5"));
+        assert!(is_lesson(&two_lessons) && !is_lesson("# question: why?\nnew 5"));
     }
 
     #[test]
     fn a_lesson_is_read_as_people_type_it() {
-        let plain = format!(
+        let documented_form = format!(
             "{SMALL_LESSON}# at 2s: News goes ada → bob. Stop him -> kill bob\n# go on: Wake him -> restart bob\n# after 3s: Back.\n"
         );
         let read_lesson = |text: &str| Lesson {
             text: String::new(),
             ..Lesson::read(text, 0).expect(text)
         };
-        assert_eq!(read_lesson(&plain).steps[1].text, "News goes ada → bob.");
-        for typed in [
-            format!("\n \n#\n{plain}"),
-            plain.replace("->", "→"),
-            plain.replace("->", "=>"),
-            plain.replace("->", "-->"),
-            plain.replace("# ", "\u{200b}#\u{a0}"),
-            plain.replace("go on", "go\u{a0}on"),
-            plain.replace("at ", "at\u{a0}"),
+        assert_eq!(
+            read_lesson(&documented_form).steps[1].text,
+            "News goes ada → bob."
+        );
+        for typed_form in [
+            format!("\n \n#\n{documented_form}"),
+            documented_form.replace("->", "→"),
+            documented_form.replace("->", "=>"),
+            documented_form.replace("->", "-->"),
+            documented_form.replace("# ", "\u{200b}#\u{a0}"),
+            documented_form.replace("go on", "go\u{a0}on"),
+            documented_form.replace("at ", "at\u{a0}"),
         ] {
-            assert_eq!(read_lesson(&typed), read_lesson(&plain), "{typed}");
+            assert_eq!(
+                read_lesson(&typed_form),
+                read_lesson(&documented_form),
+                "{typed_form}"
+            );
         }
     }
 
@@ -582,18 +589,19 @@ mod tests {
 
     #[test]
     fn words_agree_with_their_number() {
-        let room = "set gossip 1s\nlatency 50ms\nnew ada\nnew bob\nlink ada bob";
-        let [before, after] = ["1ms", "5s"].map(|time| finished(&format!("{room}\nrun {time}")));
+        let setup_commands = "set gossip 1s\nlatency 50ms\nnew ada\nnew bob\nlink ada bob";
+        let [before, after] =
+            ["1ms", "5s"].map(|time| finished(&format!("{setup_commands}\nrun {time}")));
         let lesson = Lesson {
             count: Some(Count::Heard),
             about: Some("ada".to_owned()),
             ..Lesson::default()
         };
-        let compared = lesson.compared([("A", &before), ("B", &after)]);
+        let comparison = lesson.compared([("A", &before), ("B", &after)]);
         let expected = "0 of 1 have heard in A, 1 of 1 has heard in B.";
-        assert_eq!(compared.as_deref(), Some(expected));
-        let filled = [before, after].map(|run| fill("{heard} have heard", &run, Some("ada")));
-        assert_eq!(filled, ["0 have heard", "1 has heard"]);
+        assert_eq!(comparison.as_deref(), Some(expected));
+        let captions = [before, after].map(|run| fill("{heard} have heard", &run, Some("ada")));
+        assert_eq!(captions, ["0 have heard", "1 has heard"]);
     }
 
     #[test]
@@ -606,11 +614,11 @@ mod tests {
             .trim_start();
         let lessons = Lesson::read_all(example).expect("it can be read");
         assert_eq!((lessons.len(), lessons[0].steps.len()), (1, 2));
-        for word in directions::SHOW_WORDS {
+        for word in presentation::SHOW_WORDS {
             assert!(page.contains(&format!("| `{word}")), "{word}");
         }
-        assert_eq!(check::problems(example), [""; 0]);
-        for word in Count::keywords().chain(check::OTHER_PLACEHOLDERS) {
+        assert_eq!(lint::problems(example), [""; 0]);
+        for word in Count::keywords().chain(lint::OTHER_PLACEHOLDERS) {
             assert!(page.contains(&format!("`{{{word}}}`")), "{word}");
         }
         let undocumented_keys = KEYS

@@ -26,7 +26,7 @@ pub struct Trace {
 }
 
 /// An event whose lines are wanted.
-enum Event {
+enum TracedEvent {
     /// The event that wrote the log entry with this number.
     Entry(u64),
     /// The sending of the message with this number.
@@ -35,7 +35,7 @@ enum Event {
     Step(u64),
 }
 
-impl Event {
+impl TracedEvent {
     /// Returns the event behind a selection: that of a log entry, the sending or arrival of a message, the latest event of a node, or the
     /// arrival of its news about another.
     fn of_selection(history: &History, selection: Pointed) -> Option<Self> {
@@ -93,8 +93,8 @@ impl Event {
 pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
     history.simulation().script()?;
     let event = match selection {
-        Some(selection) => Event::of_selection(history, selection)?,
-        None => Event::Step(history.simulation().steps()),
+        Some(selection) => TracedEvent::of_selection(history, selection)?,
+        None => TracedEvent::Step(history.simulation().steps()),
     };
     let (at, node) = event.time_and_node(history)?;
     let (script, mut calls) = replay_calls(history, &event, at)?;
@@ -112,7 +112,11 @@ pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
 }
 
 /// Replays the run up to an event at the time `at`. Returns the script of that moment, and its calls in the step of the event.
-fn replay_calls(history: &History, event: &Event, at: SimTime) -> Option<(Rc<Program>, Vec<Call>)> {
+fn replay_calls(
+    history: &History,
+    event: &TracedEvent,
+    at: SimTime,
+) -> Option<(Rc<Program>, Vec<Call>)> {
     let mut replay = history.before(at);
     while !event.has_happened(&replay) && replay.now() <= at {
         let script = replay.script().cloned();
@@ -140,7 +144,7 @@ mod tests {
     use super::*;
     use crate::test_support::sessions::{begin, run_to};
 
-    const ROOM: &str = "seed 1
+    const SCENARIO_FILE: &str = "seed 1
 set gossip 1s
 new 3
 script mine
@@ -177,7 +181,7 @@ run 3s
 ";
 
     fn finished_history() -> History {
-        let mut history = History::new(begin(ROOM));
+        let mut history = History::new(begin(SCENARIO_FILE));
         run_to(&mut history, 3_000);
         history
     }

@@ -20,8 +20,8 @@ use crate::scenario::scheduled_run::{
     ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
 };
 use crate::simulation::{Goal, Simulation};
-use crate::teaching::lesson::check::problems;
 use crate::teaching::lesson::first_of_several;
+use crate::teaching::lesson::lint::problems;
 
 /// A run to make.
 pub(super) struct Request {

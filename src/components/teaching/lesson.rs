@@ -22,7 +22,7 @@ use crate::page::lesson::figure::Figure;
 use crate::page::lesson::{LessonView, Setting};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
-use crate::teaching::lesson::directions::Usage;
+use crate::teaching::lesson::presentation::UsedIn;
 
 /// The toolbar during a lesson.
 pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
@@ -161,7 +161,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                     </div>
                 </div>
             }
-            { for setting.usage.iter().map(|usage| usage_line(dispatch, usage)) }
+            { for setting.used_in.iter().map(|used_in| used_in_line(dispatch, used_in)) }
             { button_bar(props, hands_button) }
         </>
     }
@@ -288,8 +288,8 @@ fn recap_page(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
 }
 
 /// The line that says where the idea is used, with a button that opens it in the playground: a protocol in its own scenario.
-fn usage_line(dispatch: &Callback<Action>, usage: &Usage) -> Html {
-    let (dispatch, commands) = (dispatch.clone(), usage.commands.clone());
+fn used_in_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
+    let (dispatch, commands) = (dispatch.clone(), used_in.commands.clone());
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
         Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {
             dispatch.emit(Action::Scenario(showcase.index));
@@ -305,7 +305,7 @@ fn usage_line(dispatch: &Callback<Action>, usage: &Usage) -> Html {
     });
     html! {
         <p class="lesson-usage">
-            { &usage.text }
+            { &used_in.text }
             { " " }
             <button type="button" class="inline" {onclick}>{ PLAYGROUND_LABEL }</button>
         </p>

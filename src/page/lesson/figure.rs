@@ -10,7 +10,7 @@ use crate::display::people::{colours, mentions, shortened};
 use crate::display::snapshot::{Dot, Snapshot, Status};
 use crate::protocol::PacketMark;
 use crate::simulation::Simulation;
-use crate::teaching::lesson::directions::Show;
+use crate::teaching::lesson::presentation::PictureOptions;
 use crate::teaching::lesson::{Count, Lesson, node};
 
 pub(crate) use links::{Link, Stroke};
@@ -77,7 +77,7 @@ pub(crate) struct Figure {
 /// The inputs of a picture.
 pub(crate) struct Subject<'a> {
     pub lesson: &'a Lesson,
-    pub show: &'a Show,
+    pub show: &'a PictureOptions,
     pub caption: &'a str,
     pub run: &'a Simulation,
     pub snapshot: &'a Snapshot,

@@ -221,8 +221,8 @@ fn a_thumbnail_shows_what_its_lesson_is_about() {
 fn the_protocol_of_every_lesson_opens_in_the_playground() {
     for at in 0..LESSONS.len() {
         let mut class = Class::of(OpenLesson::built_in(LESSONS, at));
-        let usage = class.open.directions.usage.clone();
-        let commands = usage.and_then(|it| it.commands).expect("a protocol");
+        let used_in = class.open.presentation.used_in.clone();
+        let commands = used_in.and_then(|it| it.commands).expect("a protocol");
         class.session = Session::scenario(0, None).expect("the first scenario");
         statements(&commands).for_each(|piece| class.give(piece.text));
     }
@@ -329,7 +329,7 @@ fn a_worksheet_has_the_room_before_the_news_and_the_results_apart() {
 #[test]
 fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_steps() {
     use crate::scenario::showcase::Showcase;
-    use crate::teaching::lesson::directions::Directions;
+    use crate::teaching::lesson::presentation::LessonPresentation;
     let mut scenarios = Vec::new();
     for lesson in LESSONS.iter().map(BuiltIn::lesson) {
         let plan = super::thumbnail::thumbnail(&lesson)
@@ -340,9 +340,9 @@ fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_step
             "{}",
             lesson.title
         );
-        let commands = Directions::of(&lesson)
-            .usage
-            .and_then(|usage| usage.commands)
+        let commands = LessonPresentation::of(&lesson)
+            .used_in
+            .and_then(|used_in| used_in.commands)
             .expect("commands");
         scenarios.push(
             Showcase::for_commands(&commands).map_or("", |showcase| showcase.scenario().slug),

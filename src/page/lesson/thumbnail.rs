@@ -9,7 +9,7 @@ use crate::display::layout::figure::Plan;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::Lesson;
-use crate::teaching::lesson::directions::{Arrangement, Directions, Show};
+use crate::teaching::lesson::presentation::{Arrangement, LessonPresentation, PictureOptions};
 use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
 
 /// Plays a lesson up to three quarters of the way to its first caption: something has happened, but the answer is not in sight.
@@ -24,9 +24,12 @@ pub(super) fn opening(lesson: &Lesson) -> Option<Rehearsal> {
 /// Returns the picture of a lesson's [`opening`]; `None` if the lesson cannot be played.
 pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
     let rehearsal = opening(lesson)?;
-    let (run, question) = (rehearsal.simulation(), Directions::of(lesson).question);
+    let (run, question) = (
+        rehearsal.simulation(),
+        LessonPresentation::of(lesson).question_picture,
+    );
     let snapshot = Snapshotter::default().snapshot(run, 0);
-    let figure = |show: &Show| {
+    let figure = |show: &PictureOptions| {
         let subject = Subject {
             lesson,
             show,
@@ -40,7 +43,7 @@ pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
     let usual = figure(&question);
     // Columns count the steps that the news takes, which gives the guess away.
     Some(match usual.plan {
-        Plan::Columns(_) => figure(&Show {
+        Plan::Columns(_) => figure(&PictureOptions {
             arrangement: Some(Arrangement::Ring),
             ..question
         }),

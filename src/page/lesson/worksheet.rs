@@ -7,7 +7,7 @@ use super::result;
 use crate::base::english::capital;
 use crate::display::layout::figure::Plan;
 use crate::display::snapshot::Snapshotter;
-use crate::teaching::lesson::directions::Directions;
+use crate::teaching::lesson::presentation::LessonPresentation;
 use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
 use crate::teaching::lesson::{Lesson, fill};
 
@@ -45,7 +45,7 @@ impl Worksheet {
             .map(|run| {
                 let subject = Subject {
                     lesson,
-                    show: &Directions::of(lesson).question,
+                    show: &LessonPresentation::of(lesson).question_picture,
                     caption: &question,
                     run,
                     snapshot: &Snapshotter::default().snapshot(run, 0),

@@ -1,7 +1,7 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
 use crate::base::time::Span;
-use crate::teaching::exercise::grading::{Cost, Grading, Item, Outcome};
+use crate::teaching::exercise::grading::{Cost, GradedItem, Grading, Outcome};
 
 /// The results in detail, and the requests to the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -81,7 +81,7 @@ pub(crate) struct Row {
 }
 
 /// Returns the rooms of a step, and then those of earlier steps.
-pub(super) fn rooms(items: &[Item], step: usize) -> impl Iterator<Item = &Item> {
+pub(super) fn rooms(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedItem> {
     let (earlier, current) = items.split_at(items.partition_point(|item| item.step < step));
     let all = current.iter().chain(earlier);
     all.filter(|item| item.seeds.is_some())
@@ -107,7 +107,7 @@ pub(super) fn rows(grading: &Grading, step: usize) -> Vec<Row> {
     rows
 }
 
-fn of_step(items: &[Item], step: usize) -> impl Iterator<Item = &Item> {
+fn of_step(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedItem> {
     items.iter().filter(move |item| item.step == step)
 }
 
@@ -134,7 +134,7 @@ fn common_failure(grading: &Grading) -> Option<Row> {
 }
 
 /// Returns a row for the first thing that does not pass in each step before this one, or one row that says that they all pass.
-fn earlier_rows(items: &[Item], step: usize) -> Vec<Row> {
+fn earlier_rows(items: &[GradedItem], step: usize) -> Vec<Row> {
     let not_passed = (0..step).filter_map(|earlier| {
         let failed = of_step(items, earlier).find(|item| item.fault().is_some());
         failed.or_else(|| of_step(items, earlier).find(|item| !item.passes()))
@@ -155,7 +155,7 @@ fn earlier_rows(items: &[Item], step: usize) -> Vec<Row> {
 }
 
 /// Returns the row of one of the items, as it is shown at a step.
-fn row(item: &Item, items: &[Item], step: usize) -> Row {
+fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
     let fault = item.fault();
     let has_run = fault.is_some_and(|fault| fault.run.is_some());
     // One run needs no count.

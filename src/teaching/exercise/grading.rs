@@ -23,7 +23,7 @@ pub(crate) enum Scope {
 
 /// A check or a room, and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Item {
+pub(crate) struct GradedItem {
     /// The index of its step.
     pub(crate) step: usize,
     pub(crate) title: String,
@@ -80,7 +80,7 @@ pub(crate) struct FailedRun {
 pub(crate) struct Grading {
     exercise: Exercise,
     code: String,
-    items: Vec<Item>,
+    items: Vec<GradedItem>,
     warnings: Vec<Mistake>,
     /// Why the code does not compile, if it does not.
     compile_error: Option<Mistake>,
@@ -148,8 +148,8 @@ impl Grading {
     }
 
     /// Returns the item of a check or a room that has not run. It has failed already if nothing can run.
-    fn new_item(&self, step: usize, title: &str) -> Item {
-        Item {
+    fn new_item(&self, step: usize, title: &str) -> GradedItem {
+        GradedItem {
             step,
             title: title.to_owned(),
             seeds: None,
@@ -186,7 +186,7 @@ impl Grading {
     /// Adds a room, which waits for its turn.
     fn add_room(&mut self, step: usize, mut room: TestRoom, scope: Scope) {
         let item_index = self.items.len();
-        self.items.push(Item {
+        self.items.push(GradedItem {
             seeds: Some(SeedProgress {
                 passed: 0,
                 total: room.seed_count(),
@@ -254,7 +254,7 @@ impl Grading {
     }
 
     /// Returns the checks and rooms, in the order of the exercise.
-    pub(crate) fn items(&self) -> &[Item] {
+    pub(crate) fn items(&self) -> &[GradedItem] {
         &self.items
     }
 
@@ -265,11 +265,11 @@ impl Grading {
             .iter()
             .filter(|item| item.step == step)
             .peekable();
-        items.peek().is_some() && items.all(Item::passes)
+        items.peek().is_some() && items.all(GradedItem::passes)
     }
 
     /// Returns the first check or room that has failed.
-    pub(crate) fn first_fault(&self) -> Option<(&Item, &Fault)> {
+    pub(crate) fn first_fault(&self) -> Option<(&GradedItem, &Fault)> {
         self.items
             .iter()
             .find_map(|item| Some((item, item.fault()?)))
@@ -293,7 +293,7 @@ impl Grading {
     }
 }
 
-impl Item {
+impl GradedItem {
     /// Records the result of a room's next seed.
     fn record_seed(&mut self, result: Result<(), Fault>) {
         if let Err(fault) = result {

@@ -217,7 +217,7 @@ pub(super) fn read(text: &str) -> Result<Exercise, String> {
 
 /// The code that indented lines belong to.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-enum Block {
+enum CodeBlock {
     /// None: they are part of the story.
     #[default]
     Story,
@@ -243,7 +243,7 @@ struct Reader {
     helpers: String,
     question: Option<Question>,
     search: Option<String>,
-    block: Block,
+    block: CodeBlock,
     /// The indentation of the block's first line of code.
     code_indent: Option<usize>,
     latest_entry: Option<LatestEntry>,
@@ -273,7 +273,7 @@ impl Reader {
             }
             None if self.is_code(line) => {
                 // An empty comment between two lines of starter code is an empty line of it.
-                if self.block == Block::Begin
+                if self.block == CodeBlock::Begin
                     && self
                         .latest_code_line
                         .is_some_and(|latest_line| latest_line + 2 == line.number)
@@ -314,13 +314,13 @@ impl Reader {
         );
         let is_indented =
             line.indent > 1 && self.code_indent.is_none_or(|indent| indent < CODE_INDENT);
-        self.block != Block::Story && (line.is_surely_code() || follows_code_key && is_indented)
+        self.block != CodeBlock::Story && (line.is_surely_code() || follows_code_key && is_indented)
     }
 
     /// Reads the value of a line with a key.
     fn read_entry(&mut self, key: Key, value: &str) -> Result<(), String> {
         match key {
-            Key::Helpers if self.steps.is_empty() => self.begin_block(Block::Helpers),
+            Key::Helpers if self.steps.is_empty() => self.begin_block(CodeBlock::Helpers),
             Key::Helpers => return Err("the helpers come before the first # step: …".to_owned()),
             Key::Step => {
                 let title = value.to_owned();
@@ -328,11 +328,11 @@ impl Reader {
                     title,
                     ..Task::default()
                 });
-                self.begin_block(Block::Begin);
+                self.begin_block(CodeBlock::Begin);
             }
             Key::Say => append_words(&mut self.current_step(key)?.text, value),
             Key::Begin => {
-                self.begin_block(Block::Begin);
+                self.begin_block(CodeBlock::Begin);
                 if looks_like_code(value) {
                     self.add_code(value, CODE_INDENT)?;
                 }
@@ -344,7 +344,7 @@ impl Reader {
                     helpers: self.helpers.clone(),
                 };
                 self.current_step(key)?.checks.push(check);
-                self.begin_block(Block::Check);
+                self.begin_block(CodeBlock::Check);
             }
             Key::Room | Key::CheckRoom => {
                 let is_check = key == Key::CheckRoom;
@@ -491,7 +491,7 @@ impl Reader {
         }
     }
 
-    fn begin_block(&mut self, block: Block) {
+    fn begin_block(&mut self, block: CodeBlock) {
         (self.block, self.code_indent) = (block, None);
     }
 
@@ -499,15 +499,15 @@ impl Reader {
     fn add_code(&mut self, text: &str, indent: usize) -> Result<(), String> {
         let margin = *self.code_indent.get_or_insert(indent.min(CODE_INDENT));
         let code = match self.block {
-            Block::Story | Block::Helpers => &mut self.helpers,
-            Block::Begin if text.starts_with("expect(") => {
+            CodeBlock::Story | CodeBlock::Helpers => &mut self.helpers,
+            CodeBlock::Begin if text.starts_with("expect(") => {
                 return Err(
                     "expect belongs to a check; write # check: and a title above this code"
                         .to_owned(),
                 );
             }
-            Block::Begin => &mut self.current_step(Key::Begin)?.begin,
-            Block::Check => {
+            CodeBlock::Begin => &mut self.current_step(Key::Begin)?.begin,
+            CodeBlock::Check => {
                 let check = self.current_step(Key::Check)?.checks.last_mut();
                 &mut check
                     .expect("BUG: the block of a check begins with it")

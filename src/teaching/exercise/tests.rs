@@ -8,11 +8,11 @@ const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
 // Parts of the solution, which the tests replace.
 const SKIP_DUPLICATE: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";
-const IS_NEWER: &str = "known == () || m.version > known.version";
-const ROW: &str = "#{ book: m.payload, version: m.version }";
+const IS_NEWER_CONDITION: &str = "known == () || m.version > known.version";
+const NEW_ROW: &str = "#{ book: m.payload, version: m.version }";
 const STOP_AT_LAST_HOP: &str = "if m.ttl <= 1 { return; }";
 const LOWER_TTL: &str = "m.ttl -= 1;";
-const FORWARD: &str = "if peer != from { send(peer, m); }";
+const FORWARD_TO_PEER: &str = "if peer != from { send(peer, m); }";
 const MAKE_OWN_NEWS: &str = "let m = this.news(mine.book, mine.version);";
 const SEND_TO_PEERS: &str = "for peer in this.peers { send(peer, m); }";
 
@@ -102,7 +102,10 @@ fn right_solutions_pass_in_any_style() {
         ],
         // More fields in rows and messages, a number as port, and another TTL.
         &[
-            (ROW, "#{ book: m.payload, version: m.version, by: from }"),
+            (
+                NEW_ROW,
+                "#{ book: m.payload, version: m.version, by: from }",
+            ),
             ("ttl: 8,", "ttl: 12, sent_at: now(),"),
         ],
         // What a room gives each node is enough.
@@ -210,12 +213,12 @@ fn right_solutions_pass_in_any_style() {
 
 #[test]
 fn each_mistake_gets_the_hint_of_its_cause() {
-    let by_version =
+    let skips_by_version =
         "let key = `${m.port}/${m.version}`; if key in this.seen { return; } this.seen.push(key);";
-    let with_ttl =
+    let skips_by_id_and_ttl =
         "let key = `${m.uuid}/${m.ttl}`; if key in this.seen { return; } this.seen.push(key);";
     let forgets_old_ids = "this.seen.push(m.uuid); if this.seen.len() > 10 { this.seen.shift(); }";
-    let same_id = format!("{MAKE_OWN_NEWS} m.uuid = this.port;");
+    let reuses_id = format!("{MAKE_OWN_NEWS} m.uuid = this.port;");
     let sends_once =
         format!("if this.told == true {{ return; }} this.told = true; {MAKE_OWN_NEWS}");
     let cases = [
@@ -265,17 +268,22 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "book: \"Emma\", version: 1",
             "Tod runs the same code",
         ),
-        (3, IS_NEWER, "true", "older than what Grace knows"),
-        (3, IS_NEWER, "known == ()", "still believes the old book"),
+        (3, IS_NEWER_CONDITION, "true", "older than what Grace knows"),
         (
             3,
-            IS_NEWER,
+            IS_NEWER_CONDITION,
+            "known == ()",
+            "still believes the old book",
+        ),
+        (
+            3,
+            IS_NEWER_CONDITION,
             "known == () || m.version == known.version + 1",
             "Any higher number",
         ),
         (
             3,
-            IS_NEWER,
+            IS_NEWER_CONDITION,
             "known == () || `${m.version}` > `${known.version}`",
             "Any higher number",
         ),
@@ -328,7 +336,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         (
             4,
             SKIP_DUPLICATE,
-            with_ttl,
+            skips_by_id_and_ttl,
             "Only the ID says that it is the same",
         ),
         (
@@ -343,7 +351,12 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             forgets_old_ids,
             "not just the latest few",
         ),
-        (4, SKIP_DUPLICATE, by_version, "by uuid, not by version"),
+        (
+            4,
+            SKIP_DUPLICATE,
+            skips_by_version,
+            "by uuid, not by version",
+        ),
         (
             4,
             LOWER_TTL,
@@ -360,20 +373,20 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         (4, LOWER_TTL, "m.ttl = 3;", "It came with TTL 6"),
         (
             4,
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(peer, m); m.ttl -= 1; }",
             "the same for each peer",
         ),
-        (4, FORWARD, "send(peer, m);", "It went back to 8003"),
+        (4, FORWARD_TO_PEER, "send(peer, m);", "It went back to 8003"),
         (
             4,
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(peer, m); break; }",
             "8004 was not told",
         ),
         (
             4,
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(peer, m); send(peer, m); }",
             "more than once",
         ),
@@ -415,7 +428,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
         ),
         (
             4,
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(m, peer); }",
             "The arguments of send are swapped",
         ),
@@ -431,7 +444,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
             "this.friends = this.friends ?? this.peers; for peer in this.friends { send(peer, m); }",
             "keep no copy",
         ),
-        (5, MAKE_OWN_NEWS, &same_id, "used the ID of the first"),
+        (5, MAKE_OWN_NEWS, &reuses_id, "used the ID of the first"),
         (5, MAKE_OWN_NEWS, &sends_once, "Say it again each time"),
         (
             5,
@@ -498,12 +511,12 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "where it came from",
         ),
         (
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(peer, m); if now() > 0 { break; } }",
             "Tell every peer",
         ),
         (
-            FORWARD,
+            FORWARD_TO_PEER,
             "if peer != from { send(peer, m); if now() > 0 { send(peer, m); } }",
             "twice",
         ),
@@ -518,7 +531,7 @@ fn the_rooms_find_what_the_checks_cannot_see() {
             "(line 19,",
         ),
         (
-            IS_NEWER,
+            IS_NEWER_CONDITION,
             "known == () || now() == 0 && m.version > known.version",
             "It received that favourite",
         ),
@@ -563,7 +576,7 @@ fn the_rooms_find_what_the_checks_cannot_see() {
 
 #[test]
 fn any_protocol_can_be_judged_by_the_rooms_alone() {
-    let pull = "fn on_start(book) { wake(300, 0); }
+    let pull_code = "fn on_start(book) { wake(300, 0); }
         fn on_wake(what) { wake(300, 0); send(random_peer(), #{ kind: \"ask\" }); }
         fn on_message(m, from) {
             if m.kind == \"ask\" { send(from, #{ books: this.books }); }
@@ -572,22 +585,25 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
             }
         }";
     let exercise = shortened_exercise();
-    let rooms = grade_fully(&exercise, pull, Scope::Rooms);
+    let rooms_grading = grade_fully(&exercise, pull_code, Scope::Rooms);
     assert_eq!(
-        (rooms.items().len(), first_step_and_hint(&rooms)),
+        (
+            rooms_grading.items().len(),
+            first_step_and_hint(&rooms_grading)
+        ),
         (3, None)
     );
     // Failed checks do not keep the rooms from being tried.
-    let all = grade_fully(&exercise, pull, Scope::All);
-    assert!(!all.passes(3) && !all.passes(4));
-    assert_eq!(faults_of_rooms(&all), [None; 3]);
+    let full_grading = grade_fully(&exercise, pull_code, Scope::All);
+    assert!(!full_grading.passes(3) && !full_grading.passes(4));
+    assert_eq!(faults_of_rooms(&full_grading), [None; 3]);
 
     let mut exercise = exercise;
     exercise.steps[4].rooms.truncate(1);
     exercise.steps[4].rooms[0].messages_per_round_max = Some(2_000);
-    let flood = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
-    let flood = grade_fully(&exercise, &flood, Scope::Rooms);
-    let (_, hint) = first_step_and_hint(&flood).expect("a flood");
+    let flood_code = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
+    let flood_grading = grade_fully(&exercise, &flood_code, Scope::Rooms);
+    let (_, hint) = first_step_and_hint(&flood_grading).expect("a flood");
     assert!(hint.contains("more than 2,000 messages"), "{hint}");
 }
 
@@ -596,17 +612,17 @@ fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
     let code = changed_solution(&[(LOWER_TTL, "if now() < 3500 { m.ttl -= 1; }")]);
     let exercise = shortened_exercise();
     let grading = grade_fully(&exercise, &code, Scope::All);
-    let mut sliced = Grading::new(&exercise, &code, Scope::All);
-    while !sliced.advance(7) {}
-    assert_eq!(sliced.items(), grading.items());
+    let mut sliced_grading = Grading::new(&exercise, &code, Scope::All);
+    while !sliced_grading.advance(7) {}
+    assert_eq!(sliced_grading.items(), grading.items());
 
     let fault = faults_of_rooms(&grading)[2].expect("the wall fails");
-    let failed = fault.run.as_ref().expect("a run");
-    let link = Link::decode(&failed.link().encode()).expect("a link");
+    let failed_run = fault.run.as_ref().expect("a run");
+    let link = Link::decode(&failed_run.link().encode()).expect("a link");
     let mut run = link.begin().expect("a run");
     run.run_to(link.moment.expect("a moment"))
         .expect("it replays");
-    let (run, node) = (&run.simulation, failed.node.expect("a node"));
+    let (run, node) = (&run.simulation, failed_run.node.expect("a node"));
     let (at, name) = (
         crate::base::time::seconds(run.now()),
         run.directory().label(node),
@@ -659,27 +675,33 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
             );
         }
     }
-    let broken = Grading::new(&exercise, "fn news( {", Scope::All);
-    assert!(broken.is_over() && broken.items().iter().all(|item| item.fault().is_some()));
+    let broken_grading = Grading::new(&exercise, "fn news( {", Scope::All);
+    assert!(
+        broken_grading.is_over()
+            && broken_grading
+                .items()
+                .iter()
+                .all(|item| item.fault().is_some())
+    );
 }
 
 #[test]
 fn empty_functions_earn_no_point() {
-    let hooks = [
+    let signatures = [
         "on_message(m, from)",
         "on_start(book)",
         "on_timer()",
         "news(book, version)",
     ];
-    let empty = hooks.map(|hook| format!("fn {hook} {{ }}\n"));
+    let empty_functions = signatures.map(|signature| format!("fn {signature} {{ }}\n"));
     let exercise = shortened_exercise();
-    for code in empty.iter().chain(&[empty.concat()]) {
+    for code in empty_functions.iter().chain(&[empty_functions.concat()]) {
         let grading = Grading::new(&exercise, code, Scope::All);
         assert!((0..5).all(|step| !grading.passes(step)), "{code}");
     }
     // A mistake in on_message belongs to the next step.
-    let endless = changed_solution(&[(SKIP_DUPLICATE, "loop { }")]);
-    assert!(Grading::new(&exercise, &endless, Scope::UpTo(1)).passes(1));
+    let endless_code = changed_solution(&[(SKIP_DUPLICATE, "loop { }")]);
+    assert!(Grading::new(&exercise, &endless_code, Scope::UpTo(1)).passes(1));
 }
 
 #[test]
@@ -707,8 +729,8 @@ fn hostile_and_broken_checks_end_with_a_sentence() {
         failure.to_string()
     };
     assert!(failure_of("let s = \"ab\"; s.pad(5, \"\");", 1).contains("ad cannot fill"));
-    let expensive = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
-    assert!(failure_of(expensive, 500).contains("more than 20 million steps"));
+    let expensive_check = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
+    assert!(failure_of(expensive_check, 500).contains("more than 20 million steps"));
     assert!(failure_of("let = 1;", 2).starts_with("The exercise has a mistake"));
 }
 

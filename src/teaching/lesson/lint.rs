@@ -1,7 +1,7 @@
 //! Finds the mistakes in a file of lessons, also those that do not keep it from opening, so that the teacher meets them before the class
 //! does.
 
-use super::directions::Show;
+use super::presentation::PictureOptions;
 use super::rehearsal::{Halt, Rehearsal, WORK_MAX};
 use super::{
     Count, KEYS, KeyedLine, Lesson, LessonSource, Problem, Try, node, split_into_lessons,
@@ -13,7 +13,7 @@ use crate::simulation::Simulation;
 use crate::teaching::comments::{comment_text, split_at_arrow};
 
 /// The most problems that are listed.
-const LISTED_MAX: usize = 20;
+const LISTED_PROBLEMS_MAX: usize = 20;
 /// The placeholders that are not a [`Count`].
 pub(super) const OTHER_PLACEHOLDERS: [&str; 2] = ["missing", "time"];
 /// The placeholders and counts that mean nothing without `# about:`.
@@ -36,9 +36,9 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
         .iter()
         .flat_map(|source| lesson_problems(source, &mut work_left))
         .collect();
-    if sentences.len() > LISTED_MAX {
-        let omitted = sentences.len() - (LISTED_MAX - 1);
-        sentences.truncate(LISTED_MAX - 1);
+    if sentences.len() > LISTED_PROBLEMS_MAX {
+        let omitted = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
+        sentences.truncate(LISTED_PROBLEMS_MAX - 1);
         sentences.push(format!("and {omitted} more"));
     }
     sentences
@@ -172,7 +172,7 @@ fn value_problems(key: &str, value: &str, has_about: bool) -> Vec<String> {
                 .collect()
         }
         "show" => {
-            let (_, sentences) = Show::read(value);
+            let (_, sentences) = PictureOptions::parse(value);
             sentences
         }
         "used in" => Vec::from_iter(split_off_button(value).err()),
@@ -356,8 +356,8 @@ fn early_result_problem(experiment: &Try, line: usize, answer: &Simulation) -> O
 fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> Vec<Problem> {
     let subjects = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
     let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
-        let (show, _) = Show::read(value);
-        Some((line, show.card?))
+        let (options, _) = PictureOptions::parse(value);
+        Some((line, options.card?))
     });
     let has_node = |run: &Simulation, name: &str| {
         node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
@@ -460,11 +460,11 @@ mod tests {
 
     #[test]
     fn lines_count_from_the_top_of_a_file_of_several_lessons() {
-        let both = format!(
+        let two_lessons = format!(
             "{GOOD_LESSON}# lesson:\n{}",
             GOOD_LESSON.replace("{heard}", "{herd}")
         );
-        assert!(problems(&both)[0].starts_with("line 27: {herd}"));
+        assert!(problems(&two_lessons)[0].starts_with("line 27: {herd}"));
     }
 
     #[test]

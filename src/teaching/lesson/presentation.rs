@@ -1,4 +1,5 @@
-//! Reads the lines of a lesson that set up its picture (`# show:`) and that name a system which uses its idea (`# used in:`).
+//! Reads the lines of a lesson that are only for its presentation: the options of its picture (`# show:`), and a real system that uses its
+//! idea (`# used in:`).
 //!
 //! Files may have such lines as mere comments, so a mistake in one is a warning and never an error.
 
@@ -23,13 +24,13 @@ pub(crate) enum Arrangement {
 
 /// The options of the picture, from a `# show:` line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Show {
+pub(crate) struct PictureOptions {
     /// `None` chooses one that suits the room.
     pub arrangement: Option<Arrangement>,
     /// The person whose card stands beside the picture.
     pub card: Option<String>,
     /// Whether books are shown with their versions.
-    pub has_versions: bool,
+    pub shows_versions: bool,
     /// Whether lost messages stay in the picture.
     pub keeps_losses: bool,
     /// Whether the messages of the last second stay in the picture.
@@ -41,24 +42,24 @@ pub(super) const SHOW_WORDS: [&str; 10] = [
     "ring", "star", "hops", "tree", "groups", "rows", "card", "versions", "losses", "traffic",
 ];
 
-impl Show {
+impl PictureOptions {
     /// Reads a list of options. Also returns a sentence for each that cannot be read.
-    pub(super) fn read(text: &str) -> (Self, Vec<String>) {
-        let (mut show, mut problems) = (Self::default(), Vec::new());
+    pub(super) fn parse(text: &str) -> (Self, Vec<String>) {
+        let (mut options, mut problems) = (Self::default(), Vec::new());
         let mut words = text.split([',', ' ']).filter(|word| !word.is_empty());
         while let Some(word) = words.next() {
             match word {
-                "ring" => show.arrangement = Some(Arrangement::Ring),
-                "star" => show.arrangement = Some(Arrangement::Star),
-                "hops" => show.arrangement = Some(Arrangement::Hops),
-                "tree" => show.arrangement = Some(Arrangement::Tree),
-                "groups" => show.arrangement = Some(Arrangement::Groups),
-                "rows" => show.arrangement = Some(Arrangement::Rows),
-                "versions" => show.has_versions = true,
-                "losses" => show.keeps_losses = true,
-                "traffic" => show.keeps_traffic = true,
+                "ring" => options.arrangement = Some(Arrangement::Ring),
+                "star" => options.arrangement = Some(Arrangement::Star),
+                "hops" => options.arrangement = Some(Arrangement::Hops),
+                "tree" => options.arrangement = Some(Arrangement::Tree),
+                "groups" => options.arrangement = Some(Arrangement::Groups),
+                "rows" => options.arrangement = Some(Arrangement::Rows),
+                "versions" => options.shows_versions = true,
+                "losses" => options.keeps_losses = true,
+                "traffic" => options.keeps_traffic = true,
                 "card" => match words.next() {
-                    Some(name) => show.card = Some(name.to_owned()),
+                    Some(name) => options.card = Some(name.to_owned()),
                     None => problems.push("a card needs a name, like card ada".to_owned()),
                 },
                 _ => {
@@ -72,48 +73,50 @@ impl Show {
                 }
             }
         }
-        (show, problems)
+        (options, problems)
     }
 }
 
-/// A system that uses the idea of a lesson.
+/// A real system that uses the idea of a lesson, from a `# used in:` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Usage {
+pub(crate) struct UsedIn {
     pub text: String,
     /// The commands that set up its protocol in the playground.
     pub commands: Option<String>,
 }
 
-/// The pictures of a lesson, and the system that uses its idea.
+/// What the page presents beside the text of a lesson: a picture for each part, and the system that uses its idea.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Directions {
+pub(crate) struct LessonPresentation {
     /// The picture of the question.
-    pub question: Show,
+    pub question_picture: PictureOptions,
     /// The picture of each caption.
-    pub steps: Vec<Show>,
+    pub caption_pictures: Vec<PictureOptions>,
     /// The picture of the result of each thing to try.
-    pub results: Vec<Show>,
-    pub usage: Option<Usage>,
+    pub result_pictures: Vec<PictureOptions>,
+    pub used_in: Option<UsedIn>,
 }
 
-impl Directions {
+impl LessonPresentation {
     /// Reads them from the text of a lesson. A `# show:` line holds for all lines below it, up to the next.
     pub(crate) fn of(lesson: &Lesson) -> Self {
-        let (mut directions, mut show) = (Self::default(), Show::default());
+        let (mut presentation, mut options) = (Self::default(), PictureOptions::default());
         for KeyedLine { key, value, .. } in lesson.text.lines().filter_map(KeyedLine::parse) {
             match key {
-                "show" => (show, _) = Show::read(value),
-                "question" => directions.question = show.clone(),
-                "at" => directions.steps.push(show.clone()),
-                "try" | "go on" => directions.results.push(show.clone()),
+                "show" => (options, _) = PictureOptions::parse(value),
+                "question" => presentation.question_picture = options.clone(),
+                // A caption.
+                "at" => presentation.caption_pictures.push(options.clone()),
+                // A thing to try, and in `after` its result.
+                "try" | "go on" => presentation.result_pictures.push(options.clone()),
                 "after" => {
-                    if let Some(result) = directions.results.last_mut() {
-                        result.clone_from(&show);
+                    if let Some(result) = presentation.result_pictures.last_mut() {
+                        result.clone_from(&options);
                     }
                 }
                 "used in" => {
                     let (text, commands) = split_at_arrow(value).unwrap_or((value, ""));
-                    directions.usage = Some(Usage {
+                    presentation.used_in = Some(UsedIn {
                         text: text.trim().to_owned(),
                         commands: Some(commands.trim().to_owned())
                             .filter(|commands| !commands.is_empty()),
@@ -122,6 +125,6 @@ impl Directions {
                 _ => {}
             }
         }
-        directions
+        presentation
     }
 }

@@ -13,7 +13,7 @@ use crate::base::text::printable;
 use crate::message::NodeId;
 use crate::protocol::script::Mistake;
 use crate::teaching::exercise::Exercise;
-use crate::teaching::exercise::grading::{FailedRun, Fault, Grading, Item, Scope};
+use crate::teaching::exercise::grading::{FailedRun, Fault, GradedItem, Grading, Scope};
 use crate::terminal::knowledge_table::wrapped;
 use crate::terminal::rows;
 
@@ -115,7 +115,7 @@ impl<'a> Sheet<'a> {
 
     fn passed(&self, grading: &Grading) -> Vec<bool> {
         if self.is_by_rooms {
-            grading.items().iter().map(Item::passes).collect()
+            grading.items().iter().map(GradedItem::passes).collect()
         } else {
             Vec::from_iter((0..self.parts.len()).map(|step| grading.passes(step)))
         }
@@ -171,7 +171,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    fn json_of(&self, item: &Item) -> Value {
+    fn json_of(&self, item: &GradedItem) -> Value {
         let fault = item.fault();
         let mistake = fault.and_then(|fault| fault.mistake.as_ref());
         let run = fault.and_then(|fault| fault.run.as_ref()).map(|run| {

@@ -7,7 +7,7 @@ use crate::base::sort;
 use crate::journal::EventKind;
 use crate::message::Liveness;
 use crate::teaching::lesson::Count;
-use crate::teaching::lesson::directions::Arrangement;
+use crate::teaching::lesson::presentation::Arrangement;
 
 /// The most links for each person that are drawn: more would hide everything else.
 const DENSITY_MAX: usize = 4;

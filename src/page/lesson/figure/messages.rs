@@ -9,7 +9,7 @@ use crate::display::snapshot::Dot;
 use crate::journal::EventKind;
 use crate::protocol::{PacketMark, kind};
 use crate::simulation::Simulation;
-use crate::teaching::lesson::directions::Show;
+use crate::teaching::lesson::presentation::PictureOptions;
 
 /// The time for which a delivered message or a lost connection stays.
 pub(super) const RECENT: Span = Span::from_micros(1_000_000);
@@ -38,7 +38,7 @@ pub(super) fn delivered(run: &Simulation) -> Option<(usize, String)> {
 /// Returns the lost and the recent messages that the lesson asks for, with their titles: the latest in each direction of a link.
 pub(super) fn traces(
     run: &Simulation,
-    show: &Show,
+    show: &PictureOptions,
     is_shown: impl Fn(&Dot) -> bool,
 ) -> Vec<(Dot, String)> {
     let mut traces: Vec<(Dot, String)> = Vec::new();

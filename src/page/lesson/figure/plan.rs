@@ -9,7 +9,7 @@ use crate::display::layout::figure::Plan;
 use crate::display::layout::walls::SIDES_MAX;
 use crate::display::snapshot::Snapshot;
 use crate::teaching::lesson::Count;
-use crate::teaching::lesson::directions::Arrangement;
+use crate::teaching::lesson::presentation::Arrangement;
 
 /// The most people on a ring, and the most columns, unless the lesson asks for them.
 const RING_MAX: usize = 24;

@@ -187,8 +187,8 @@ impl News {
             return State::default();
         };
         let row = member.node.row(self.origin).filter(|row| row.version > 0);
-        let book = row.map(|row| title(run, &row, subject.show.has_versions));
-        let names_books = lesson.names_books || subject.show.has_versions;
+        let book = row.map(|row| title(run, &row, subject.show.shows_versions));
+        let names_books = lesson.names_books || subject.show.shows_versions;
         let is_newest = row.is_some_and(|row| row.is(self.version, self.book));
         let has_stopped = |(label, value): &(&str, String)| (*label, &**value) == STOPPED;
         // The origin has not stopped before it has begun.

@@ -2,7 +2,7 @@
 
 use crate::teaching::exercise::{Exercise, is_exercise};
 
-const FILE: &str = "# Hello
+const EXERCISE_FILE: &str = "# Hello
 
 new 3
 
@@ -24,7 +24,7 @@ new 3
 
 #[test]
 fn a_clear_line_is_read_in_any_spelling() {
-    let documented = Exercise::read(FILE).expect("an exercise");
+    let documented = Exercise::read(EXERCISE_FILE).expect("an exercise");
     let starter_code = "fn on_timer() {\n    let told = 0\n}\n";
     assert_eq!(documented.steps[0].begin, starter_code);
     for (from, to) in [
@@ -58,8 +58,8 @@ fn a_clear_line_is_read_in_any_spelling() {
             "\n# Step 1: easy.\n# Hint: read on.\n# check h",
         ),
     ] {
-        let file = FILE.replace(from, to);
-        assert_ne!(file, FILE, "{from}");
+        let file = EXERCISE_FILE.replace(from, to);
+        assert_ne!(file, EXERCISE_FILE, "{from}");
         assert!(is_exercise(&file), "{to:?}");
         assert_eq!(Exercise::read(&file).as_ref(), Ok(&documented), "{to:?}");
     }
@@ -90,14 +90,15 @@ fn an_unclear_line_is_named() {
         let [from, to, expected] = case.split('|').collect::<Vec<_>>()[..] else {
             panic!("{case}")
         };
-        let error = Exercise::read(&FILE.replace(from, to)).expect_err(case);
+        let error = Exercise::read(&EXERCISE_FILE.replace(from, to)).expect_err(case);
         assert!(error.starts_with(expected), "{case}: {error}");
     }
 }
 
 #[test]
 fn the_seed_of_the_file_only_chooses_the_names() {
-    let exercise = Exercise::read(&FILE.replace("new 3", "seed 7\nnew 3")).expect("an exercise");
+    let exercise =
+        Exercise::read(&EXERCISE_FILE.replace("new 3", "seed 7\nnew 3")).expect("an exercise");
     let room = &exercise.steps[0].rooms[0];
     assert!(
         exercise

@@ -9,7 +9,7 @@ use crate::teaching::lesson::{Count, node};
 use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
 
 /// This failure happens in one run of four, and has its own test.
-const ISLAND: &str = "island-of-three";
+const ISLAND_SLUG: &str = "island-of-three";
 
 /// Returns the file of a failure after replacements in its scenario.
 fn changed_failure(slug: &str, changes: &[(&str, &str)]) -> String {
@@ -72,7 +72,10 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
 
 #[test]
 fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
-    for BuiltIn { slug, text } in FAILURES.iter().filter(|failure| failure.slug != ISLAND) {
+    for BuiltIn { slug, text } in FAILURES
+        .iter()
+        .filter(|failure| failure.slug != ISLAND_SLUG)
+    {
         let lesson = Lesson::read(text, 0).expect(slug);
         assert!(
             lesson
@@ -82,16 +85,20 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
         );
         // The fix is given before time passes.
         let time_offsets = text.find("\nat ").into_iter().chain(text.find("\nrun "));
-        let (before, after) = text.split_at(time_offsets.min().expect("time passes") + 1);
-        let fixed = format!("{before}{}\n{after}", lesson.tries[0].order.commands);
-        let [harm_without_fix, harm_with_fix] = [(*text).to_owned(), fixed].map(|text| {
+        let (setup_lines, timed_lines) =
+            text.split_at(time_offsets.min().expect("time passes") + 1);
+        let fixed_text = format!(
+            "{setup_lines}{}\n{timed_lines}",
+            lesson.tries[0].order.commands
+        );
+        let [harm_without_fix, harm_with_fix] = [(*text).to_owned(), fixed_text].map(|text| {
             let mut run = script(&text).begin(Some(Seed(100)), &[]).expect(slug);
             run.finish().expect(slug);
             let count = lesson.count.expect("a failure counts something");
             let number = count.number(&run.simulation, lesson.about.as_deref());
-            let others = run.simulation.members().len() as u64 - 1;
+            let other_node_count = run.simulation.members().len() as u64 - 1;
             match count {
-                Count::Heard | Count::Know => others - number,
+                Count::Heard | Count::Know => other_node_count - number,
                 _ => number,
             }
         });
@@ -104,14 +111,14 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
 
 #[test]
 fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
-    for (forget, messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
+    for (forget, expected_messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
         let forget = format!("forget {forget}s");
         let sent = final_count(
             "the-message-that-never-dies",
             None,
             &[("forget 10s", &forget)],
         );
-        assert_eq!(sent, messages, "{forget}");
+        assert_eq!(sent, expected_messages, "{forget}");
     }
 }
 
@@ -143,15 +150,15 @@ fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
 #[test]
 fn islands_need_few_places_and_simultaneous_joins() {
     let runs_with_islands = |changes: &[(&str, &str)]| {
-        let runs = (0..15).map(|seed| final_count(ISLAND, Some(seed), changes));
+        let runs = (0..15).map(|seed| final_count(ISLAND_SLUG, Some(seed), changes));
         runs.filter(|cut_off| *cut_off > 0).count()
     };
-    let one_by_one: String = (1..9)
+    let separate_joins: String = (1..9)
         .map(|second| format!("at {second}s new 1 join 8001\n"))
         .collect();
     let island_counts = [
         runs_with_islands(&[]),
-        runs_with_islands(&[("new 8 join 8001\n", &one_by_one)]),
+        runs_with_islands(&[("new 8 join 8001\n", &separate_joins)]),
         runs_with_islands(&[("active 2", "active 5")]),
     ];
     assert!(
@@ -163,23 +170,31 @@ fn islands_need_few_places_and_simultaneous_joins() {
 #[test]
 fn asking_back_never_settles_with_more_nodes_than_places() {
     let slug = "the-repair-that-prevents-repair";
-    let lost_links = |others: &str, end: &str| {
-        let others = format!("new {others} join");
-        final_count(slug, None, &[("new 11 join", &others), ("run 1m", end)])
+    let lost_links = |newcomers: &str, run_command: &str| {
+        let newcomers = format!("new {newcomers} join");
+        final_count(
+            slug,
+            None,
+            &[("new 11 join", &newcomers), ("run 1m", run_command)],
+        )
     };
     // The first node has room for five peers.
     assert_eq!(lost_links("5", "run 1m"), 0);
-    for others in ["6", "11"] {
-        let (half, whole) = (lost_links(others, "run 30s"), lost_links(others, "run 1m"));
+    for newcomers in ["6", "11"] {
+        let (lost_in_half_a_minute, lost_in_a_minute) = (
+            lost_links(newcomers, "run 30s"),
+            lost_links(newcomers, "run 1m"),
+        );
         assert!(
-            half > 300 && whole > half + half / 2,
-            "{others}: {half}, {whole}"
+            lost_in_half_a_minute > 300
+                && lost_in_a_minute > lost_in_half_a_minute + lost_in_half_a_minute / 2,
+            "{newcomers}: {lost_in_half_a_minute}, {lost_in_a_minute}"
         );
     }
     // The benefit of asking back: the halves of a split room reconnect.
-    let split = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
+    let split_commands = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
     let nodes_cut_off = |rejoin: &str| {
-        let text = changed_failure(slug, &[("always", rejoin), ("run 1m", split)]);
+        let text = changed_failure(slug, &[("always", rejoin), ("run 1m", split_commands)]);
         Count::Alone.number(&finished(&text), None)
     };
     assert_eq!(["never", "broken"].map(nodes_cut_off), [6, 0]);
@@ -187,40 +202,43 @@ fn asking_back_never_settles_with_more_nodes_than_places() {
 
 #[test]
 fn only_news_before_the_first_heartbeat_is_lost() {
-    let heard = ["100ms", "900ms", "1s", "1500ms"].map(|at| {
+    let heard_counts = ["100ms", "900ms", "1s", "1500ms"].map(|at| {
         let at = format!("at {at}");
         final_count("published-into-a-void", None, &[("at 500ms", &at)])
     });
-    assert_eq!(heard, [1, 1, 6, 6]);
+    assert_eq!(heard_counts, [1, 1, 6, 6]);
 }
 
 #[test]
 fn a_restart_is_believed_for_exactly_a_year() {
     // The node restarts after 300 days and twelve seconds; this is what is missing to 365 days.
-    let missing = 65 * 24 * 3_600 - 12;
-    let heard = [missing, missing + 1].map(|seconds| {
-        let last = format!("at 8s clock all {seconds}s");
+    let missing_seconds = 65 * 24 * 3_600 - 12;
+    let heard_counts = [missing_seconds, missing_seconds + 1].map(|seconds| {
+        let clock_command = format!("at 8s clock all {seconds}s");
         final_count(
             "the-year-old-cluster",
             None,
-            &[("at 8s clock all 2400h", &last)],
+            &[("at 8s clock all 2400h", &clock_command)],
         )
     });
-    assert_eq!(heard, [11, 0]);
+    assert_eq!(heard_counts, [11, 0]);
 }
 
 #[test]
 fn a_link_to_a_failure_opens_with_its_story() {
-    let opened = |text: &str| {
+    let title_and_has_story = |text: &str| {
         let link = Link::to(&set_up(text).recording(), Extent::Commands, None).encode();
-        let mut opened = LoadedRun::link(&link).expect("a good link");
-        recognise(&mut opened);
-        (opened.title, !opened.story.is_empty())
+        let mut loaded = LoadedRun::link(&link).expect("a good link");
+        recognise(&mut loaded);
+        (loaded.title, !loaded.story.is_empty())
     };
-    assert_eq!(opened(FAILURES[0].text), (FAILURES[0].title(), true));
+    assert_eq!(
+        title_and_has_story(FAILURES[0].text),
+        (FAILURES[0].title(), true)
+    );
     // Another run with the same seed is not recognised.
     assert_eq!(
-        opened("seed 5\nnew 20"),
+        title_and_has_story("seed 5\nnew 20"),
         ("A run from a link".to_owned(), false)
     );
 }
