@@ -20,8 +20,8 @@ use crate::components::room::context::RoomContext;
 use crate::components::room::node_actions;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::protocol_dialog::ProtocolDialog;
-use crate::components::room::tools::{RoomState, RoomTools};
-use crate::components::share::{code_dialog, share_dialog, share_sweep_dialog};
+use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
+use crate::components::share::{qr_code_dialog, share_dialog, share_sweep_dialog};
 use crate::components::stage::{Scene, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, send_on_click};
@@ -435,21 +435,21 @@ impl Component for App {
                     </Toolbar>
                 </nav>
                 if !self.mode.is_embedded {
-                    <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} {is_lesson} />
+                    <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} is_lesson_open={is_lesson} />
                     if let Some(writing) = writing { { self.view_writing(writing) } }
                     if is_lesson {
                         { self.view_lesson_tools() }
                     } else if has_controls {
-                        <RoomTools
+                        <RoomToolbar
                             {dispatch}
-                            scenario={self.session.scenario}
-                            title={self.session.title.clone()}
+                            scenario_index={self.session.scenario}
+                            run_title={self.session.title.clone()}
                             seed={self.session.seed().to_string()}
-                            state={RoomState::of(snapshot)}
+                            summary={ToolbarSummary::of(snapshot)}
                             view={self.stage.view}
-                            room={self.stage.room}
+                            last_room_view={self.stage.room}
                             can_compare={self.can_compare()}
-                            inspector={writing.is_none().then_some(self.inspector.is_open)}
+                            is_inspector_open={writing.is_none().then_some(self.inspector.is_open)}
                         />
                     }
                 }
@@ -537,7 +537,7 @@ impl Component for App {
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
-                    Some(Dialog::Code) => code_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Code) => qr_code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
                     Some(Dialog::Commands) => commands_dialog(dispatch, None),
@@ -557,7 +557,7 @@ impl Component for App {
         let page = html! { <ContextProvider<CardViews> context={cards}>{ page }</ContextProvider<CardViews>> };
         let context = PageContext {
             snapshot: Rc::clone(snapshot),
-            panel: self.inspector.panel.clone(),
+            inspector_data: self.inspector.panel.clone(),
             rumor_colours: Rc::clone(&self.lanes.colours),
         };
         html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }

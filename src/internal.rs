@@ -58,7 +58,7 @@ pub mod components {
     pub mod charts {
         pub mod curves {
             pub use crate::components::charts::curves::{
-                CurvesView, CurvesViewProps, Seeds, rumor_choice,
+                CurvesView, CurvesViewProps, Seeds, rumor_select as rumor_choice,
             };
         }
         pub mod infection_tree {

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::writing::Arrival;
 use super::{App, browser};
-use crate::components::teaching::writing::bug_hunt::built_in_hunt;
-use crate::components::teaching::writing::case::CaseDiagram;
+use crate::components::teaching::writing::bug_hunt::built_in_search_page;
+use crate::components::teaching::writing::case_diagram::CaseDiagram;
 use crate::history::runs::RunId;
 use crate::page::action::{BugAction, Dialog, Place, View};
 use crate::page::writing::bug_hunt::{BugHunt, HuntView, Subject};
@@ -178,7 +178,7 @@ impl App {
                         dispatch={&self.dispatch}
                         {case}
                         now={view.now}
-                        current={view.current}
+                        current_sentence={view.current}
                         selected={self.selection.node}
                         can_select=true
                     />
@@ -195,7 +195,7 @@ impl App {
         let current = format!("As in your playground: {name}");
         let built_in = Dissemination::ALL.iter().map(|about| about.name.into());
         let protocols = std::iter::once(current.into()).chain(built_in).collect();
-        built_in_hunt(
+        built_in_search_page(
             &self.dispatch,
             &hunt.view(None, None),
             protocols,

@@ -10,7 +10,7 @@ use super::state::ParkedRun;
 use crate::base::text::printable;
 use crate::command::statements;
 use crate::components::stage::{Scene, stage};
-use crate::components::teaching::lesson::{LessonPage, lesson_tools};
+use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
 use crate::display::highlight::Highlights;
 use crate::display::snapshot::keep_if_equal;
 use crate::history::playback::REAL_TIME;
@@ -267,7 +267,7 @@ impl App {
 
     #[inline(never)]
     pub(super) fn view_lesson_tools(&self) -> Html {
-        lesson_tools(
+        lesson_toolbar(
             &self.dispatch,
             &self.lesson.view,
             Some(&self.lesson.setting),
@@ -281,14 +281,14 @@ impl App {
             <LessonPage
                 {dispatch}
                 view={lesson.view.clone()}
-                setting={&lesson.setting}
+                step_context={&lesson.setting}
                 figure={lesson.figure.clone()}
-                moving={self.moving.clone()}
-                problems={&lesson.problems}
-                trouble={self.bar.echo.refused().map(str::to_owned)}
-                is_still={scene.is_still}
-                text={scene.text}
-                large_room={lesson.figure.is_none().then(|| stage(dispatch, scene))}
+                animation={self.moving.clone()}
+                file_errors={&lesson.problems}
+                refusal={self.bar.echo.refused().map(str::to_owned)}
+                is_motion_reduced={scene.is_still}
+                text_scale={scene.text}
+                large_room_picture={lesson.figure.is_none().then(|| stage(dispatch, scene))}
             />
         }
     }

@@ -172,8 +172,8 @@ impl App {
                     (Place::Check, Some(safety)) => {
                         check_page(dispatch, safety, self.experiments.detect_within, self.windows.shared.copied)
                     }
-                    (Place::Experiments, _) => html! { <Overview {dispatch} title={self.session.title.clone()} /> },
-                    _ => html! { <Learn {dispatch} finished={progress::finished(&Area::Shared)} /> },
+                    (Place::Experiments, _) => html! { <Overview {dispatch} run_title={self.session.title.clone()} /> },
+                    _ => html! { <Learn {dispatch} finished_slugs={progress::finished(&Area::Shared)} /> },
                 } }
             </main>
         }

@@ -99,8 +99,11 @@ impl App {
         self.refresh_open_cards(selected);
         let simulation = self.session.run();
         if !simulation.is_amid_command() {
-            self.snapshotter
-                .update_cards(simulation, &self.snapshot, &self.story.room.open);
+            self.snapshotter.update_cards(
+                simulation,
+                &self.snapshot,
+                &self.story.room.full_card_nodes,
+            );
             self.story.room.update_verdicts(&self.snapshotter.cards());
         }
         if self.stage.view == View::Compare {

@@ -192,9 +192,9 @@ impl App {
         let (teller, room) = (&self.story.teller, &mut self.story.room);
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
-        room.followed = teller.followed().filter(|_| room.is_interactive).cloned();
+        room.followed_news = teller.followed().filter(|_| room.is_interactive).cloned();
         room.has_books = self.session.run().tells_favourites();
-        room.choice = teller.choice();
+        room.follow_choice = teller.choice();
         let lines = room.is_interactive.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
@@ -264,7 +264,7 @@ impl App {
         if let Some(node) = selected {
             state.pick(node);
         }
-        let followed = state.room.followed.as_deref();
+        let followed = state.room.followed_news.as_deref();
         let origin = followed.map(|it| it.audience.news.origin);
         let story = state.teller.shown().map_or(&[][..], |story| &story.named);
         let story = origin
@@ -277,7 +277,10 @@ impl App {
             let others = farthest.into_iter().chain(nodes).map(|node| node.id);
             // The latest pick comes before the story, and earlier ones after it.
             let (latest, earlier) = state.picked.split_at(state.picked.len().min(1));
-            let kept = earlier.iter().chain(state.room.open.iter()).copied();
+            let kept = earlier
+                .iter()
+                .chain(state.room.full_card_nodes.iter())
+                .copied();
             let wanted = latest
                 .iter()
                 .copied()
@@ -286,7 +289,7 @@ impl App {
                 .chain(others);
             let members = self.session.run().members();
             open = open_cards(
-                &state.room.open,
+                &state.room.full_card_nodes,
                 wanted.filter(|id| members.get(*id).is_some()),
                 state.cards_fit.max(1),
             );
@@ -295,12 +298,16 @@ impl App {
             .chain(open.iter().copied().take(LABELLED_MAX))
             .filter(|_| followed.is_some())
             .collect();
-        keep_if_equal(&mut state.room.named, named);
-        keep_if_equal(&mut state.room.open, open);
+        keep_if_equal(&mut state.room.always_named_nodes, named);
+        keep_if_equal(&mut state.room.full_card_nodes, open);
     }
 
     /// Returns the news whose messages stand out in the picture.
     pub(super) fn followed_news(&self) -> Option<News> {
-        self.story.room.followed.as_ref().map(|it| it.audience.news)
+        self.story
+            .room
+            .followed_news
+            .as_ref()
+            .map(|it| it.audience.news)
     }
 }

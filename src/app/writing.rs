@@ -8,7 +8,7 @@ use super::{App, browser};
 use crate::command::Command;
 use crate::components::room::command_bar::Echo;
 use crate::components::teaching::writing::node::NodePanel;
-use crate::components::teaching::writing::{PanelContext, WritingPanel};
+use crate::components::teaching::writing::{WritingContext, WritingPanel};
 use crate::display::highlight::Pointed;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
@@ -448,16 +448,16 @@ impl App {
     #[inline(never)]
     pub(super) fn view_writing(&self, writing: &Writing) -> Html {
         let script = self.session.run().script();
-        let context = PanelContext {
+        let context = WritingContext {
             report: writing.report(),
             drafts: self.writing.drafts.view(),
-            hunt: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
+            bug_search: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
             room_runs_code: script.map(|script| writing.has_code(script.source())),
         };
         html! {
-            <ContextProvider<PanelContext> {context}>
+            <ContextProvider<WritingContext> {context}>
                 <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} />
-            </ContextProvider<PanelContext>>
+            </ContextProvider<WritingContext>>
         }
     }
 
@@ -468,7 +468,7 @@ impl App {
         let card = |node: &_| self.snapshotter.cards().get(*node).cloned();
         html! {
             if let Some(node) = &panel.detail {
-                <NodePanel dispatch={&self.dispatch} {node} card={card(&node.id)} answer={panel.answer.clone()} />
+                <NodePanel dispatch={&self.dispatch} {node} card={card(&node.id)} why_answer={panel.answer.clone()} />
             }
         }
     }

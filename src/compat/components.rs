@@ -14,7 +14,8 @@ pub mod caption {
 }
 pub mod card {
     pub use crate::components::room::card::{
-        Card, CardProps, book_row, display_name as who, menu_below, side_class,
+        Card, CardProps, book_row, name_with_left_mark as who, open_menu_below as menu_below,
+        side_class,
     };
 }
 pub mod cards {
@@ -44,7 +45,8 @@ pub mod crowd_dialog {
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{
-        CurvesView, CurvesViewProps, Seeds, replay_progress as retelling_part, rumor_choice,
+        CurvesView, CurvesViewProps, Seeds, replay_progress as retelling_part,
+        rumor_select as rumor_choice,
     };
 }
 pub mod dialogs {
@@ -137,7 +139,9 @@ pub mod nemesis_panel {
     pub use crate::components::inspector::scheduled_faults::{NemesisPanel, NemesisPanelProps};
 }
 pub mod node_faults {
-    pub use crate::components::inspector::node_faults::{NodeFaults, NodeFaultsProps, node_faults};
+    pub use crate::components::inspector::node_faults::{
+        NodeFaults, NodeFaultsProps, node_fault_selects as node_faults,
+    };
 }
 pub mod node_panel {
     pub use crate::components::inspector::node::{node_panel, variables_table as variables};
@@ -174,7 +178,9 @@ pub mod shapes {
     pub use crate::components::widgets::shapes::shapes;
 }
 pub mod share_dialog {
-    pub use crate::components::share::{ShareData as Shared, code_dialog, share_dialog};
+    pub use crate::components::share::{
+        ShareData as Shared, qr_code_dialog as code_dialog, share_dialog,
+    };
 }
 pub mod sweep_dialog {
     pub use crate::compat::frame::sweep_dialog;
@@ -195,8 +201,8 @@ pub mod tree_view {
 pub mod verbs {
     pub use self::frequent as at_hand;
     pub use crate::components::room::node_actions::{
-        Verb, all_actions as all, fault_actions as troubles,
-        freeze_or_thaw_command as freeze_or_thaw, frequent_actions as frequent,
+        Verb, fault_actions as troubles, freeze_or_thaw_command as freeze_or_thaw,
+        frequent_actions as frequent, general_actions as all,
         kill_or_restart_command as kill_or_restart,
     };
 }
@@ -205,6 +211,6 @@ pub mod writing_panel {
 }
 pub mod ailments {
     pub use crate::components::inspector::node_faults::{
-        NodeFaults as Ailments, NodeFaultsProps as AilmentsProps, node_faults as ailments,
+        NodeFaults as Ailments, NodeFaultsProps as AilmentsProps, node_fault_selects as ailments,
     };
 }

@@ -12,7 +12,7 @@ use crate::components::experiments::sweep::{SweepWindow, sweep_page};
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{CommandLine, Echo};
 use crate::components::room::sliders::Sliders;
-use crate::components::room::tools::{RoomState, RoomTools};
+use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::teaching::learn::failure_gallery;
 use crate::components::widgets::dialogs::{Window, display_window};
 use crate::components::widgets::popover::Popover;
@@ -56,31 +56,31 @@ pub fn Header(props: &HeaderProps) -> Html {
         .scenario
         .map(|at| AttrValue::from(SCENARIOS[at].title()));
     let title = title.unwrap_or_else(|| props.opened.clone().unwrap_or_default().into());
-    let state = RoomState::running(props.protocol);
+    let state = ToolbarSummary::running(props.protocol);
     html! {
         <>
-            <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false is_lesson=false />
-            <RoomTools
+            <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false is_lesson_open=false />
+            <RoomToolbar
                 dispatch={&props.dispatch}
-                scenario={props.scenario}
-                {title}
+                scenario_index={props.scenario}
+                run_title={title}
                 seed={&props.seed}
-                {state}
+                summary={state}
                 view={props.view}
-                room={props.room}
+                last_room_view={props.room}
                 can_compare={props.can_compare}
-                inspector={Some(props.is_inspector_open)}
+                is_inspector_open={Some(props.is_inspector_open)}
             />
         </>
     }
 }
 
-impl RoomState {
+impl ToolbarSummary {
     /// Returns the state of a room without faults whose nodes run this protocol.
     fn running(protocol: &str) -> Self {
         Self {
-            protocol: protocol.to_owned(),
-            network: "Settings".to_owned(),
+            protocol_label: protocol.to_owned(),
+            network_label: "Settings".to_owned(),
             has_nodes: true,
             ..Self::default()
         }
@@ -149,7 +149,7 @@ pub struct DialsProps {
 pub fn Dials(props: &DialsProps) -> Html {
     html! {
         <Popover class="dials" title="TTL, loss, latency and more" face={html! { { "Settings" } }}>
-            <Sliders dispatch={&props.dispatch} settings={Rc::clone(&props.settings)} choice={props.choice} />
+            <Sliders dispatch={&props.dispatch} settings={Rc::clone(&props.settings)} protocol_config={props.choice} />
         </Popover>
     }
 }

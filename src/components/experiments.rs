@@ -1,4 +1,4 @@
-//! The place Experiments, and the pages of the experiments.
+//! The Experiments page, and the page of each experiment.
 
 pub(crate) mod crowd;
 pub(crate) mod overview;

@@ -32,10 +32,10 @@ pub(crate) mod traffic;
 pub(crate) mod why;
 
 /// The tabs that have a button.
-const TABS: [Tab; 3] = [Tab::Run, Tab::Log, Tab::Send];
+const VISIBLE_TABS: [Tab; 3] = [Tab::Run, Tab::Log, Tab::Send];
 
-/// Returns the one of [`TABS`] under which a panel is shown.
-fn tab_of(panel: Tab) -> Tab {
+/// Returns the one of [`VISIBLE_TABS`] under which a panel is shown.
+fn visible_tab_for(panel: Tab) -> Tab {
     match panel {
         Tab::Run | Tab::Faults | Tab::History => Tab::Run,
         Tab::Log | Tab::Node | Tab::Flights => Tab::Log,
@@ -47,17 +47,17 @@ fn tab_of(panel: Tab) -> Tab {
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let selected_tab = tab_of(props.tab);
-    let (selected_index, tab_count) = (index_of(TABS, selected_tab), TABS.len());
+    let selected_tab = visible_tab_for(props.tab);
+    let (selected_index, tab_count) = (index_of(VISIBLE_TABS, selected_tab), VISIBLE_TABS.len());
     let onkeydown = on_key(dispatch, move |event| {
         let target = match event.key().as_str() {
             "ArrowRight" => selected_index + 1,
             "ArrowLeft" => selected_index + tab_count - 1,
             _ => return None,
         };
-        Some(Action::Tab(TABS[target % tab_count]))
+        Some(Action::Tab(VISIBLE_TABS[target % tab_count]))
     });
-    let tabs = TABS.into_iter().map(|tab| {
+    let tabs = VISIBLE_TABS.into_iter().map(|tab| {
         let is_selected = tab == selected_tab;
         html! {
             <button
@@ -98,7 +98,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         Tab::Log | Tab::Node => log_panel(props),
         Tab::Flights => in_flight_panel(props),
         Tab::Send => send_panel(props),
-        // The page has these in the Network menu and in Compare; programs can still ask for them here.
+        // The page has these in the Network menu and in Compare; programs that use this library can still ask for them here.
         Tab::Faults => faults_panel(props),
         Tab::History => history_panel(props),
     };

@@ -1,4 +1,4 @@
-//! The page's header: the five places, and the buttons that belong to all of them.
+//! The page's header: links to the five top-level pages, called places, and the buttons that belong to all of them.
 
 use yew::prelude::*;
 
@@ -17,14 +17,14 @@ pub(crate) struct PageHeaderProps {
     pub(crate) place: Place,
     pub(crate) is_presenting: bool,
     /// A lesson is open, which is shared as a QR code.
-    pub(crate) is_lesson: bool,
+    pub(crate) is_lesson_open: bool,
 }
 
 /// The header.
 #[component]
 pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
     let dispatch = &props.dispatch;
-    let places = Place::ALL.map(|place| {
+    let place_links = Place::ALL.map(|place| {
         // With a modifier the browser opens the link elsewhere.
         let onclick = send_if_some(dispatch, move |event: MouseEvent| {
             (!event.ctrl_key() && !event.meta_key() && !event.shift_key()).then(|| {
@@ -37,7 +37,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
             <a href={format!("./{}", place.query(None, ""))} aria-current={aria_current} {onclick}>{ place.label() }</a>
         }
     });
-    let share_dialog = if props.is_lesson {
+    let share_dialog = if props.is_lesson_open {
         Dialog::Code
     } else {
         Dialog::Share(Extent::default())
@@ -69,7 +69,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
     html! {
         <header class="header">
             <h1 class="brand">{ logo() }<span>{ "Watercooler" }</span></h1>
-            <nav class="places" aria-label="Places">{ for places }</nav>
+            <nav class="places" aria-label="Places">{ for place_links }</nav>
             <Toolbar class="page-tools" label="Page">
                 { tools.clone() }
                 <Popover

@@ -1,4 +1,4 @@
-//! The room's question on the page: the meter, and all answers as a table and as a chart.
+//! The room's question, which is what its protocol computes, such as an average: the meter, and all answers as a table and as a chart.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::page::action::Action;
 use crate::protocol::Question;
 
 /// The most nodes whose lines begin with their initial.
-const INITIALS_MAX: usize = 8;
+const TRACES_WITH_INITIAL_MAX: usize = 8;
 
 /// Returns the room's question, unless it is about books.
 #[hook]
@@ -25,8 +25,8 @@ pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
     use_context::<CardViews>().and_then(|views| views.question().cloned())
 }
 
-/// Whether an answer is right, as a tick and a word.
-fn verdict(answer: &AnswerView) -> Html {
+/// The verdict on an answer in a word, with a tick if it is right.
+fn verdict_label(answer: &AnswerView) -> Html {
     let (class, sign) = if answer.is_right {
         ("verdict-right", "✓ ")
     } else {
@@ -35,9 +35,9 @@ fn verdict(answer: &AnswerView) -> Html {
     html! { <span {class}>{ sign }{ &answer.verdict }</span> }
 }
 
-/// The meter of the room's question; its children while the question is about books.
+/// The meter of the room's question. If that is about books, it shows its children instead.
 #[component]
-pub(crate) fn QuestionMeterOr(props: &FallbackProps) -> Html {
+pub(crate) fn QuestionMeterOrChildren(props: &ChildrenProps) -> Html {
     let Some(view) = use_question() else {
         return props.children.clone();
     };
@@ -56,7 +56,7 @@ pub(crate) fn card_answer(answer: &AnswerView, is_brief: bool) -> Html {
     html! {
         <div class={classes!("card-answer", is_brief.then_some("brief"))} title={answer.detail.clone()}>
             <span class="answer-lead">{ answer.lead }{ " " }</span>
-            <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict(answer) }</span>
+            <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict_label(answer) }</span>
             if !answer.items.listed.is_empty() {
                 { item_list(&answer.items) }
             } else if !is_brief {
@@ -69,7 +69,7 @@ pub(crate) fn card_answer(answer: &AnswerView, is_brief: bool) -> Html {
 /// The values or the nodes in an answer, and those that it lacks.
 #[inline(never)]
 fn item_list(items: &Items) -> Html {
-    let item = |Item { label, state }: &Item| {
+    let list_item = |Item { label, state }: &Item| {
         let (class, suffix) = match state {
             ItemState::Right => (None, ""),
             ItemState::Missing => (Some("lacking"), " is missing"),
@@ -89,7 +89,7 @@ fn item_list(items: &Items) -> Html {
         .partition(|item| item.state == ItemState::Right);
     html! {
         <ul class="answer-items">
-            { for wrong.into_iter().chain(right).map(item) }
+            { for wrong.into_iter().chain(right).map(list_item) }
             if items.unlisted > 0 { <li class="unlisted">{ format!("+{}", items.unlisted) }</li> }
         </ul>
     }
@@ -98,20 +98,25 @@ fn item_list(items: &Items) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct RequestButtonProps {
     pub dispatch: Callback<Action>,
-    pub name: Rc<str>,
+    pub node_name: Rc<str>,
 }
 
 /// The button that gives a node a request, if its script takes any.
 #[component]
-pub(crate) fn RequestButton(RequestButtonProps { dispatch, name }: &RequestButtonProps) -> Html {
+pub(crate) fn RequestButton(
+    RequestButtonProps {
+        dispatch,
+        node_name,
+    }: &RequestButtonProps,
+) -> Html {
     let takes_requests = use_question().is_some_and(|view| view.takes_requests);
     html! {
         if takes_requests {
             <button
                 type="button"
                 class="request"
-                aria-label={format!("Request: give {name} a value")}
-                onclick={send_on_click(dispatch, Action::Command(format!("request {name}")))}
+                aria-label={format!("Request: give {node_name} a value")}
+                onclick={send_on_click(dispatch, Action::Command(format!("request {node_name}")))}
             >
                 { "Request" }
             </button>
@@ -155,7 +160,7 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
             <tr key={answer.node.0}>
                 <th scope="row">{ &*answer.name }</th>
                 <td><strong>{ &answer.value }</strong></td>
-                <td>{ verdict(answer) }</td>
+                <td>{ verdict_label(answer) }</td>
                 <td>{ &answer.detail }</td>
             </tr>
         }
@@ -175,15 +180,15 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
     }
 }
 
-/// Properties of the components that show their children unless the room's question needs something else.
+/// Properties of the components that replace or add to their children, depending on the room's question.
 #[derive(PartialEq, Properties)]
-pub(crate) struct FallbackProps {
+pub(crate) struct ChildrenProps {
     pub children: Html,
 }
 
 /// The chart of the guesses if the room computes an average, otherwise its children: the picture.
 #[component]
-pub(crate) fn AverageChartOr(props: &FallbackProps) -> Html {
+pub(crate) fn AverageChartOrChildren(props: &ChildrenProps) -> Html {
     match use_question().map(|view| view.question) {
         Some(Question::Average) => html! { <div class="picture-room"><AnswerChart /></div> },
         _ => props.children.clone(),
@@ -192,7 +197,7 @@ pub(crate) fn AverageChartOr(props: &FallbackProps) -> Html {
 
 /// The chart of the answers above its children, if the answers are numbers.
 #[component]
-pub(crate) fn WithAnswerChart(props: &FallbackProps) -> Html {
+pub(crate) fn WithAnswerChart(props: &ChildrenProps) -> Html {
     let latest_truth = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
     match latest_truth {
         Some(_) => {
@@ -252,7 +257,7 @@ fn answers_svg(
             <g class={classes!("answer-trace", colours.class(trace.node))}>
                 <path d={trace.path.clone()} />
                 <circle cx={px(last_x)} cy={px(last_y)} r="4" />
-                if plot.traces.len() <= INITIALS_MAX {
+                if plot.traces.len() <= TRACES_WITH_INITIAL_MAX {
                     <circle cx={px(first_x)} cy={px(first_y)} r="11" />
                     <text x={px(first_x)} y={px(first_y + 4.0)} text-anchor="middle">{ for node_initial }</text>
                 }

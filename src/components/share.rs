@@ -52,11 +52,11 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
         let action = Action::Dialog(Some(Dialog::Share(option)));
         toggle_button(dispatch, "segment", label, option == extent, Some(action))
     });
-    let meaning = EXTENTS.iter().find(|(option, ..)| *option == extent);
+    let explanation = EXTENTS.iter().find(|(option, ..)| *option == extent);
     let extent_choice = html! {
         <>
             <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
-            { small("note", meaning.map_or("", |(_, _, meaning)| *meaning)) }
+            { small("note", explanation.map_or("", |(_, _, explanation)| *explanation)) }
         </>
     };
     link_dialog(dispatch, extent_choice, share)
@@ -68,16 +68,17 @@ pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, share: &ShareData)
     link_dialog(dispatch, small("note", meaning), share)
 }
 
-/// The link in all its forms, below a `heading` that says what it contains.
-fn link_dialog(dispatch: &Callback<Action>, heading: Html, share: &ShareData) -> Html {
+/// The link in all its forms, below a `intro` that says what it contains.
+fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> Html {
     let length = share.address.chars().count();
+    // Some programs limit the whole address.
     let is_long = length > CHARS_SAFE;
-    // Some programs limit the whole address, browsers only the part after `#`.
+    // Browsers limit only the part after `#`.
     let is_too_long = share
         .address
         .rsplit('#')
         .next()
-        .is_some_and(|link| link.len() > CHARS_MAX);
+        .is_some_and(|fragment| fragment.len() > CHARS_MAX);
     let advice = if is_too_long {
         ". This is too long to open: send the file instead"
     } else if is_long {
@@ -87,7 +88,7 @@ fn link_dialog(dispatch: &Callback<Action>, heading: Html, share: &ShareData) ->
     };
     html! {
         <Window {dispatch} title="Share">
-            { heading }
+            { intro }
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
                 <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={share.address.clone()} />
@@ -134,7 +135,7 @@ fn link_dialog(dispatch: &Callback<Action>, heading: Html, share: &ShareData) ->
 }
 
 /// The dialog that shows nothing but the QR code.
-pub fn code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
+pub fn qr_code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     html! {
         <Window {dispatch} class="code" title="Scan to open this on your phone">
             { qr_code(&share.address) }
@@ -161,7 +162,7 @@ fn copy_status(share: &ShareData) -> &'static str {
     }
 }
 
-/// A link as a QR code, if it fits in one.
+/// A link as a QR code, if it fits in one. It is dark on light in every theme, as scanners need it.
 fn qr_code(address: &str) -> Html {
     let Ok(code) = QrCode::encode_text(address, QrCodeEcc::Low) else {
         return small(
@@ -176,7 +177,7 @@ fn qr_code(address: &str) -> Html {
             path.push_str(&format!("M{x} {y}h1v1h-1z"));
         }
     }
-    // Scanners need dark on light, whatever the theme.
+
     let view_box = format!("-{QUIET_ZONE} -{QUIET_ZONE} {0} {0}", size + 2 * QUIET_ZONE);
     html! {
         <svg class="qr" viewBox={view_box} role="img" aria-label="The link as a QR code" shape-rendering="crispEdges">

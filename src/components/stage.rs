@@ -8,9 +8,9 @@ use super::charts::curves::{CurvesView, Seeds};
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::{AverageChartOr, WithAnswerChart};
+use super::question::{AverageChartOrChildren, WithAnswerChart};
 use super::room::cards::Cards;
-use super::room::picture::StagePicture;
+use super::room::picture::PlaygroundPicture;
 use super::time::comparison::CompareView;
 use super::widgets::controls::button;
 use crate::display::animation::Animation;
@@ -29,11 +29,12 @@ use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
 
+// Earlier names of this module's public items.
 pub use crate::compat::renamed::components_stage::*;
 
-/// The stage's data.
+/// The data of all views on the stage. Its names are public API.
 pub struct Scene<'a> {
-    /// The run.
+    /// The run at the current instant.
     pub snapshot: &'a Rc<Snapshot>,
     /// The moving messages.
     pub moving: &'a Animation,
@@ -65,11 +66,11 @@ pub struct Scene<'a> {
     pub lanes: &'a Rc<Lanes>,
     /// The user's arrangement of the diagram.
     pub lanes_aspect: &'a Rc<Aspect>,
-    /// The index of its time span.
+    /// The duration that the diagram shows, as an index into its list of spans.
     pub lane_span: usize,
     /// The selected range of the run.
     pub range: Option<Range>,
-    /// The traced rumor.
+    /// The id of the rumor that the user follows in the charts.
     pub following: Option<u64>,
     /// The charts and the tree; updated only while they are shown.
     pub charts: Charts<'a>,
@@ -79,11 +80,11 @@ pub struct Scene<'a> {
 
 /// The comparison of two runs.
 pub struct ComparisonView<'a> {
-    /// Their differences, in words and lines.
+    /// Their differences, as sentences and as curves.
     pub comparison: &'a Rc<Comparison>,
     /// The other run, if there is one.
     pub other: Option<(&'a Rc<Snapshot>, &'a Animation)>,
-    /// The error in the command that was typed there; empty if there is none.
+    /// The error in the setting that was typed into Compare; empty if there is none.
     pub refused: &'a AttrValue,
 }
 
@@ -116,6 +117,7 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
             crowd_class(snapshot.nodes.len())
         ),
         View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
+        // All charts share the matrix's layout.
         _ => classes!("stage", "matrix-stage"),
     };
     let content = match view {
@@ -126,8 +128,8 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         View::Lanes => scene.lanes_view(dispatch),
         View::Both | View::Cards | View::Picture => scene.room_view(dispatch),
     };
-    let context = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
-    html! { <div {class}><ContextProvider<Colours> {context}>{ content }</ContextProvider<Colours>></div> }
+    let colours = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
+    html! { <div {class}><ContextProvider<Colours> context={colours}>{ content }</ContextProvider<Colours>></div> }
 }
 
 /// The stage of a room without nodes, with buttons that add some.
@@ -164,7 +166,7 @@ impl Scene<'_> {
             ..
         } = *self;
         let picture = html! {
-            <StagePicture
+            <PlaygroundPicture
                 {dispatch}
                 {snapshot}
                 moving={self.moving.clone()}
@@ -179,7 +181,11 @@ impl Scene<'_> {
         html! {
             <>
                 if view != View::Cards {
-                    if view == View::Both { <AverageChartOr>{ picture }</AverageChartOr> } else { { picture } }
+                    if view == View::Both {
+                        <AverageChartOrChildren>{ picture }</AverageChartOrChildren>
+                    } else {
+                        { picture }
+                    }
                 }
                 if view != View::Picture {
                     <Cards {dispatch} {snapshot} {selected} {density} {text} {lit} {is_presenting} />

@@ -1,4 +1,4 @@
-//! Lessons, real failures, and the panel for writing a protocol.
+//! Lessons, case studies of real failures, and the panel for writing a protocol.
 
 mod figure;
 pub(crate) mod learn;

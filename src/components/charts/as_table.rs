@@ -8,9 +8,9 @@ use crate::components::widgets::toolbar::Toolbar;
 /// Properties of [`AsTable`].
 #[derive(PartialEq, Properties)]
 pub struct AsTableProps {
-    /// The buttons that save the picture or its data as a file.
+    /// The HTML of the buttons that save the picture or its data as a file. (The names of these properties are public API.)
     pub saves: Html,
-    /// The table's label.
+    /// The table's accessible name.
     pub label: AttrValue,
     /// Builds the table. A table takes longer to draw than the picture, so it exists only while it is unfolded.
     pub table: Callback<(), Html>,

@@ -41,7 +41,7 @@ const COVERAGE_INTERVALS: u64 = 20;
 /// The most rows of a table with a row for each node.
 const NODE_ROWS_MAX: usize = 100;
 
-/// The state of the runs with other seeds.
+/// The status of the runs with other seeds, which give the chart its band.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Seeds {
     /// Not requested.
@@ -68,7 +68,7 @@ pub struct CurvesViewProps {
     pub seeds: Seeds,
     /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
     pub retold: Option<u64>,
-    /// The traced rumor.
+    /// The id of the rumor that the user follows.
     pub following: Option<u64>,
     /// The current instant.
     pub now: SimTime,
@@ -78,18 +78,18 @@ pub struct CurvesViewProps {
     pub lit: Rc<Highlights>,
 }
 
-/// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. Unless one of those is
-/// followed, the fixed option at `fallback_index` is selected.
-pub fn rumor_choice(
+/// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. If `followed_rumor` is not
+/// among the rumors, the fixed option at `fallback_index` is selected.
+pub fn rumor_select(
     dispatch: &Callback<Action>,
     fixed_options: &[(&'static str, Action)],
     fallback_index: usize,
     rumors: &[(u64, String)],
-    following: Option<u64>,
+    followed_rumor: Option<u64>,
 ) -> Html {
     let options = fixed_options.iter().map(|(label, _)| (*label).into());
     let options = options.chain(rumors.iter().map(|(_, label)| label.clone().into()));
-    let selected_index = following
+    let selected_index = followed_rumor
         .and_then(|rumor| rumors.iter().position(|(id, _)| *id == rumor))
         .map_or(fallback_index, |index| index + fixed_options.len());
     let on_choice = {
@@ -119,9 +119,9 @@ pub fn rumor_choice(
 pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
     let crosshair = use_state_eq(|| None::<SimTime>);
-    // Where no books are spread, the chart of the answers takes the place of those about news.
-    let has_news = use_context::<RoomContext>().is_none_or(|room| room.has_books);
-    let reading_time = crosshair
+    // A protocol that spreads no books has no charts about news; the stage adds the chart of its answers.
+    let spreads_books = use_context::<RoomContext>().is_none_or(|room| room.has_books);
+    let crosshair_time = crosshair
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
     let on_crosshair = state_setter(&crosshair);
@@ -129,6 +129,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
         ("all news: agreement", Action::AllNews(true)),
         ("the rumor with the latest news", Action::AllNews(false)),
     ];
+    // The second fixed option if a single rumor is shown, the first for all news.
     let fallback_index = usize::from(curves.rumor.is_some());
     let theory_note = curves
         .prediction
@@ -154,13 +155,13 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     };
     html! {
         <div class="matrix-room curves-room">
-            if has_news {
+            if spreads_books {
                 <Toolbar class="matrix-top" label="Spread">
-                    { rumor_choice(dispatch, &fixed_options, fallback_index, &curves.rumors, props.following) }
+                    { rumor_select(dispatch, &fixed_options, fallback_index, &curves.rumors, props.following) }
                     { seeds_controls(dispatch, &props.seeds) }
                     { replay_progress(props.retold) }
                 </Toolbar>
-                { crosshair_slider(dispatch, curves, reading_time, &on_crosshair) }
+                { crosshair_slider(dispatch, curves, crosshair_time, &on_crosshair) }
             }
             <div
                 class="charts"
@@ -171,7 +172,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     if curves.doubt.is_some() { { time_chart(Chart::Doubt, MEDIUM_CHART_PX) } }
                     if curves.alarms.is_some() { { time_chart(Chart::Alarms, SHORT_CHART_PX) } }
                     if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
-                    if has_news { { time_chart(Chart::Share, TALL_CHART_PX) } }
+                    if spreads_books { { time_chart(Chart::Share, TALL_CHART_PX) } }
                     { time_chart(Chart::Messages, SHORT_CHART_PX) }
                     if !curves.costs.is_empty() { { time_chart(Chart::Costs, SHORT_CHART_PX) } }
                 </div>
@@ -188,7 +189,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     }
                     if !curves.known_by.nodes.is_empty() { { node_chart(Chart::InDegree) } }
                     { node_chart(Chart::Load) }
-                    if let Some(measures) = curves.measures.filter(|_| has_news) {
+                    if let Some(measures) = curves.measures.filter(|_| spreads_books) {
                         <figure class="chart">
                             <figcaption><h2>{ "Measures" }</h2></figcaption>
                             { measure_table(&["This run".to_owned()], &[measures]) }
@@ -245,7 +246,7 @@ fn seeds_controls(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
     html! { <div class="seeds-part" role="group" aria-label="Other seeds">{ content }</div> }
 }
 
-/// The values at the crosshair. The element is also a slider, which moves the crosshair by keyboard.
+/// The values at the crosshair. The element is also a slider: arrow keys move the crosshair, and Enter seeks to it.
 fn crosshair_slider(
     dispatch: &Callback<Action>,
     curves: &Rc<Curves>,
@@ -323,11 +324,11 @@ fn TimeChart(props: &TimeChartProps) -> Html {
     let container = use_node_ref();
     let (width, _) = use_size(&container);
     let size = (width, height);
-    let memo = use_memo((Rc::clone(curves), chart, size), |_| {
+    let plot_and_drawing = use_memo((Rc::clone(curves), chart, size), |_| {
         let (plot, chart_shapes) = chart::drawn(curves, chart, size, 0.0);
         (plot, shapes(&chart_shapes))
     });
-    let (plot, drawing) = (*memo).clone();
+    let (plot, drawing) = (*plot_and_drawing).clone();
     // Two charts have another kind of time on their axis, so a click cannot go there.
     let has_run_time_axis = !matches!(chart, Chart::Detection | Chart::Aftermath);
     let cursor =
@@ -370,7 +371,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
             </div>
             if let Some(band) = band_with_notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
             if !caption.explained.is_empty() { { small("note", caption.explained) } }
-            { table_and_files(dispatch, chart, caption.title, curves) }
+            { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
 }
@@ -404,12 +405,12 @@ fn NodeChart(props: &NodeChartProps) -> Html {
     let (dispatch, curves, chart) = (&props.dispatch, &props.curves, props.chart);
     let container = use_node_ref();
     let (width, _) = use_size(&container);
-    let Some((ranking, counted)) = chart::counted(curves, chart) else {
+    let Some((ranking, labels)) = chart::counted(curves, chart) else {
         return Html::default();
     };
     let drawing = chart::ranking(ranking, width, 0.0);
     let caption = chart::caption(curves, chart);
-    let parts = counted.parts;
+    let part_labels = labels.parts;
     let rows = drawing
         .rows
         .iter()
@@ -417,7 +418,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
         .map(|(&(y, height), node)| {
             let is_highlighted =
                 props.highlights.has_node(node.id) || props.selected == Some(node.id);
-            let counts = parts
+            let counts = part_labels
                 .iter()
                 .zip(node.parts)
                 .map(|(part, count)| format!("{part} {count}"));
@@ -455,25 +456,28 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                 }
             </div>
             if !caption.explained.is_empty() { { small("note", caption.explained) } }
-            { table_and_files(dispatch, chart, caption.title, curves) }
+            { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
 }
 
 /// A chart's data as a table and as files.
-fn table_and_files(
+fn data_section(
     dispatch: &Callback<Action>,
     chart: Chart,
     title: &str,
     curves: &Rc<Curves>,
 ) -> Html {
-    let csv = Action::Download(FileKind::Table(chart));
-    let saves = html! {
-        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture_buttons(dispatch, Figure::Chart(chart)) }</>
+    let save_csv = Action::Download(FileKind::Table(chart));
+    let save_buttons = html! {
+        <>
+            { button(dispatch, "small", "Save as CSV", save_csv) }
+            { save_picture_buttons(dispatch, Figure::Chart(chart)) }
+        </>
     };
     let curves = Rc::clone(curves);
     let table = Callback::from(move |()| chart_table(&curves, chart));
-    html! { <AsTable {saves} label={format!("{title}, as a table")} {table} /> }
+    html! { <AsTable saves={save_buttons} label={format!("{title}, as a table")} {table} /> }
 }
 
 /// The table with a chart's data.
@@ -487,8 +491,8 @@ fn chart_table(curves: &Curves, chart: Chart) -> Html {
         Chart::Costs => plain_table(costs_table(curves)),
         Chart::Aftermath => plain_table(aftermath_table(curves)),
         Chart::Load | Chart::Accusers | Chart::InDegree => chart::counted(curves, chart)
-            .map_or_else(Html::default, |(ranking, counted)| {
-                node_table(ranking, counted.parts)
+            .map_or_else(Html::default, |(ranking, labels)| {
+                node_table(ranking, labels.parts)
             }),
     }
 }
@@ -546,14 +550,14 @@ fn messages_table(curves: &Curves) -> Html {
 }
 
 /// A row for each node, with a column for each part of its bar.
-fn node_table(ranking: &Ranking, parts: &[&'static str]) -> Html {
+fn node_table(ranking: &Ranking, part_labels: &[&'static str]) -> Html {
     let rows = ranking.nodes.iter().take(NODE_ROWS_MAX).map(|node| {
-        let numbers = node.parts.iter().take(parts.len());
+        let numbers = node.parts.iter().take(part_labels.len());
         let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
         number_row(name, numbers.map(u64::to_string))
     });
     let unlisted = ranking.nodes.len().saturating_sub(NODE_ROWS_MAX);
-    let headers: Vec<&'static str> = ["Node"].iter().chain(parts).copied().collect();
+    let headers: Vec<&'static str> = ["Node"].iter().chain(part_labels).copied().collect();
     html! {
         <>
             <table class="numbers">{ table_head("", &headers) }<tbody>{ for rows }</tbody></table>

@@ -7,7 +7,7 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::as_table::AsTable;
-use super::curves::{replay_progress, rumor_choice};
+use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{
@@ -43,7 +43,7 @@ pub struct TreeViewProps {
     pub tree: Rc<Tree>,
     /// The rumors to choose from, latest first.
     pub rumors: Rc<Vec<(u64, String)>>,
-    /// The traced rumor.
+    /// The id of the rumor that the user follows.
     pub following: Option<u64>,
     /// What the horizontal axis shows: hops or time.
     pub across: Across,
@@ -62,24 +62,24 @@ pub struct TreeViewProps {
 pub fn TreeView(props: &TreeViewProps) -> Html {
     let (dispatch, tree, rumors) = (&props.dispatch, &props.tree, &props.rumors);
     // The rumor, and the node whose subtree is shown alone.
-    let subtree = use_state_eq(|| None::<(u64, NodeId)>);
-    let root = subtree
+    let subtree_choice = use_state_eq(|| None::<(u64, NodeId)>);
+    let subtree_root = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
     let fixed_options = [("the rumor with the latest news", Action::Follow(None))];
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
-                <div class="matrix-top">{ rumor_choice(dispatch, &fixed_options, 0, rumors, props.following) }</div>
+                <div class="matrix-top">{ rumor_select(dispatch, &fixed_options, 0, rumors, props.following) }</div>
                 <p class="lanes-note">{ tree.in_words() }</p>
             </div>
         };
     }
-    let layout = tree.layout(root);
-    let top_spreaders = tree.most_children().into_iter().map(|index| {
+    let layout = tree.layout(subtree_root);
+    let top_spreader_items = tree.most_children().into_iter().map(|index| {
         let node = &tree.nodes[index];
         let is_too_large = node.below as usize > DRAWN_MAX;
-        let onclick = store_on_click(&subtree, tree.rumor.map(|rumor| (rumor, node.id)));
+        let onclick = store_on_click(&subtree_choice, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
             <li key={node.id.0} data-point={Pointed::Node(node.id).to_string()}>
                 <span>
@@ -104,16 +104,16 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     html! {
         <div class="matrix-room tree-room">
             <Toolbar class="matrix-top" label="Tree">
-                { rumor_choice(dispatch, &fixed_options, 0, rumors, props.following) }
+                { rumor_select(dispatch, &fixed_options, 0, rumors, props.following) }
                 <div class="across" role="group" aria-label="From left to right">
                     { axis_toggle("By hop", Across::Hops) }
                     { axis_toggle("By time", Across::Time) }
                 </div>
                 { replay_progress(props.retold) }
-                if let Some(root) = root {
+                if let Some(subtree_root) = subtree_root {
                     <span>
-                        { format!("Heard through {}. ", tree.nodes[root].name) }
-                        <button type="button" class="small" onclick={store_on_click(&subtree, None)}>
+                        { format!("Heard through {}. ", tree.nodes[subtree_root].name) }
+                        <button type="button" class="small" onclick={store_on_click(&subtree_choice, None)}>
                             { "Show all" }
                         </button>
                     </span>
@@ -145,7 +145,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                             { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
                         </p>
                         <h2>{ "Nodes that reached the most others" }</h2>
-                        <ul class="fertile">{ for top_spreaders }</ul>
+                        <ul class="fertile">{ for top_spreader_items }</ul>
                     </div>
                 }
                 <div class="tree-side">
@@ -158,7 +158,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                             0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
                             broadcast trees (Plumtree), 2007.") }
                     </details>
-                    { table_and_files(dispatch, tree) }
+                    { data_section(dispatch, tree) }
                 </div>
             </div>
         </div>
@@ -222,23 +222,28 @@ struct TreeDrawingProps {
     highlights: Rc<Highlights>,
 }
 
-/// Returns the index of the seat that a key moves the focus to; `None` if the key leads nowhere.
-fn seat_after_key(tree: &Tree, layout: &TreeLayout, seat_index: usize, key: &str) -> Option<usize> {
-    let node_index = layout.seats[seat_index].place;
-    let seat_index_of = |node_index: usize| {
+/// Returns the node that a key moves the focus to, as an index into the layout's `seats`; `None` if the key leads nowhere.
+fn layout_index_after_key(
+    tree: &Tree,
+    layout: &TreeLayout,
+    layout_index: usize,
+    key: &str,
+) -> Option<usize> {
+    let node_index = layout.seats[layout_index].place;
+    let layout_index_of = |node_index: usize| {
         layout
             .seats
             .iter()
             .position(|seat| seat.place == node_index)
     };
     match key {
-        "ArrowLeft" => seat_index_of(tree.nodes[node_index].parent?),
+        "ArrowLeft" => layout_index_of(tree.nodes[node_index].parent?),
         "ArrowRight" => layout
             .seats
             .iter()
             .position(|seat| tree.nodes[seat.place].parent == Some(node_index)),
-        "ArrowDown" => (seat_index + 1 < layout.seats.len()).then_some(seat_index + 1),
-        "ArrowUp" => seat_index.checked_sub(1),
+        "ArrowDown" => (layout_index + 1 < layout.seats.len()).then_some(layout_index + 1),
+        "ArrowUp" => layout_index.checked_sub(1),
         "Home" => Some(0),
         "End" => layout.seats.len().checked_sub(1),
         _ => None,
@@ -263,11 +268,11 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
     let (width, height) = drawing.size;
     let tab_stop_node = focused_node.or(props.selected);
     let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
-    let tab_stop_seat = index_of(ids.map(Some), tab_stop_node);
-    let branches = (0..layout.seats.len()).filter_map(|seat_index| {
-        let node_index = layout.seats[seat_index].place;
+    let tab_stop_index = index_of(ids.map(Some), tab_stop_node);
+    let branches = (0..layout.seats.len()).filter_map(|layout_index| {
+        let node_index = layout.seats[layout_index].place;
         let node = &tree.nodes[node_index];
-        let path = drawing.branch(tree, layout, seat_index)?;
+        let path = drawing.branch(tree, layout, layout_index)?;
         let is_highlighted = highlights.has_message(node.message);
         let is_future = node_index >= props.heard_count;
         Some(html! {
@@ -279,9 +284,9 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
             />
         })
     });
-    let nodes = layout.seats.iter().enumerate().map(|(seat_index, seat)| {
+    let nodes = layout.seats.iter().enumerate().map(|(layout_index, seat)| {
         let node = &tree.nodes[seat.place];
-        let (x, y) = drawing.places[seat_index];
+        let (x, y) = drawing.places[layout_index];
         let id = node.id;
         let is_selected = props.selected == Some(id);
         let onkeydown = {
@@ -296,7 +301,9 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                 let key = event.key();
                 if matches!(key.as_str(), "Enter" | " ") {
                     dispatch.emit(Action::Select(Some(id)));
-                } else if let Some(target) = seat_after_key(&tree, &layout, seat_index, &key) {
+                } else if let Some(target) =
+                    layout_index_after_key(&tree, &layout, layout_index, &key)
+                {
                     let id = tree.nodes[layout.seats[target].place].id;
                     focused_node.set(Some(id));
                     focus_node(&container, id);
@@ -329,7 +336,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                 role="treeitem"
                 aria-level={(seat.depth + 1).to_string()}
                 aria-selected={is_selected.to_string()}
-                tabindex={if seat_index == tab_stop_seat { "0" } else { "-1" }}
+                tabindex={if layout_index == tab_stop_index { "0" } else { "-1" }}
                 aria-label={&label}
                 data-point={Pointed::Node(id).to_string()}
                 {onkeydown}
@@ -339,7 +346,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                 <circle cx={px(x)} cy={px(y)} r={if drawing.is_named { "7" } else { "2.6" }} />
                 if drawing.is_named {
                     <rect class="grasp" x={px(x - 12.0)} y={px(y - 12.0)} width="24" height="24" />
-                    { name_label(&drawing, seat_index, node) }
+                    { name_label(&drawing, layout_index, node) }
                 }
             </g>
         }
@@ -375,9 +382,9 @@ fn focus_node(container: &NodeRef, id: NodeId) {
 }
 
 /// A node's name, and the number of further copies it received. A name that is too long ends in an ellipsis.
-fn name_label(drawing: &Drawn, seat_index: usize, node: &Heard) -> Html {
-    let (x, width) = drawing.name_room(seat_index);
-    let (_, y) = drawing.places[seat_index];
+fn name_label(drawing: &Drawn, layout_index: usize, node: &Heard) -> Html {
+    let (x, width) = drawing.name_room(layout_index);
+    let (_, y) = drawing.places[layout_index];
     html! {
         <foreignObject
             class="tree-name"
@@ -417,14 +424,14 @@ fn accessible_name(tree: &Tree, node: &Heard) -> String {
 }
 
 /// The tree's data as a table and as files.
-fn table_and_files(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
-    let csv = Action::Download(FileKind::TreeTable);
-    let saves = html! {
-        <>{ button(dispatch, "small", "Save as CSV", csv) }{ save_picture_buttons(dispatch, Figure::Tree) }</>
+fn data_section(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
+    let save_csv = Action::Download(FileKind::TreeTable);
+    let save_buttons = html! {
+        <>{ button(dispatch, "small", "Save as CSV", save_csv) }{ save_picture_buttons(dispatch, Figure::Tree) }</>
     };
     let tree = Rc::clone(tree);
     let table = Callback::from(move |()| tree_table(&tree));
-    html! { <AsTable {saves} label="The tree, as a table" {table} /> }
+    html! { <AsTable saves={save_buttons} label="The tree, as a table" {table} /> }
 }
 
 /// A row for each node that has heard the rumor.

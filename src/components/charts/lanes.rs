@@ -52,13 +52,13 @@ pub struct LanesViewProps {
     pub dispatch: Callback<Action>,
     /// The diagram.
     pub lanes: Rc<Lanes>,
-    /// The index among [`SPANS`] of the time on display, unless a range is selected.
+    /// The duration on display, as an index into [`SPANS`], unless a range is selected.
     pub span: usize,
     /// The selected range of the run.
     pub range: Option<Range>,
     /// The user's arrangement of the diagram.
     pub aspect: Rc<Aspect>,
-    /// The traced rumor; all others fade.
+    /// The id of the rumor that the user follows; all others fade.
     pub following: Option<u64>,
     /// The selected node.
     pub selected: Option<NodeId>,
@@ -90,16 +90,16 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
             if props.aspect.is_table {
                 { events_table(dispatch, lanes, highlights) }
             } else {
-                <Diagram {dispatch} {lanes} following={props.following} selected={props.selected} {highlights} />
+                <Diagram {dispatch} {lanes} followed_rumor={props.following} selected={props.selected} {highlights} />
             }
         </div>
     }
 }
 
 /// Returns the progress of the followed rumor, or else how to read the diagram, and what is not drawn.
-fn diagram_note(lanes: &Lanes, following: Option<u64>) -> String {
+fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>) -> String {
     let omissions = lanes.left_out();
-    match following.and_then(|rumor| followed(lanes, rumor)) {
+    match followed_rumor.and_then(|rumor| followed(lanes, rumor)) {
         Some(progress) => format!("{progress} {omissions}").trim_end().to_owned(),
         None if omissions.is_empty() => {
             "A line has the colour of the person whose news it carries. \
@@ -112,20 +112,20 @@ fn diagram_note(lanes: &Lanes, following: Option<u64>) -> String {
 
 /// The legend of the kinds of lines on the screen. Kinds that come and go are first, where they do not move the others.
 fn legend(lanes: &Lanes) -> Html {
-    let keys = [
+    let entries = [
         (MessageOutcome::InFlight, "in flight"),
         (MessageOutcome::Lost, "lost"),
         (MessageOutcome::Other, "without news"),
         (MessageOutcome::Repeat, "repeat"),
         (MessageOutcome::News, "news"),
     ];
-    let present = keys
+    let present = entries
         .into_iter()
         .filter(|(outcome, _)| lanes.lines.iter().any(|line| line.fate == *outcome));
-    let keys = present.map(|(outcome, meaning)| {
+    let entries = present.map(|(outcome, meaning)| {
         html! { <span class={classes!("lane-key", outcome.name())}>{ meaning }</span> }
     });
-    html! { <p class="matrix-legend" aria-hidden="true">{ for keys }</p> }
+    html! { <p class="matrix-legend" aria-hidden="true">{ for entries }</p> }
 }
 
 /// The select for the rumor to follow.
@@ -159,20 +159,20 @@ fn time_tools(props: &LanesViewProps) -> Html {
     let mut spans: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
     spans.extend(props.range.map(|_| "a selected range".into()));
     let selected_index = props.range.map_or(props.span, |_| SPANS.len());
-    let zoom = [
+    let zoom_actions = [
         ("+", "Zoom in (+)", Zoom::In(None)),
         ("−", "Zoom out (-)", Zoom::Out(None)),
         ("Fit", "Fit: the whole run (0)", Zoom::Fit),
         ("◂", "Earlier (Shift + ←)", Zoom::Earlier),
         ("▸", "Later (Shift + →)", Zoom::Later),
     ];
-    let zoom = zoom.map(|(symbol, label, zoom)| {
+    let zoom_buttons = zoom_actions.map(|(symbol, label, zoom)| {
         symbol_button(dispatch, symbol, label, LanesAction::Zoom(zoom))
     });
     html! {
         <>
             { labelled_select("lane-span", "field", "Shows", spans, selected_index, dispatch.reform(Action::LaneSpan)) }
-            <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom }</div>
+            <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom_buttons }</div>
         </>
     }
 }
@@ -186,13 +186,13 @@ fn event_tools(props: &LanesViewProps) -> Html {
         ("›", "Next event (→)", EventStep::Next),
         ("›|", "Last event (End)", EventStep::Last),
     ];
-    let steps = steps.map(|(symbol, label, step)| {
+    let step_buttons = steps.map(|(symbol, label, step)| {
         symbol_button(dispatch, symbol, label, LanesAction::Step(step))
     });
     html! {
         <div class="field" role="group" aria-label="Events">
             <span>{ "Events" }</span>
-            { for steps }
+            { for step_buttons }
             { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
         </div>
     }
@@ -205,31 +205,31 @@ fn lane_tools(props: &LanesViewProps) -> Html {
     let order_index = index_of(LaneOrder::ALL, arrangement.order);
     let on_order =
         dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
-    let seats = [
+    let placements = [
         (LaneSeat::Pinned, "Pin on top"),
         (LaneSeat::Merged, "Merge with others"),
         (LaneSeat::Hidden, "Hide"),
     ];
-    let seat_toggles = props.selected.into_iter().flat_map(|node| {
-        seats.map(|(seat, label)| {
-            let has_seat = arrangement.seat(node) == Some(seat);
-            let action = LanesAction::Seat(node, (!has_seat).then_some(seat));
+    let placement_toggles = props.selected.into_iter().flat_map(|node| {
+        placements.map(|(placement, label)| {
+            let is_active = arrangement.seat(node) == Some(placement);
+            let action = LanesAction::Seat(node, (!is_active).then_some(placement));
             toggle_button(
                 dispatch,
                 "small",
                 label,
-                has_seat,
+                is_active,
                 Some(Action::Lanes(action)),
             )
         })
     });
     let (hidden_count, merged_count) = (props.lanes.hidden, arrangement.count(LaneSeat::Merged));
-    let restore_button = |label: String, seat| {
+    let restore_button = |label: String, placement| {
         button(
             dispatch,
             "small",
             label,
-            Action::Lanes(LanesAction::TakeBack(seat)),
+            Action::Lanes(LanesAction::TakeBack(placement)),
         )
     };
     html! {
@@ -238,7 +238,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
             <div class="field" role="group" aria-label="Lanes">
                 <span>{ "Lane" }</span>
                 if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }
-                { for seat_toggles }
+                { for placement_toggles }
                 if hidden_count > 0 { { restore_button(format!("Show {hidden_count} hidden"), LaneSeat::Hidden) } }
                 if merged_count > 0 { { restore_button(format!("Unmerge {merged_count}"), LaneSeat::Merged) } }
             </div>
@@ -324,7 +324,7 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
 struct DiagramProps {
     dispatch: Callback<Action>,
     lanes: Rc<Lanes>,
-    following: Option<u64>,
+    followed_rumor: Option<u64>,
     selected: Option<NodeId>,
     highlights: Rc<Highlights>,
 }
@@ -333,12 +333,12 @@ struct DiagramProps {
 #[component]
 fn Diagram(props: &DiagramProps) -> Html {
     let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.highlights);
-    let (following, selected) = (props.following, props.selected);
+    let (followed_rumor, selected) = (props.followed_rumor, props.selected);
     let (container, scroll_area) = (use_node_ref(), use_node_ref());
     let (width, _) = use_size(&container);
     let (_, height) = use_size(&scroll_area);
     let lane_count = lanes.lanes.len().max(1) as f64;
-    let plan = Plan {
+    let geometry = Plan {
         width: (width - 1.0).max(1.0),
         lane: ((height - AXIS_HEIGHT_PX) / lane_count)
             .floor()
@@ -346,29 +346,39 @@ fn Diagram(props: &DiagramProps) -> Html {
     };
     use_ctrl_wheel(
         &scroll_area,
-        zoom_at_pointer(dispatch, lanes, &container, plan),
+        on_zoom_wheel(dispatch, lanes, &container, geometry),
     );
     let rumor_colours = use_context::<PageContext>()
         .map(|page| page.rumor_colours)
         .unwrap_or_default();
     let drawing = use_memo(
-        (Rc::clone(lanes), plan, following, Rc::clone(&rumor_colours)),
+        (
+            Rc::clone(lanes),
+            geometry,
+            followed_rumor,
+            Rc::clone(&rumor_colours),
+        ),
         |_| {
-            let messages = plan.messages(lanes, following, &|line| rumor_colours.of_line(line));
-            let messages = messages.into_iter().map(|messages| {
-            html! { <g class={messages.colour.map(colour_class)}>{ shapes(&[messages.path]) }</g> }
+            let messages =
+                geometry.messages(lanes, followed_rumor, &|line| rumor_colours.of_line(line));
+            let messages = messages.into_iter().map(|colour_group| {
+            html! { <g class={colour_group.colour.map(colour_class)}>{ shapes(&[colour_group.path]) }</g> }
         });
-            html! { <>{ shapes(&plan.background(lanes)) }{ for messages }</> }
+            html! { <>{ shapes(&geometry.background(lanes)) }{ for messages }</> }
         },
     );
     let line_at_pointer = {
         let lanes = Rc::clone(lanes);
         move |event: &MouseEvent| {
             let position = (
-                f64::from(event.offset_x()) / plan.across(),
-                f64::from(event.offset_y()) / plan.lane - 0.5,
+                f64::from(event.offset_x()) / geometry.across(),
+                f64::from(event.offset_y()) / geometry.lane - 0.5,
             );
-            let nearest_line = lanes.nearest(position, (plan.across(), plan.lane), HIT_DISTANCE_PX);
+            let nearest_line = lanes.nearest(
+                position,
+                (geometry.across(), geometry.lane),
+                HIT_DISTANCE_PX,
+            );
             nearest_line.copied()
         }
     };
@@ -377,20 +387,20 @@ fn Diagram(props: &DiagramProps) -> Html {
         Callback::from(move |event: MouseEvent| {
             let nearest_line = line_at_pointer(&event);
             dispatch.emit(Action::Follow(nearest_line.and_then(|line| line.rumor)));
-            let entry = nearest_line.and_then(|line| line.entry);
-            dispatch.emit(Action::Lanes(LanesAction::Event(entry)));
+            let entry_number = nearest_line.and_then(|line| line.entry);
+            dispatch.emit(Action::Lanes(LanesAction::Event(entry_number)));
         })
     };
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
         Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
     let colours = use_context::<Colours>().unwrap_or_default();
-    let names = lane_names(props, plan.lane, &colours);
-    let marks = plan.marks(lanes, &|number| highlights.has_message(number));
+    let names = lane_names(props, geometry.lane, &colours);
+    let marks = geometry.marks(lanes, &|number| highlights.has_message(number));
     html! {
         <div class="lanes-scroll" ref={scroll_area}>
             <div class="lanes-corner" />
-            <TimeAxis {dispatch} {lanes} width={plan.width} />
+            <TimeAxis {dispatch} {lanes} width={geometry.width} />
             { names }
             <div
                 class="lanes-drawing"
@@ -405,7 +415,7 @@ fn Diagram(props: &DiagramProps) -> Html {
                 if width > 0.0 {
                     <svg
                         width={px(width)}
-                        height={px(plan.height(lanes))}
+                        height={px(geometry.height(lanes))}
                         role="img"
                         {onclick}
                         {onpointermove}
@@ -461,11 +471,11 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
 }
 
 /// Returns a wheel handler that zooms the time axis around the pointer.
-fn zoom_at_pointer(
+fn on_zoom_wheel(
     dispatch: &Callback<Action>,
     lanes: &Rc<Lanes>,
     container: &NodeRef,
-    plan: Plan,
+    geometry: Plan,
 ) -> Callback<WheelEvent> {
     let (lanes, container) = (Rc::clone(lanes), container.clone());
     dispatch.reform(move |event: WheelEvent| {
@@ -473,7 +483,7 @@ fn zoom_at_pointer(
             .cast::<Element>()
             .map(|container| container.get_bounding_client_rect().left());
         let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
-        let time = Some(lanes.at(x / plan.across()));
+        let time = Some(lanes.at(x / geometry.across()));
         let zoom = if event.delta_y() < 0.0 {
             Zoom::In(time)
         } else {
@@ -556,7 +566,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
     let (dispatch, lanes, width) = (&props.dispatch, &props.lanes, props.width);
     // The start and the end of the drag.
     let drag = use_state_eq(|| None::<(f64, f64)>);
-    let plan = Plan {
+    let geometry = Plan {
         width,
         lane: AXIS_HEIGHT_PX,
     };
@@ -567,7 +577,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
                 return;
             }
             if let Some(axis) = event.target_dyn_into::<Element>() {
-                // Without capture, a drag ends at the edge of the axis.
+                // The capture lets a drag go on beyond the axis. If it fails, the drag ends at the edge.
                 let _ = axis.set_pointer_capture(event.pointer_id());
             }
             let x = f64::from(event.offset_x());
@@ -588,7 +598,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
             let Some((from, _)) = *drag else { return };
             drag.set(None);
             let to = f64::from(event.offset_x());
-            let time_at = |x: f64| lanes.at(x / plan.across());
+            let time_at = |x: f64| lanes.at(x / geometry.across());
             dispatch.emit(if (from - to).abs() < DRAG_THRESHOLD_PX {
                 Action::Time(TimeAction::Seek(time_at(to)))
             } else {
@@ -597,7 +607,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
         })
     };
     let onpointercancel = state_setter(&drag).reform(|_: PointerEvent| None);
-    let mut axis_shapes = plan.times(lanes, AXIS_BASELINE_PX);
+    let mut axis_shapes = geometry.times(lanes, AXIS_BASELINE_PX);
     if let Some((from, to)) = *drag {
         let size = ((from - to).abs(), AXIS_HEIGHT_PX);
         axis_shapes.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));

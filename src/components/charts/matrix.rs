@@ -24,13 +24,13 @@ use drawing::MatrixDrawing;
 mod drawing;
 
 /// The most nodes for a table, in which each cell is an element that can be read and clicked.
-const TABLE_MAX: usize = 60;
+const TABLE_NODES_MAX: usize = 60;
 /// The same on a projector, where the table must be legible from afar and fit without scrolling.
-const PROJECTOR_TABLE_MAX: usize = 12;
+const PROJECTOR_TABLE_NODES_MAX: usize = 12;
 /// The most nodes for which the cells stretch to fill the view.
-const SPARSE_MAX: usize = 20;
-/// The most nodes for which cells are wide enough for titles.
-const WIDE_CELLS_MAX: usize = 8;
+const STRETCHED_NODES_MAX: usize = 20;
+/// The most nodes for which cells are wide enough for the titles of books.
+const BOOK_TITLE_NODES_MAX: usize = 8;
 
 /// Properties of [`MatrixView`].
 #[derive(Clone, PartialEq, Properties)]
@@ -95,11 +95,14 @@ impl TopicTexts {
     }
 }
 
-/// The Knowledge view. If the room computes something else than books, it can also show the nodes' answers.
+/// The Knowledge view. If the protocol computes an answer, such as an average, a switch chooses between the nodes' answers and the
+/// matrix. If it detects failures, the matrix opens on who is alive.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
-    let (view, shows_books) = (use_question(), use_state_eq(|| false));
-    let question = view.as_ref().map(|view| view.question);
+    let (question_view, shows_matrix) = (use_question(), use_state_eq(|| false));
+    let question = question_view
+        .as_ref()
+        .map(|question_view| question_view.question);
     let dispatch = props.dispatch.clone();
     use_effect_with(
         question == Some(Question::Alive),
@@ -109,16 +112,21 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
             }
         },
     );
-    let Some((view, answers)) = view
+    let Some((question_view, answers)) = question_view
         .as_ref()
-        .and_then(|view| Some((view, view.answers.as_ref()?)))
+        .and_then(|question_view| Some((question_view, question_view.answers.as_ref()?)))
     else {
         return html! { <MatrixWithTools ..props.clone() /> };
     };
-    let mode_button = |label: &'static str, is_books: bool| {
-        let onclick = store_on_click(&shows_books, is_books);
+    let mode_button = |label: &'static str, selects_matrix: bool| {
+        let onclick = store_on_click(&shows_matrix, selects_matrix);
         html! {
-            <button type="button" class="segment" aria-pressed={(is_books == *shows_books).to_string()} {onclick}>
+            <button
+                type="button"
+                class="segment"
+                aria-pressed={(selects_matrix == *shows_matrix).to_string()}
+                {onclick}
+            >
                 { label }
             </button>
         }
@@ -129,7 +137,7 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
                 { mode_button("Answers", false) }
                 { mode_button("Tables", true) }
             </div>
-            if *shows_books { <MatrixWithTools ..props.clone() /> } else { { answer_table(view, answers) } }
+            if *shows_matrix { <MatrixWithTools ..props.clone() /> } else { { answer_table(question_view, answers) } }
         </div>
     }
 }
@@ -144,7 +152,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
         (RowOrder::Created, "By creation".to_owned()),
         (RowOrder::Lag, ranking_label),
     ];
-    let orders = orders.map(|(option, label)| {
+    let order_buttons = orders.map(|(option, label)| {
         let action = Some(Action::MatrixOrder(option));
         toggle_button(dispatch, "segment", label, option == props.order, action)
     });
@@ -156,7 +164,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
     let topics = topics
         .into_iter()
         .filter(|(.., is_available)| *is_available);
-    let topics = topics.map(|(option, label, _)| {
+    let topic_buttons = topics.map(|(option, label, _)| {
         let action = Some(Action::MatrixTopic(option));
         toggle_button(dispatch, "segment", label, option == topic, action)
     });
@@ -199,16 +207,16 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
         }
     });
     let table_max = if props.is_presenting {
-        PROJECTOR_TABLE_MAX
+        PROJECTOR_TABLE_NODES_MAX
     } else {
-        TABLE_MAX
+        TABLE_NODES_MAX
     };
     let is_unfolded = use_state_eq(|| false);
     html! {
         <div class={foldable_classes("matrix-room", *is_unfolded)}>
             <Toolbar class="matrix-top" label="Knowledge">
-                if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topics }</div> }
-                <div class="views" role="group" aria-label="Order of the rows">{ for orders }</div>
+                if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topic_buttons }</div> }
+                <div class="views" role="group" aria-label="Order of the rows">{ for order_buttons }</div>
                 <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
                 { unfold_button(&is_unfolded) }
                 { save_picture_buttons(dispatch, Figure::Matrix) }
@@ -250,7 +258,7 @@ fn cell_after_key(
     Some(CellIndex { row, column })
 }
 
-/// Handles keys while the matrix has the focus.
+/// Returns the key handler of the matrix: Enter asks why about the cell at the cursor, and the other keys move and highlight the cursor.
 fn on_matrix_key(
     dispatch: &Callback<Action>,
     matrix: &Rc<Matrix>,
@@ -302,12 +310,12 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
     let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move);
     let class = classes!(
         "matrix",
-        if node_count > SPARSE_MAX {
+        if node_count > STRETCHED_NODES_MAX {
             "dense"
         } else {
             "fills"
         },
-        (node_count <= WIDE_CELLS_MAX).then_some("roomy")
+        (node_count <= BOOK_TITLE_NODES_MAX).then_some("roomy")
     );
     let column_headers = matrix.columns.iter().map(|column| {
         let title = format!(
@@ -328,7 +336,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         }
     });
     let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
-        let asked = props
+        let why_column = props
             .asked
             .filter(|(node, _)| *node == row.id)
             .map(|(_, origin)| origin);
@@ -340,8 +348,8 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
                 {dispatch}
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
-                {asked}
-                cursor={(cursor.row == index).then_some(cursor.column)}
+                {why_column}
+                cursor_column={(cursor.row == index).then_some(cursor.column)}
                 is_selected={props.selected == Some(row.id)}
                 is_highlighted={highlights.has_node(row.id)}
                 highlighted_columns={highlighted_columns.map(|(_, origin)| *origin).collect::<Vec<_>>()}
@@ -379,9 +387,9 @@ struct TableRowProps {
     row: Rc<MatrixRow>,
     columns: Rc<Vec<Column>>,
     /// The keyboard's column.
-    cursor: Option<usize>,
+    cursor_column: Option<usize>,
     /// The column of the cell that "Why?" was asked about, if it is in this row.
-    asked: Option<NodeId>,
+    why_column: Option<NodeId>,
     is_selected: bool,
     is_highlighted: bool,
     /// The columns of the highlighted cells.
@@ -395,12 +403,12 @@ fn TableRow(props: &TableRowProps) -> Html {
     let colours = use_context::<Colours>().unwrap_or_default();
     let cells = columns.iter().enumerate().map(|(index, column)| {
         let cell = row.cell(index, column.version);
-        let is_cursor = props.cursor == Some(index);
+        let is_cursor = props.cursor_column == Some(index);
         let onclick = send_on_click(dispatch, Action::Ask(row.id, column.id));
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
-            (props.asked == Some(column.id)).then_some("asked"),
+            (props.why_column == Some(column.id)).then_some("asked"),
             props
                 .highlighted_columns
                 .contains(&column.id)

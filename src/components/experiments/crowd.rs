@@ -42,43 +42,43 @@ pub struct CrowdWindow {
     pub job: Option<Job<Crowds>>,
 }
 
-/// The page. If it `is_still`, the rumor is shown at its end and does not play by itself.
+/// The page. With `skips_animation` the rumor is shown at its end and does not play by itself.
 pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
-    window: &CrowdWindow,
+    state: &CrowdWindow,
     is_dark: bool,
-    is_still: bool,
+    skips_animation: bool,
 ) -> Html {
-    let job = window.job.as_ref();
+    let job = state.job.as_ref();
     let finished_job = job.filter(|job| job.is_over());
     let spreads = finished_job.map_or_else(Vec::new, |job| job.work.outcomes.clone());
     let conditions = job.map(|job| job.work.given);
-    html! { <div class="crowds"><Experiment {dispatch} {conditions} {spreads} {is_dark} {is_still} /></div> }
+    html! { <div class="crowds"><CrowdExperiment {dispatch} {conditions} {spreads} {is_dark} {skips_animation} /></div> }
 }
 
 #[derive(PartialEq, Properties)]
-struct ExperimentProps {
+struct CrowdExperimentProps {
     dispatch: Callback<Action>,
     /// What happens in the rooms; `None` before the start.
     conditions: Option<CrowdConditions>,
     /// The results, once there are all three.
     spreads: Vec<Rc<CrowdSpread>>,
     is_dark: bool,
-    is_still: bool,
+    skips_animation: bool,
 }
 
 /// The index of the largest room among [`SIZES`].
-const LARGEST_ROOM: usize = SIZES.len() - 1;
+const LARGEST_ROOM_INDEX: usize = SIZES.len() - 1;
 
 /// The spread of the rumor in one room.
 #[derive(Clone, PartialEq)]
-struct Room {
+struct RoomResult {
     spread: Rc<CrowdSpread>,
     /// The number of people who had heard after each round.
     heard_by_round: Vec<u32>,
 }
 
-impl Room {
+impl RoomResult {
     fn new(spread: &Rc<CrowdSpread>) -> Self {
         Self {
             spread: Rc::clone(spread),
@@ -106,7 +106,7 @@ impl Room {
     }
 
     /// Returns the number of people who have heard in the end.
-    fn reached(&self) -> u32 {
+    fn reached_count(&self) -> u32 {
         self.heard_by_round[self.last_round()]
     }
 
@@ -133,17 +133,17 @@ struct Playback {
     round: UseStateHandle<usize>,
     is_playing: UseStateHandle<bool>,
     /// The rumor has been watched to its end at least once.
-    has_finished: bool,
+    has_ever_finished: bool,
 }
 
 /// Returns a playback that advances by a round every [`ROUND_MS`] while it plays, and stops at `last_round`.
 #[hook]
 fn use_playback(last_round: usize) -> Playback {
-    let has_finished = use_state_eq(|| false);
+    let has_ever_finished = use_state_eq(|| false);
     let playback = Playback {
         round: use_state_eq(|| 0),
         is_playing: use_state_eq(|| false),
-        has_finished: *has_finished,
+        has_ever_finished: *has_ever_finished,
     };
     let handles = playback.clone();
     use_effect_with(
@@ -152,7 +152,7 @@ fn use_playback(last_round: usize) -> Playback {
             let is_at_end = round >= last_round && last_round > 0;
             if is_at_end {
                 handles.is_playing.set(false);
-                has_finished.set(true);
+                has_ever_finished.set(true);
             }
             let advance = move || handles.round.set(round + 1);
             let timer = (is_playing && !is_at_end).then(|| Timeout::new(ROUND_MS, advance));
@@ -164,26 +164,29 @@ fn use_playback(last_round: usize) -> Playback {
 
 /// The picture of a room with its playback, and beside it the question or the answer.
 #[component]
-fn Experiment(props: &ExperimentProps) -> Html {
+fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
     let (dispatch, is_dark) = (&props.dispatch, props.is_dark);
     let guess = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
-    let rooms = use_state_eq(Room::all_before_start);
-    let room_index = use_state_eq(|| LARGEST_ROOM);
+    let rooms = use_state_eq(RoomResult::all_before_start);
+    let room_index = use_state_eq(|| LARGEST_ROOM_INDEX);
     let selected_node = use_state_eq(|| None);
     // The slider is as long as the slowest room needs.
-    let last_round = rooms.iter().map(Room::last_round).max().unwrap_or(0);
+    let last_round = rooms.iter().map(RoomResult::last_round).max().unwrap_or(0);
     let playback = use_playback(last_round);
     {
         let (rooms, selected_node, playback) =
             (rooms.clone(), selected_node.clone(), playback.clone());
-        let is_still = props.is_still;
+        let skips_animation = props.skips_animation;
         use_effect_with(props.spreads.clone(), move |spreads| {
             if !spreads.is_empty() {
-                rooms.set(spreads.iter().map(Room::new).collect());
+                rooms.set(spreads.iter().map(RoomResult::new).collect());
                 selected_node.set(None);
-                playback.round.set(if is_still { usize::MAX } else { 0 });
-                playback.is_playing.set(!is_still);
+                // The round is cut to the last one where it is shown.
+                playback
+                    .round
+                    .set(if skips_animation { usize::MAX } else { 0 });
+                playback.is_playing.set(!skips_animation);
             }
         });
     }
@@ -208,6 +211,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
             </button>
         }
     });
+    // The legend does not depend on the numbers of those who have heard.
     let legend = colour_scale_for(&room.spread, round, &[], is_dark)
         .key()
         .into_iter();
@@ -238,12 +242,12 @@ fn Experiment(props: &ExperimentProps) -> Html {
                         </div>
                         { spread_chart(&rooms, round) }
                     } else {
-                        { question(dispatch, &guess) }
+                        { guess_form(dispatch, &guess) }
                     }
                     <div role="status" class="crowd-answer">
                         if is_simulating {
                             <p>{ "Simulating 100,000 people…" }</p>
-                        } else if playback.has_finished {
+                        } else if playback.has_ever_finished {
                             { answer(*guess, conditions, &rooms) }
                         }
                     </div>
@@ -254,10 +258,16 @@ fn Experiment(props: &ExperimentProps) -> Html {
                             { "Each dot is a person, and each ring a round. Pick someone to see the way that the news took." }
                         </p>
                     }
-                    if playback.has_finished { <h3>{ "What if…" }</h3>{ condition_controls(dispatch, conditions) } }
+                    if playback.has_ever_finished {
+                        <h3>{ "What if…" }</h3>
+                        { condition_controls(dispatch, conditions) }
+                    }
                 </div>
             </div>
-            if playback.has_finished { { results_table(&rooms) }{ room_commands(dispatch, conditions, *room_index) } }
+            if playback.has_ever_finished {
+                { results_table(&rooms) }
+                { room_commands(dispatch, conditions, *room_index) }
+            }
         </>
     }
 }
@@ -266,7 +276,7 @@ fn Experiment(props: &ExperimentProps) -> Html {
 fn playback_controls(
     playback: &Playback,
     last_round: usize,
-    is_primary: bool,
+    is_play_primary: bool,
     progress_text: &str,
 ) -> Html {
     let round = (*playback.round).min(last_round);
@@ -292,7 +302,7 @@ fn playback_controls(
         <div class="crowd-time">
             <button
                 type="button"
-                class={classes!(is_primary.then_some("primary"))}
+                class={classes!(is_play_primary.then_some("primary"))}
                 disabled={last_round == 0}
                 {onclick}
             >
@@ -313,7 +323,7 @@ fn playback_controls(
 }
 
 /// The share of people who have heard, up to `round`, as a curve for each room.
-fn spread_chart(rooms: &[Room], round: usize) -> Html {
+fn spread_chart(rooms: &[RoomResult], round: usize) -> Html {
     let (width, height) = CHART;
     let series: Vec<_> = rooms
         .iter()
@@ -332,7 +342,7 @@ fn spread_chart(rooms: &[Room], round: usize) -> Html {
 }
 
 /// The question, with the answers to choose from.
-fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) -> Html {
+fn guess_form(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) -> Html {
     let guesses = GUESSES.iter().enumerate().map(|(index, text)| {
         let is_pressed = **guess == Some(index);
         let onclick = store_on_click(guess, Some(index));
@@ -355,19 +365,19 @@ fn question(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) 
 }
 
 /// The answer to the question, with the names of the ideas behind it; under other conditions, what the rumor did then.
-fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[Room]) -> Html {
-    let largest = &rooms[LARGEST_ROOM];
+fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[RoomResult]) -> Html {
+    let largest = &rooms[LARGEST_ROOM_INDEX];
     let (rounds_in_smallest, rounds_in_largest) = (rooms[0].last_round(), largest.last_round());
-    let reached = grouped(largest.reached().into());
+    let reached_count = grouped(largest.reached_count().into());
     if conditions != CrowdConditions::default() {
         let rounds = counted(rounds_in_largest as u64, "round");
         let sentence = if largest.spread.goes_on {
             format!(
-                "After {rounds} the rumor is still spreading. So far it has reached {reached} of 100,000 people."
+                "After {rounds} the rumor is still spreading. So far it has reached {reached_count} of 100,000 people."
             )
         } else {
             format!(
-                "Now the rumor lasts {rounds} among 100,000 people, and reaches {reached} of them."
+                "Now the rumor lasts {rounds} among 100,000 people, and reaches {reached_count} of them."
             )
         };
         return html! { <p>{ sentence }</p> };
@@ -389,7 +399,7 @@ fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[Room]) -> 
             </p>
             <p>
                 { format!("At first, each round triples those who know: exponential spread. Ten times as many people \
-                    need only a few more rounds: logarithmic time. It reached {reached} of 100,000; \
+                    need only a few more rounds: logarithmic time. It reached {reached_count} of 100,000; \
                     nobody picked those at the rim.") }
             </p>
             <p class="note">{ "This is why Cassandra and Consul can keep thousands of servers informed by gossip." }</p>
@@ -398,14 +408,15 @@ fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[Room]) -> 
 }
 
 /// The numbers of the three rooms.
-fn results_table(rooms: &[Room]) -> Html {
+fn results_table(rooms: &[RoomResult]) -> Html {
     let rows = rooms.iter().map(|room| {
-        let (spread, population, reached) = (&room.spread, room.population(), room.reached());
+        let (spread, population, reached_count) =
+            (&room.spread, room.population(), room.reached_count());
         let per_person = |number: u64| format!("{:.1}", number as f64 / population as f64);
         // Rounded down, so that 100% means everyone.
-        let reached_permille = u64::from(reached) * 1_000 / population as u64;
+        let reached_permille = u64::from(reached_count) * 1_000 / population as u64;
         let arrived = spread.sent - spread.lost;
-        let repeats = arrived.saturating_sub(u64::from(reached) - 1);
+        let repeats = arrived.saturating_sub(u64::from(reached_count) - 1);
         html! {
             <tr>
                 <th scope="row">{ grouped(population as u64) }</th>
@@ -495,7 +506,7 @@ fn room_commands(
     }
 }
 
-/// What happened to a node, with the nodes that it heard from and told.
+/// What happened to a person: when they heard, the route of the news from its origin, and whom they told.
 fn person_card(
     spread: &CrowdSpread,
     node: usize,
@@ -507,7 +518,7 @@ fn person_card(
         html! { <button type="button" class="small" {onclick}>{ spread.person(node) }</button> }
     };
     let (route, recipients) = (spread.way(node), spread.told_by(node));
-    let history = match spread.rounds[node] {
+    let status_phrase = match spread.rounds[node] {
         0 => "had the news first".to_owned(),
         DEAD => "had crashed".to_owned(),
         NEVER => "never heard: no message reached this one".to_owned(),
@@ -516,10 +527,11 @@ fn person_card(
     };
     html! {
         <section class="crowd-card" aria-label="One person">
-            <p aria-live="polite"><strong>{ spread.person(node) }</strong>{ format!(" {history}.") }</p>
+            <p aria-live="polite"><strong>{ spread.person(node) }</strong>{ format!(" {status_phrase}.") }</p>
             if route.len() > 1 {
                 <p>
                     { "The way of the news: " }
+                    // The route begins with the person, and ends at the origin.
                     { for route[1..].iter().rev().map(|node| html! { <>{ name_button(*node) }{ "→ " }</> }) }
                     { spread.person(node) }
                 </p>

@@ -14,7 +14,7 @@ const COMPARED_SETTING: &str = "loss 30%";
 pub(crate) struct OverviewProps {
     pub(crate) dispatch: Callback<Action>,
     /// The title of the run in the playground.
-    pub(crate) title: AttrValue,
+    pub(crate) run_title: AttrValue,
 }
 
 /// The list of experiments.
@@ -24,7 +24,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let dialog_button = |class, label: &'static str, dialog| {
         button(dispatch, class, label, Action::Dialog(Some(dialog)))
     };
-    // The time shows the price of loss; the share of runs that converge in the end would hide it.
+    // The gauge of time shows what loss costs. The share of runs that converge in the end would hide it.
     let sweep_actions = [
         SweepAction::Begin(EXAMPLE_SWEEP.to_owned()),
         SweepAction::Show(Gauge::TIME),
@@ -36,7 +36,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         Action::Time(TimeAction::Play),
     ];
     let experiments = [
-        Experiment {
+        ExperimentCard {
             title: "Sweep settings",
             description: "Runs your room with every combination of some settings, each with many seeds, and shows where it stops working.",
             example_question: "How much time does loss cost, and does a higher TTL win it back?",
@@ -49,7 +49,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 dialog_button("quiet", "Try many settings", Dialog::Sweep),
             ],
         },
-        Experiment {
+        ExperimentCard {
             title: "Compare two runs",
             description: "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
             example_question: "What changes if three messages in ten are lost?",
@@ -67,13 +67,13 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 ),
             ],
         },
-        Experiment {
+        ExperimentCard {
             title: "Compare protocols",
             description: "Lets every protocol spread the same news among forty people, or in your room once you have changed it.",
             example_question: "Which is the fastest, and which needs the fewest messages?",
             buttons: vec![dialog_button("", "Compare all protocols", Dialog::Contest)],
         },
-        Experiment {
+        ExperimentCard {
             title: "Published results",
             description: "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
             example_question: "How many never hear a rumor, if its tellers lose interest?",
@@ -83,7 +83,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 Dialog::Papers,
             )],
         },
-        Experiment {
+        ExperimentCard {
             title: "Find a bug",
             description: "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
             example_question: "Can infect and die miss a node?",
@@ -95,16 +95,16 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             <div class="place-top">
                 <div>
                     <h2>{ "Experiments" }</h2>
-                    <p>{ format!("Your room is the one in the playground, “{}”.", props.title) }</p>
+                    <p>{ format!("Your room is the one in the playground, “{}”.", props.run_title) }</p>
                 </div>
             </div>
-            <ul class="experiments">{ for experiments.map(Experiment::card) }</ul>
+            <ul class="experiments">{ for experiments.map(ExperimentCard::view) }</ul>
         </>
     }
 }
 
 /// An entry of the overview.
-struct Experiment {
+struct ExperimentCard {
     title: &'static str,
     description: &'static str,
     /// The question that its first button answers.
@@ -112,8 +112,8 @@ struct Experiment {
     buttons: Vec<Html>,
 }
 
-impl Experiment {
-    fn card(self) -> Html {
+impl ExperimentCard {
+    fn view(self) -> Html {
         html! {
             <li>
                 <h3>{ self.title }</h3>

@@ -16,10 +16,10 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
     let papers = &job.work;
     let table = papers.published();
     let titles = TABLES.iter().map(|table| table.title.into()).collect();
-    let on_table = dispatch.reform(|table| Action::Papers(PapersAction::Choose(table)));
+    let on_table = dispatch.reform(|table_index| Action::Papers(PapersAction::Choose(table_index)));
     let (done, total) = papers.progress();
-    let measures = table.rows.first().map_or(&[][..], |row| row.cells);
-    let headings = measures.iter().map(|cell| {
+    let first_row_cells = table.rows.first().map_or(&[][..], |row| row.cells);
+    let headings = first_row_cells.iter().map(|cell| {
         let measure = measure_called(cell.measure);
         html! { <th scope="col" title={measure.is}>{ measure.brief }</th> }
     });
@@ -49,7 +49,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
                     { progress_text(job, done, total) }
                 </span>
             </p>
-            { conclusion((done == total).then(|| verdict(papers))) }
+            { conclusion((done == total).then(|| conclusion_text(papers))) }
             <table>
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
                 <tbody>{ for rows }</tbody>
@@ -62,7 +62,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
 }
 
 /// Returns a sentence on how many of our results agree with the paper's exact model.
-fn verdict(papers: &Papers) -> String {
+fn conclusion_text(papers: &Papers) -> String {
     let rows = papers.published().rows.iter().enumerate();
     let cells =
         rows.flat_map(|(row_index, row)| row.cells.iter().map(move |cell| (row_index, cell)));
@@ -127,7 +127,7 @@ fn result_cell(cell: &Cell, estimate: &Estimate) -> Html {
     }
 }
 
-/// Formats a number with as many digits as the mean of this many trials justifies.
+/// Formats a number for a cell: the smaller the deviation of the cell's exact model, the more decimals.
 fn format_result(number: f64, cell: &Cell) -> String {
     let decimals = match cell.truth.deviation {
         deviation if deviation > 0.5 => 2,
@@ -147,8 +147,8 @@ fn progress_text(job: &Job<Papers>, done: u64, total: u64) -> String {
     if done == total {
         return format!("All {total} runs are done.{bug_warning}");
     }
-    let estimate = time_left_clause(job.is_running, job.spent_ms, done, total);
-    format!("{done} of {total} runs{estimate}.{bug_warning}")
+    let time_left = time_left_clause(job.is_running, job.spent_ms, done, total);
+    format!("{done} of {total} runs{time_left}.{bug_warning}")
 }
 
 /// Returns the estimated time until all runs are done, as a clause that begins with a comma. It is empty while the job is stopped, or too

@@ -24,28 +24,28 @@ pub(crate) fn protocol_comparison_page(
     let finished = candidates
         .iter()
         .filter_map(|candidate| Some((candidate, candidate.figures?)));
-    let marks: Vec<Mark> = finished
+    let plot_points: Vec<Mark> = finished
         .map(|(candidate, metrics)| Mark {
             name: candidate.choice.about().name,
             all_after: metrics.all_after,
             messages: metrics.messages,
         })
         .collect();
-    let progress = if marks.len() == candidates.len() {
+    let progress = if plot_points.len() == candidates.len() {
         "Every protocol has run.".to_owned()
     } else {
         format!(
             "{} of {} protocols have run.",
-            marks.len(),
+            plot_points.len(),
             candidates.len()
         )
     };
-    let plot_description = marks.iter().map(|mark| {
-        let duration = time_until_all_heard(mark.all_after);
-        format!("{}: {duration}, {} messages", mark.name, mark.messages)
+    let plot_description = plot_points.iter().map(|point| {
+        let duration = time_until_all_heard(point.all_after);
+        format!("{}: {duration}, {} messages", point.name, point.messages)
     });
     let plot_description = plot_description.collect::<Vec<_>>().join("; ");
-    let rows = candidates.iter().enumerate();
+    let indexed_candidates = candidates.iter().enumerate();
     let (width, height) = PLOT_SIZE;
     html! {
         <div class="papers contest">
@@ -54,7 +54,7 @@ pub(crate) fn protocol_comparison_page(
                    one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
             </p>
             <p class="option">
-                if marks.len() < candidates.len() {
+                if plot_points.len() < candidates.len() {
                     { stop_or_continue(dispatch, job.is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
                 }
                 <span
@@ -70,7 +70,7 @@ pub(crate) fn protocol_comparison_page(
                 role="img"
                 aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {plot_description}")}
             >
-                { shapes(&comparison_plot(&marks, PLOT_SIZE)) }
+                { shapes(&comparison_plot(&plot_points, PLOT_SIZE)) }
             </svg>
             <p class="axes"><small>{ "Low and to the left is best." }</small></p>
             <div class="wide">
@@ -107,7 +107,9 @@ pub(crate) fn protocol_comparison_page(
                             </th>
                         </tr>
                     </thead>
-                    <tbody>{ for rows.map(|(index, candidate)| protocol_row(dispatch, index, candidate)) }</tbody>
+                    <tbody>
+                        { for indexed_candidates.map(|(index, candidate)| protocol_row(dispatch, index, candidate)) }
+                    </tbody>
                 </table>
             </div>
             { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
@@ -133,21 +135,22 @@ fn protocol_row(dispatch: &Callback<Action>, index: usize, candidate: &Candidate
 }
 
 /// Formats the time until everyone had heard.
-fn time_until_all_heard(all_after: Option<Span>) -> String {
-    all_after.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
+fn time_until_all_heard(time_to_reach_all: Option<Span>) -> String {
+    time_to_reach_all.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
 }
 
 /// Formats the metrics of a protocol, one for each column.
 fn metric_cells(metrics: &RumorMetrics, was_stopped: bool) -> Vec<String> {
-    let all_after = match (metrics.all_after, was_stopped) {
+    let time_to_reach_all = match (metrics.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
-        (all_after, _) => time_until_all_heard(all_after),
+        (time_to_reach_all, _) => time_until_all_heard(time_to_reach_all),
     };
+    // The times until 50%, 90% and 99% have heard.
     let [median, percentile_90, _] = metrics
         .arrivals
         .map(|span| format!("{:.1}", span.as_micros() as f64 / 1e6));
     vec![
-        all_after,
+        time_to_reach_all,
         format!("{median}, {percentile_90} s"),
         match metrics.missing {
             0 => "nobody".to_owned(),

@@ -61,19 +61,19 @@ impl Default for SweepWindow {
 }
 
 /// The page: the form for the settings to vary, and the results.
-pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
+pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepWindow) -> Html {
     html! {
         <div class="papers sweep">
             <p>
                 { "This runs your room with every combination of the settings you vary, each with many seeds. \
                    A run ends once all planned commands are done and everyone agrees, or after ten simulated minutes." }
             </p>
-            <SweepForm {dispatch} text={window.text.clone()} />
-            if let Some(error) = &window.trouble {
+            <SweepForm {dispatch} spec={state.text.clone()} />
+            if let Some(error) = &state.trouble {
                 <p class="trouble" role="alert">{ format!("{}.", capital(error)) }</p>
             }
-            if let Some(job) = &window.job {
-                { sweep_results(dispatch, window, job) }
+            if let Some(job) = &state.job {
+                { sweep_results(dispatch, state, job) }
             }
             { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
                 loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
@@ -85,7 +85,7 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, window: &SweepWindow) -> H
 #[derive(PartialEq, Properties)]
 struct SweepFormProps {
     dispatch: Callback<Action>,
-    text: String,
+    spec: String,
 }
 
 /// The field for the settings to vary, and the button that runs the sweep.
@@ -105,7 +105,7 @@ fn SweepForm(props: &SweepFormProps) -> Html {
                 autocomplete="off"
                 spellcheck="false"
                 autocapitalize="off"
-                value={props.text.clone()}
+                value={props.spec.clone()}
             />
             <button type="submit" class="primary">{ "Run" }</button>
         </form>
@@ -113,34 +113,30 @@ fn SweepForm(props: &SweepFormProps) -> Html {
 }
 
 /// The progress of a sweep, its conclusion, its curve and its table.
-fn sweep_results(
-    dispatch: &Callback<Action>,
-    window: &SweepWindow,
-    scheduled: &Job<SweepJob>,
-) -> Html {
-    let job = &scheduled.work;
-    let (done, total) = job.progress();
-    let gauges = job.gauges();
+fn sweep_results(dispatch: &Callback<Action>, state: &SweepWindow, job: &Job<SweepJob>) -> Html {
+    let sweep_job = &job.work;
+    let (done, total) = sweep_job.progress();
+    let gauges = sweep_job.gauges();
     let names = gauges.iter().map(|gauge| gauge_name(*gauge).into());
     let names: Vec<AttrValue> = names.collect();
-    let selected_index = gauges.iter().position(|gauge| *gauge == window.outcome);
+    let selected_index = gauges.iter().position(|gauge| *gauge == state.outcome);
     let gauge = selected_index.map_or(Gauge::Share, |index| gauges[index]);
     let on_gauge =
         dispatch.reform(move |index: usize| Action::Sweep(SweepAction::Show(gauges[index])));
-    let status = match &job.trouble {
+    let status = match &sweep_job.trouble {
         Some(error) => format!("{}.", capital(error)),
         None if done == total => format!("All {} are done.", counted(total, "run")),
         None => {
-            let estimate = time_left_clause(scheduled.is_running, scheduled.spent_ms, done, total);
-            format!("{done} of {} are done{estimate}.", counted(total, "run"))
+            let time_left = time_left_clause(job.is_running, job.spent_ms, done, total);
+            format!("{done} of {} are done{time_left}.", counted(total, "run"))
         }
     };
-    let axes = &job.grid.sweep().axes;
+    let axes = &sweep_job.grid.sweep().axes;
     html! {
         <>
             <p class="option">
-                if done < total && job.trouble.is_none() {
-                    { stop_or_continue(dispatch, scheduled.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
+                if done < total && sweep_job.trouble.is_none() {
+                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -148,26 +144,26 @@ fn sweep_results(
                     { status }
                 </span>
             </p>
-            { conclusion(job.conclusion(gauge)) }
+            { conclusion(sweep_job.conclusion(gauge)) }
             { labelled_select("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
-            if let [axis] = &axes[..] { { sweep_curve(axis.name, gauge, job) } }
-            if let Some((first_value, second_value)) = job.limit() {
-                { limit_note(dispatch, job, first_value, second_value) }
+            if let [axis] = &axes[..] { { sweep_curve(axis.name, gauge, sweep_job) } }
+            if let Some((first_value, second_value)) = sweep_job.limit() {
+                { limit_note(dispatch, sweep_job, first_value, second_value) }
             }
-            if let Some(reason) = job.why_no_contrast().filter(|_| gauge == Gauge::Share) {
+            if let Some(reason) = sweep_job.why_no_contrast().filter(|_| gauge == Gauge::Share) {
                 <p class="contrast">{ format!("{}.", capital(&reason)) }</p>
             }
-            if job.refused() > 0 {
+            if sweep_job.refused() > 0 {
                 <p class="note">
                     { format!("In {} a command failed. Such runs are not what you described, and are not \
-                        counted.", counted(job.refused(), "run")) }
+                        counted.", counted(sweep_job.refused(), "run")) }
                 </p>
             }
-            { heat_table(dispatch, gauge, job) }
+            { heat_table(dispatch, gauge, sweep_job) }
             <p
                 class="option"
             >
-                <button type="button" onclick={send_on_click(dispatch, Action::Copy(window.address.clone()))}>
+                <button type="button" onclick={send_on_click(dispatch, Action::Copy(state.address.clone()))}>
                     { "Copy link" }
                 </button>
                 if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
@@ -177,7 +173,7 @@ fn sweep_results(
     }
 }
 
-/// The two values between which the limit is, with a button that finds it more precisely.
+/// The two values between which the limit is, where the runs stop reaching agreement, with a button that finds it more precisely.
 fn limit_note(
     dispatch: &Callback<Action>,
     job: &SweepJob,
@@ -186,8 +182,9 @@ fn limit_note(
 ) -> Html {
     let sweep = job.grid.sweep();
     let name = sweep.axes[0].name;
-    let is_found = job.closer().is_none();
-    let precision_note = if is_found && between(first_value, second_value).is_some() {
+    let is_narrowest = job.closer().is_none();
+    // There is a value between the two, but the runs could not tell on which side of the limit it is.
+    let precision_note = if is_narrowest && between(first_value, second_value).is_some() {
         format!(
             " {} cannot narrow it down further; more might.",
             counted(sweep.seeds.into(), "seed")
@@ -201,7 +198,7 @@ fn limit_note(
                 { format!("The limit is between {name} {first_value} and {second_value}: only on one side of it do at least {:.0}% of \
                     the runs reach agreement.{precision_note}", SAFE * 100.0) }
             </span>
-            if !is_found { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
+            if !is_narrowest { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
         </p>
     }
 }
@@ -226,7 +223,7 @@ fn cell_explanation(gauge: Gauge) -> String {
     )
 }
 
-/// The results as a curve, if a single setting is varied.
+/// The results of a sweep over one setting as a curve.
 fn sweep_curve(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html {
     let value_at = |index| job.grid.values(index).next().unwrap_or("");
     let points = job.points().iter().zip(0..);

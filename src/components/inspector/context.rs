@@ -1,4 +1,4 @@
-//! Data that the app passes to components through a context, because released properties cannot get new fields.
+//! Data that the app passes to components through a context, because their properties are public API and cannot get new fields.
 
 use std::rc::Rc;
 
@@ -11,16 +11,16 @@ use crate::display::snapshot::Snapshot;
 pub(crate) struct PageContext {
     pub(crate) snapshot: Rc<Snapshot>,
     /// The inspector's data. Its list of runs is up to date while Compare is open.
-    pub(crate) panel: Panel,
+    pub(crate) inspector_data: Panel,
     /// The colours of the lines in the space-time diagram; up to date while Messages is open.
     pub(crate) rumor_colours: Rc<RumorColours>,
 }
 
 impl PartialEq for PageContext {
-    /// Compares addresses only: it is called in every frame.
+    /// Compares addresses only, because it is called in every frame.
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.snapshot, &other.snapshot)
-            && Rc::ptr_eq(&self.panel.runs, &other.panel.runs)
+            && Rc::ptr_eq(&self.inspector_data.runs, &other.inspector_data.runs)
             && Rc::ptr_eq(&self.rumor_colours, &other.rumor_colours)
     }
 }

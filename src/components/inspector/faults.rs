@@ -15,7 +15,7 @@ use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
 
-/// The most nodes for which splitting the room by clicking is offered.
+/// The most nodes that get a button in the form. All others are on the second side.
 const PARTITION_CHIPS_MAX: usize = 60;
 
 #[derive(PartialEq, Properties)]
@@ -26,9 +26,10 @@ pub(crate) struct NetworkFaultsProps {
 /// The faults in a menu, which stays open while they are changed.
 #[component]
 pub(crate) fn NetworkFaults(props: &NetworkFaultsProps) -> Html {
-    let faults =
+    let controls =
         use_context::<PageContext>().map(|page| fault_controls(&props.dispatch, &page.snapshot));
-    html! { <div class="network-faults" data-stays="">{ for faults }</div> }
+    // `data-stays` keeps the popover open after a click.
+    html! { <div class="network-faults" data-stays="">{ for controls }</div> }
 }
 
 /// The faults as a panel of the inspector.
@@ -99,13 +100,14 @@ fn port_list(nodes: &[&Rc<NodeView>]) -> String {
     ports.join(",")
 }
 
-/// The form that splits the room: one button per node.
+/// The form that splits the room: its buttons choose the nodes of the first side.
 #[component]
 fn PartitionForm(props: &PartitionFormProps) -> Html {
-    let selected = use_state_eq(Vec::<NodeId>::new);
+    let first_side_ids = use_state_eq(Vec::<NodeId>::new);
     let nodes = &props.nodes;
-    let (first_side, second_side): (Vec<_>, Vec<_>) =
-        nodes.iter().partition(|node| selected.contains(&node.id));
+    let (first_side, second_side): (Vec<_>, Vec<_>) = nodes
+        .iter()
+        .partition(|node| first_side_ids.contains(&node.id));
     let can_split = !first_side.is_empty() && !second_side.is_empty();
     let command = format!(
         "partition {} | {}",
@@ -114,16 +116,17 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
     );
     let onsubmit = on_submit(&props.dispatch, move || Action::Command(command.clone()));
     let chips = nodes.iter().take(PARTITION_CHIPS_MAX).map(|node| {
-        let is_selected = selected.contains(&node.id);
+        let is_selected = first_side_ids.contains(&node.id);
         let onclick = {
-            let (selected, id) = (selected.clone(), node.id);
+            let (first_side_ids, id) = (first_side_ids.clone(), node.id);
             Callback::from(move |_: MouseEvent| {
-                let mut side = (*selected).clone();
-                match side.iter().position(|member| *member == id) {
-                    Some(index) => drop(side.remove(index)),
-                    None => side.push(id),
+                let mut ids = (*first_side_ids).clone();
+                if is_selected {
+                    ids.retain(|member| *member != id);
+                } else {
+                    ids.push(id);
                 }
-                selected.set(side);
+                first_side_ids.set(ids);
             })
         };
         html! {

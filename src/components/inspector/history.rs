@@ -40,7 +40,7 @@ pub(crate) fn RunsMenu(props: &RunsMenuProps) -> Html {
     };
     html! {
         <Popover class="runs-menu" title="Open, rename or delete a run" face={html! { { "All runs" } }}>
-            { run_list(&props.dispatch, &page.panel) }
+            { run_list(&props.dispatch, &page.inspector_data) }
         </Popover>
     }
 }
@@ -50,11 +50,13 @@ pub fn history_panel(props: &InspectorProps) -> Html {
     html! { <>{ run_list(&props.dispatch, &props.panel) }{ variation_buttons(&props.dispatch, Side::Current) }</> }
 }
 
-/// A button for each of the [`VARIATIONS`]. The new run takes that side of the comparison.
+/// A button for each of the [`VARIATIONS`]. The new run goes on the given `side` of the comparison.
 pub(crate) fn variation_buttons(dispatch: &Callback<Action>, side: Side) -> Html {
-    let vary = |command: &str| Action::Runs(RunAction::Vary(side, command.to_owned()));
+    let variation_action = |command: &str| Action::Runs(RunAction::Vary(side, command.to_owned()));
     html! {
-        <p class="variations">{ for VARIATIONS.map(|command| button(dispatch, "chip", command, vary(command))) }</p>
+        <p class="variations">
+            { for VARIATIONS.map(|command| button(dispatch, "chip", command, variation_action(command))) }
+        </p>
     }
 }
 
@@ -65,8 +67,8 @@ fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
     html! {
         <>
             { small("note", "Go back in time and change something: a new run starts there, and the old one stays.") }
-            <ul class="runs">{ for rows.iter().map(|run| session_run(dispatch, run, rows.len() > 1)) }</ul>
-            if let Some(run) = current { <NameField {dispatch} name={run.name.clone()} /> }
+            <ul class="runs">{ for rows.iter().map(|run| session_run_item(dispatch, run, rows.len() > 1)) }</ul>
+            if let Some(run) = current { <RenameRunForm {dispatch} name={run.name.clone()} /> }
             if !panel.kept.is_empty() {
                 { small("group", "Earlier runs") }
                 if panel.is_storage_refused {
@@ -76,7 +78,7 @@ fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
                     { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
                 }
                 <ul class="runs kept">
-                    { for panel.kept.iter().map(|(key, label)| stored_run(dispatch, key, label)) }
+                    { for panel.kept.iter().map(|(key, label)| stored_run_item(dispatch, key, label)) }
                 </ul>
             }
             if panel.kept_newer > 0 {
@@ -88,7 +90,7 @@ fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
 }
 
 /// A run of this session, with buttons that open, compare and delete it.
-fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> Html {
+fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> Html {
     // A run that was only compared has not moved itself: Compare works on a copy.
     let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
@@ -144,7 +146,7 @@ fn session_run(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> H
 }
 
 /// A run from earlier, stored by the browser.
-fn stored_run(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
+fn stored_run_item(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
     let action = Action::Runs(RunAction::BringBack(key.to_owned()));
     html! {
         <li key={key.to_owned()} class="run-row">
@@ -163,16 +165,16 @@ fn stored_run(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
     }
 }
 
-/// Properties of [`NameField`].
+/// Properties of [`RenameRunForm`].
 #[derive(PartialEq, Properties)]
-struct NameFieldProps {
+struct RenameRunFormProps {
     dispatch: Callback<Action>,
     name: String,
 }
 
 /// The field that renames the open run.
 #[component]
-fn NameField(props: &NameFieldProps) -> Html {
+fn RenameRunForm(props: &RenameRunFormProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
     let onsubmit = on_submit(&props.dispatch, move || {

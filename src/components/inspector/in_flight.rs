@@ -1,4 +1,4 @@
-//! The other list of the Log tab: the messages in flight, in the order they were sent.
+//! The messages in flight, in the order they were sent. The Log tab shows either these or the log.
 
 use yew::prelude::*;
 
@@ -12,9 +12,9 @@ use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
 use crate::page::action::{Action, BarAction, RoomAction, Tab};
 
-/// The button that switches from the `current` list, the log or the messages in flight, to the other.
-pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current: Tab) -> Html {
-    let is_on = current == Tab::Flights;
+/// The button that switches from the `current_tab` list, the log or the messages in flight, to the other.
+pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) -> Html {
+    let is_on = current_tab == Tab::Flights;
     let other_tab = if is_on { Tab::Log } else { Tab::Flights };
     toggle_button(
         dispatch,
@@ -51,7 +51,7 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
                 <span class="total">{ format!("{total} in flight") }</span>
                 { in_flight_toggle(dispatch, Tab::Flights) }
             </div>
-            { for props.panel.caught.as_deref().map(|message| selected_message(message, dispatch)) }
+            { for props.panel.caught.as_deref().map(|message| selected_message_section(message, dispatch)) }
             { list }
             if rows.len() < total && !rows.is_empty() {
                 { small("more", format!("The list shows {} of {total}.", rows.len())) }
@@ -111,16 +111,16 @@ const MESSAGE_ACTIONS: [(&str, &str); 7] = [
 ];
 
 /// The selected message, with its actions.
-fn selected_message(message: &FlightDetail, dispatch: &Callback<Action>) -> Html {
+fn selected_message_section(message: &FlightDetail, dispatch: &Callback<Action>) -> Html {
     let row = &message.row;
     let number = row.number;
-    let action_buttons = MESSAGE_ACTIONS.map(|(label, ending)| {
-        let action = Action::Command(format!("message {number} {ending}"));
+    let action_buttons = MESSAGE_ACTIONS.map(|(label, subcommand)| {
+        let action = Action::Command(format!("message {number} {subcommand}"));
         button(dispatch, "small", label, action)
     });
-    let prefill_command = |ending: String| {
+    let prefill_action = |subcommand: String| {
         Action::Bar(BarAction::Fill(format!(
-            "watercooler message {number} {ending}"
+            "watercooler message {number} {subcommand}"
         )))
     };
     let json = message.json.as_ref();
@@ -130,22 +130,22 @@ fn selected_message(message: &FlightDetail, dispatch: &Callback<Action>) -> Html
             dispatch,
             "small",
             "Edit…",
-            prefill_command(format!("edit {json_line}")),
+            prefill_action(format!("edit {json_line}")),
         )
     });
-    let links = counted(message.hops.into(), "link");
+    let hops_text = counted(message.hops.into(), "link");
     html! {
         <section class="answer" aria-label="The selected message">
             <div class="run-top">
                 <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
                 { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
             </div>
-            { small("note", format!("{} On arrival, its news will have crossed {links}.", message.cause)) }
+            { small("note", format!("{} On arrival, its news will have crossed {hops_text}.", message.cause)) }
             if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
             <p class="variations">
                 { for action_buttons }
                 { for edit_button }
-                { button(dispatch, "small", "Redirect…", prefill_command("to ".to_owned())) }
+                { button(dispatch, "small", "Redirect…", prefill_action("to ".to_owned())) }
                 if json.is_some() {
                     { button(dispatch, "small", "Follow its book", Action::Room(RoomAction::FollowMessage(number))) }
                 }

@@ -48,7 +48,7 @@ const BANDWIDTHS: [(&str, &str); 6] = [
 ];
 
 /// Whether links keep the order of messages: value and label.
-const ORDERS: [(&str, &str); 2] = [
+const MESSAGE_ORDERINGS: [(&str, &str); 2] = [
     ("free", "messages can overtake each other"),
     ("kept", "messages keep their order"),
 ];
@@ -67,8 +67,8 @@ enum LinkScope {
     Everywhere,
     OneWay,
     BothWays,
-    From,
-    To,
+    AllFrom,
+    AllTo,
 }
 
 impl LinkScope {
@@ -78,17 +78,17 @@ impl LinkScope {
             Self::Everywhere => String::new(),
             Self::OneWay => format!(" {from} -> {to}"),
             Self::BothWays => format!(" {from} <-> {to}"),
-            Self::From => format!(" from {from}"),
-            Self::To => format!(" to {to}"),
+            Self::AllFrom => format!(" from {from}"),
+            Self::AllTo => format!(" to {to}"),
         }
     }
 
     fn has_sender(self) -> bool {
-        matches!(self, Self::OneWay | Self::BothWays | Self::From)
+        matches!(self, Self::OneWay | Self::BothWays | Self::AllFrom)
     }
 
     fn has_recipient(self) -> bool {
-        matches!(self, Self::OneWay | Self::BothWays | Self::To)
+        matches!(self, Self::OneWay | Self::BothWays | Self::AllTo)
     }
 
     /// Returns the sign between the selects for the two nodes.
@@ -96,7 +96,7 @@ impl LinkScope {
         match self {
             Self::OneWay => " → ",
             Self::BothWays => " ↔ ",
-            Self::Everywhere | Self::From | Self::To => "",
+            Self::Everywhere | Self::AllFrom | Self::AllTo => "",
         }
     }
 }
@@ -106,8 +106,8 @@ const SCOPES: [(LinkScope, &str); 5] = [
     (LinkScope::Everywhere, "everywhere"),
     (LinkScope::OneWay, "one way"),
     (LinkScope::BothWays, "both ways"),
-    (LinkScope::From, "all from"),
-    (LinkScope::To, "all to"),
+    (LinkScope::AllFrom, "all from"),
+    (LinkScope::AllTo, "all to"),
 ];
 
 /// Properties of [`LinksPanel`].
@@ -125,10 +125,11 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
-    let (from_index, to_index) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
+    let (chosen_sender, chosen_recipient) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
     let clamp_index = |index: usize| index.min(nodes.len().saturating_sub(1));
-    let (from, to) = (clamp_index(*from_index), clamp_index(*to_index));
+    let (sender_index, recipient_index) =
+        (clamp_index(*chosen_sender), clamp_index(*chosen_recipient));
     let port = |index: usize| nodes.get(index).map_or(0, |node| node.port);
     let has_two_nodes = nodes.len() >= 2;
     let scope = if has_two_nodes {
@@ -136,7 +137,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     } else {
         LinkScope::Everywhere
     };
-    let scope_suffix = scope.command_suffix(port(from), port(to));
+    let scope_suffix = scope.command_suffix(port(sender_index), port(recipient_index));
     let on_scope = state_setter(&chosen_scope).reform(|event: Event| {
         let (scope, _) = SCOPES[target_selected_index(&event)];
         scope
@@ -161,7 +162,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     });
 
     // Only the values for all links are known here.
-    let global_value = |name: &str| {
+    let value_if_everywhere = |name: &str| {
         let setting = props.settings.iter().find(|(setting, _)| *setting == name);
         let value = setting.map(|(_, value)| value.clone());
         value.filter(|_| scope == LinkScope::Everywhere)
@@ -176,10 +177,10 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     });
 
     let dispatch = &props.dispatch;
-    // With another key, other links get fresh fields.
+    // The key makes Yew create the fields anew when other links are chosen.
     let key = scope_suffix.clone();
-    let global_value_or =
-        |name, value: &str| global_value(name).unwrap_or_else(|| value.to_owned());
+    let value_if_everywhere_or =
+        |name, value: &str| value_if_everywhere(name).unwrap_or_else(|| value.to_owned());
     let is_everywhere = scope == LinkScope::Everywhere;
     let has_cities = props
         .settings
@@ -194,17 +195,21 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                         { for scope_options }
                     </select>
                 </label>
-                if scope.has_sender() { { node_select("way-from", "From", &from_index) } }
+                if scope.has_sender() { { node_select("way-from", "From", &chosen_sender) } }
                 { scope.arrow() }
-                if scope.has_recipient() { { node_select("way-to", "To", &to_index) } }
+                if scope.has_recipient() { { node_select("way-to", "To", &chosen_recipient) } }
             </p>
             if scope.has_sender() && scope.has_recipient() { <p class="variations">{ for action_buttons }</p> }
             <div {key}>
-                <LossFields {dispatch} scope_suffix={scope_suffix.clone()} value={global_value_or("loss", "0%")} />
+                <LossFields
+                    {dispatch}
+                    scope_suffix={scope_suffix.clone()}
+                    value={value_if_everywhere_or("loss", "0%")}
+                />
                 <DuplicateSlider
                     {dispatch}
                     scope_suffix={scope_suffix.clone()}
-                    value={global_value_or("duplicate", "0%")}
+                    value={value_if_everywhere_or("duplicate", "0%")}
                 />
                 <SettingSelect
                     {dispatch}
@@ -212,7 +217,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     label="Latency"
                     options={&LATENCIES[..]}
                     scope_suffix={scope_suffix.clone()}
-                    value={global_value("latency")}
+                    value={value_if_everywhere("latency")}
                 />
                 <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
                 if has_cities {
@@ -225,15 +230,15 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     label="Bandwidth"
                     options={&BANDWIDTHS[..]}
                     scope_suffix={scope_suffix.clone()}
-                    value={is_everywhere.then(|| global_value_or("bandwidth", "off"))}
+                    value={is_everywhere.then(|| value_if_everywhere_or("bandwidth", "off"))}
                 />
                 <SettingSelect
                     {dispatch}
                     setting="order"
                     label="Order"
-                    options={&ORDERS[..]}
+                    options={&MESSAGE_ORDERINGS[..]}
                     scope_suffix={scope_suffix.clone()}
-                    value={is_everywhere.then(|| global_value_or("order", "free"))}
+                    value={is_everywhere.then(|| value_if_everywhere_or("order", "free"))}
                 />
             </div>
             { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
@@ -242,29 +247,29 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     }
 }
 
-/// Returns a setting's default, its bounds, and the effect of too little and too much.
+/// Returns the help text of a setting: its default, its bounds, and the effect of too little and too much.
 fn explanation(setting: &str) -> &'static str {
     let entry = LINK_SETTINGS.iter().find(|(name, _)| *name == setting);
     entry.map_or("", |(_, explanation)| *explanation)
 }
 
 /// The [`explanation`] of a setting for screen readers.
-fn spoken_explanation(setting: &str) -> Html {
+fn screen_reader_explanation(setting: &str) -> Html {
     html! { <span id={format!("about-{setting}")} class="unseen">{ explanation(setting) }</span> }
 }
 
 #[derive(PartialEq, Properties)]
-struct FieldProps {
+struct LinkFieldProps {
     dispatch: Callback<Action>,
-    /// The end of the command, which names the links.
+    /// The end of the command, which names the links; empty for all links.
     scope_suffix: String,
-    /// The setting's current value.
+    /// The setting's value for all links, or its default for fewer.
     #[prop_or_default]
     value: String,
 }
 
 /// Returns the share in a value such as `burst 10% 5`.
-fn share_in(value: &str) -> &str {
+fn percent_in(value: &str) -> &str {
     value
         .split(' ')
         .find(|word| word.ends_with('%'))
@@ -285,8 +290,8 @@ fn percent_slider(
     input: &NodeRef,
     onchange: Callback<Event>,
 ) -> Html {
-    let share = share_in(value);
-    let percent = share.trim_end_matches('%').parse::<f64>();
+    let percent_text = percent_in(value);
+    let percent = percent_text.trim_end_matches('%').parse::<f64>();
     html! {
         <>
             <label for={format!("share-{setting}")} title={explanation(setting)}>{ label }</label>
@@ -303,29 +308,30 @@ fn percent_slider(
                 title={explanation(setting)}
                 aria-describedby={format!("about-{setting}")}
             />
-            <output>{ share.to_owned() }</output>
-            { spoken_explanation(setting) }
+            <output>{ percent_text.to_owned() }</output>
+            { screen_reader_explanation(setting) }
         </>
     }
 }
 
 /// The fields for the share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
 #[component]
-fn LossFields(props: &FieldProps) -> Html {
-    let (share_input, burst_select) = (use_node_ref(), use_node_ref());
+fn LossFields(props: &LinkFieldProps) -> Html {
+    let (percent_input, burst_select) = (use_node_ref(), use_node_ref());
     let onchange = {
-        let (share_input, burst_select, scope_suffix) = (
-            share_input.clone(),
+        let (percent_input, burst_select, scope_suffix) = (
+            percent_input.clone(),
             burst_select.clone(),
             props.scope_suffix.clone(),
         );
-        let current_percent = share_in(&props.value).trim_end_matches('%').to_owned();
+        let current_percent = percent_in(&props.value).trim_end_matches('%').to_owned();
         props.dispatch.reform(move |_: Event| {
             let percent = if scope_suffix.is_empty() {
                 current_percent.clone()
             } else {
-                field_value(&share_input)
+                field_value(&percent_input)
             };
+            // If everything is lost, there are no bursts.
             let burst_length = Some(field_value(&burst_select))
                 .filter(|burst_length| !burst_length.is_empty() && percent != "100");
             Action::Command(match burst_length {
@@ -343,7 +349,7 @@ fn LossFields(props: &FieldProps) -> Html {
         <>
             if !props.scope_suffix.is_empty() {
                 <div class="fault">
-                    { percent_slider("loss", "Messages lost", &props.value, &share_input, onchange.clone()) }
+                    { percent_slider("loss", "Messages lost", &props.value, &percent_input, onchange.clone()) }
                 </div>
             }
             <div
@@ -365,7 +371,7 @@ fn LossFields(props: &FieldProps) -> Html {
 
 /// The slider for the share of duplicated messages.
 #[component]
-fn DuplicateSlider(props: &FieldProps) -> Html {
+fn DuplicateSlider(props: &LinkFieldProps) -> Html {
     let scope_suffix = props.scope_suffix.clone();
     let onchange = props.dispatch.reform(move |event: Event| {
         Action::Command(format!("duplicate {}%{scope_suffix}", target_value(&event)))
@@ -417,14 +423,14 @@ fn SettingSelect(props: &SettingSelectProps) -> Html {
                 if !is_listed { <option value="" selected=true>{ unlisted_label }</option> }
                 { for options }
             </select>
-            { spoken_explanation(setting) }
+            { screen_reader_explanation(setting) }
         </div>
     }
 }
 
 /// The text field for a latency in the command language.
 #[component]
-fn LatencyField(props: &FieldProps) -> Html {
+fn LatencyField(props: &LinkFieldProps) -> Html {
     let input = use_node_ref();
     let (field, scope_suffix) = (input.clone(), props.scope_suffix.clone());
     let onsubmit = send_if_some(&props.dispatch, move |event: SubmitEvent| {

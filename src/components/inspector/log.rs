@@ -15,13 +15,13 @@ use crate::display::snapshot::{LogRow, seconds};
 use crate::journal::NOBODY;
 use crate::page::action::{Action, FileKind, LogAction, Tab};
 
-/// The log. If it is limited to the selected node, the facts about that node stand above it.
+/// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
 pub fn log_panel(props: &InspectorProps) -> Html {
     let (dispatch, panel) = (&props.dispatch, &props.panel);
-    let (is_held, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
-    let selected = props.selected_node();
-    let scope_label = selected.map_or(String::new(), |node| format!("Only {}", node.name));
-    let hold_label = match panel.log_held_back {
+    let (is_paused, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
+    let selected_node = props.selected_node();
+    let scope_label = selected_node.map_or(String::new(), |node| format!("Only {}", node.name));
+    let pause_label = match panel.log_held_back {
         0 => "Hold".to_owned(),
         new_count => format!("Hold ({new_count} new)"),
     };
@@ -29,8 +29,9 @@ pub fn log_panel(props: &InspectorProps) -> Html {
         .log
         .iter()
         .map(|row| entry_row(row, &props.lit, dispatch));
-    let switch_scope = selected.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected)));
-    let node = panel.detail.as_deref().filter(|_| is_log_of_selected);
+    let toggle_scope_action =
+        selected_node.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected)));
+    let node_detail = panel.detail.as_deref().filter(|_| is_log_of_selected);
     let empty_hint = match props.range {
         _ if !props.filter.is_empty() => "Nothing here matches the filter.",
         Some(_) => "Nothing happened in that time.",
@@ -38,17 +39,17 @@ pub fn log_panel(props: &InspectorProps) -> Html {
     };
     html! {
         <>
-            { node_panel(dispatch, node, &props.snapshot.nodes, panel.answer.as_deref()) }
+            { node_panel(dispatch, node_detail, &props.snapshot.nodes, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
                 { filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
-                if selected.is_some() {
-                    { toggle_button(dispatch, "small", scope_label, is_log_of_selected, switch_scope) }
+                if selected_node.is_some() {
+                    { toggle_button(dispatch, "small", scope_label, is_log_of_selected, toggle_scope_action) }
                 }
                 { for props.range.map(|range| range_chip(dispatch, range)) }
                 <span
                     title="Keep the log as it is while you read"
                 >
-                    { toggle_button(dispatch, "small", hold_label, is_held, Some(Action::Log(LogAction::Hold(!is_held)))) }
+                    { toggle_button(dispatch, "small", pause_label, is_paused, Some(Action::Log(LogAction::Hold(!is_paused)))) }
                 </span>
                 { in_flight_toggle(dispatch, Tab::Log) }
             </Toolbar>

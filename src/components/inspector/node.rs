@@ -12,18 +12,20 @@ use crate::components::widgets::icons::{status_mark, status_word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
-/// The answer to "Why?", if that was asked, and the facts about a node, if one is given. `_room` is unused; the signature is released.
+/// The answer to "Why?", if that was asked, and the facts about a node, if one is given. `_nodes` is unused, but part of the public API.
 pub fn node_panel(
     dispatch: &Callback<Action>,
     node: Option<&NodeView>,
-    _room: &[Rc<NodeView>],
+    _nodes: &[Rc<NodeView>],
     why_answer: Option<&Answer>,
 ) -> Html {
-    html! { <>{ for why_answer.map(|why_answer| answer_section(dispatch, why_answer)) }{ for node.map(summary) }</> }
+    html! {
+        <>{ for why_answer.map(|why_answer| answer_section(dispatch, why_answer)) }{ for node.map(node_summary) }</>
+    }
 }
 
 /// A node's name and state, its faults, its numbers and its variables.
-fn summary(node: &NodeView) -> Html {
+fn node_summary(node: &NodeView) -> Html {
     let faults = node.health.signs.iter().map(|fault| {
         html! {
             <li key={fault.word}>
@@ -51,25 +53,28 @@ fn summary(node: &NodeView) -> Html {
 /// Returns sentences about the messages that wait for a node, the schedule that has stopped it, and those who doubt it.
 fn warnings(node: &NodeView) -> Vec<String> {
     let name = &node.name;
-    let waiting_text = |count: usize| plural(count as u64, "message waits", "messages wait");
-    let schedule = node
+    let messages_wait = |count: usize| plural(count as u64, "message waits", "messages wait");
+    let by_schedule_clause = node
         .health
         .by
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (messages, frozen) = (waiting_text(node.waiting), status_word(Status::Frozen));
+        let (messages, frozen) = (messages_wait(node.waiting), status_word(Status::Frozen));
         warnings.push(format!(
             "{messages} for {name}: it is {frozen}{}.",
-            schedule.unwrap_or_default()
+            by_schedule_clause.unwrap_or_default()
         ));
-    } else if let Some(schedule) = schedule {
-        warnings.push(format!("It is {}{schedule}.", status_word(node.status)));
+    } else if let Some(by_schedule_clause) = by_schedule_clause {
+        warnings.push(format!(
+            "It is {}{by_schedule_clause}.",
+            status_word(node.status)
+        ));
     }
     if node.health.in_line > 0 {
         warnings.push(format!(
             "{} in line for {name}: it is slow.",
-            waiting_text(node.health.in_line)
+            messages_wait(node.health.in_line)
         ));
     }
     warnings.extend(node.doubted.clone());

@@ -16,7 +16,7 @@ const PROCESSING_TIMES: [(&str, &str); 5] = [
     ("5s", "5 seconds"),
 ];
 
-/// Clock errors: value and label.
+/// Clock errors: value and label. The value stretches the node's intervals, so +10% is slow.
 const DRIFTS: [(&str, &str); 5] = [
     ("0%", "correct"),
     ("+10%", "10% slow"),
@@ -63,13 +63,17 @@ pub struct NodeFaultsProps {
     pub city: Option<AttrValue>,
 }
 
-/// The fault selects for a node; `id` is the prefix of their ids.
-pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeView) -> Html {
+/// The fault selects for a node; `id_prefix` is the prefix of their ids.
+pub fn node_fault_selects(
+    dispatch: &Callback<Action>,
+    id_prefix: &'static str,
+    node: &NodeView,
+) -> Html {
     html! {
         <NodeFaults
             key={node.id.0}
             {dispatch}
-            {id}
+            id={id_prefix}
             name={node.name.to_string()}
             slow={node.health.slow.clone()}
             drift={node.health.drift.clone()}
@@ -82,16 +86,26 @@ pub fn node_faults(dispatch: &Callback<Action>, id: &'static str, node: &NodeVie
 /// The selects for the faults of a node.
 #[component]
 pub fn NodeFaults(props: &NodeFaultsProps) -> Html {
-    let (dispatch, id, name) = (&props.dispatch, props.id, &props.name);
-    let select = |command, label, options: &'static [(&str, &str)], value: &AttrValue| {
-        html! { <FaultSelect {dispatch} id={format!("{id}-{command}")} {command} {label} {name} {options} {value} /> }
+    let (dispatch, id_prefix, name) = (&props.dispatch, props.id, &props.name);
+    let fault_select = |verb, label, options: &'static [(&str, &str)], value: &AttrValue| {
+        html! {
+            <FaultSelect
+                {dispatch}
+                id={format!("{id_prefix}-{verb}")}
+                {verb}
+                {label}
+                node_name={name}
+                {options}
+                {value}
+            />
+        }
     };
     html! {
         <>
-            { select("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
-            { select("drift", "Clock", &DRIFTS, &props.drift) }
-            { select("lie", "Lies about", &LIES, &props.lie) }
-            { for props.city.as_ref().map(|city| select("place", "City", &CITY_OPTIONS, city)) }
+            { fault_select("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
+            { fault_select("drift", "Clock", &DRIFTS, &props.drift) }
+            { fault_select("lie", "Lies about", &LIES, &props.lie) }
+            { for props.city.as_ref().map(|city| fault_select("place", "City", &CITY_OPTIONS, city)) }
         </>
     }
 }
@@ -101,10 +115,10 @@ struct FaultSelectProps {
     dispatch: Callback<Action>,
     id: String,
     /// The first word of the command that sets it.
-    command: &'static str,
+    verb: &'static str,
     label: &'static str,
     /// The node's name.
-    name: AttrValue,
+    node_name: AttrValue,
     options: &'static [(&'static str, &'static str)],
     value: AttrValue,
 }
@@ -112,12 +126,13 @@ struct FaultSelectProps {
 /// A select that gives a command for the chosen option.
 #[component]
 fn FaultSelect(props: &FaultSelectProps) -> Html {
+    // The value always has an option: one is added below if it is not in the list.
     let select = use_select(props.value.to_string(), true);
-    let (command, name) = (props.command, props.name.clone());
+    let (verb, node_name) = (props.verb, props.node_name.clone());
     let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(match (command, target_value(&event).as_str()) {
-            ("lie", "") => format!("honest {name}"),
-            (_, value) => format!("{command} {name} {value}"),
+        Action::Command(match (verb, target_value(&event).as_str()) {
+            ("lie", "") => format!("honest {node_name}"),
+            (_, value) => format!("{verb} {node_name} {value}"),
         })
     });
     let is_listed = props.options.iter().any(|(value, _)| props.value == *value);

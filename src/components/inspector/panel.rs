@@ -15,7 +15,7 @@ use crate::history::timeline::{RunRow, Strip};
 use crate::message::NodeId;
 use crate::page::action::{Action, Tab};
 
-/// A handwritten message, and what it would do.
+/// A handwritten message in the Send tab, and what it would do.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Draft {
     /// Its text.
@@ -30,7 +30,7 @@ pub struct Draft {
     pub delivered: Option<(SimTime, Rc<Preview>)>,
 }
 
-/// Data that only the inspector needs, computed only while it is open.
+/// The data of the inspector's panels and of the menu of runs, computed only while they are open. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Panel {
     /// The selected node in full.
@@ -47,11 +47,11 @@ pub struct Panel {
     pub log_dropped: u64,
     /// The messages in flight.
     pub flights: Rc<Vec<FlightRow>>,
-    /// Their total number.
+    /// The number of all messages in flight, before the filter and the limit on rows.
     pub flights_total: usize,
     /// The traffic of the run, in messages and bytes.
     pub budget: Option<Rc<TrafficView>>,
-    /// The memory that the snapshots for going back use, and the bytes that the whole page uses.
+    /// The memory that the checkpoints for going back use, and the bytes that the whole page uses.
     pub held: Option<(CheckpointUsage, u64)>,
     /// The selected message in flight.
     pub caught: Option<Rc<FlightDetail>>,
@@ -72,9 +72,9 @@ pub struct InspectorProps {
     pub dispatch: Callback<Action>,
     /// The open tab.
     pub tab: Tab,
-    /// The run.
+    /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
-    /// The run from its beginning to its live edge.
+    /// The timeline of the run, from its beginning to the latest instant that has been simulated.
     pub strip: Rc<Strip>,
     /// The panels' data.
     pub panel: Panel,

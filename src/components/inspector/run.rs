@@ -15,12 +15,12 @@ use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
 use crate::page::notices::state;
 
-/// The Run tab. `switches` has a sentence for each change of protocol. `memory_usage` is that of the snapshots for going back, and the
-/// bytes of the whole page.
+/// The Run tab. `switch_sentences` has a sentence for each change of protocol. `memory_usage` is that of the snapshots
+/// for going back, and the bytes of the whole page.
 pub fn run_panel(
     dispatch: &Callback<Action>,
     snapshot: &Snapshot,
-    (title, story, switches): (&str, &[String], &[String]),
+    (title, story, switch_sentences): (&str, &[String], &[String]),
     is_untouched: bool,
     strip: &Strip,
     traffic: Option<&Rc<TrafficView>>,
@@ -51,7 +51,7 @@ pub fn run_panel(
             if !is_untouched || snapshot.summary.events > 0 {
                 { small("room-state", state(&snapshot.summary, snapshot.round)) }
             }
-            { for switches.iter().map(|protocol| small("story", protocol.clone())) }
+            { for switch_sentences.iter().map(|sentence| small("story", sentence.clone())) }
             // The story describes the room at the start of the run.
             if !is_untouched && !story.is_empty() {
                 <h3>{ "How it began" }</h3>
@@ -86,12 +86,12 @@ pub fn run_panel(
 /// The table of the run's numbers. Rare ones are left out while they are zero.
 fn numbers_table(snapshot: &Snapshot) -> Html {
     let summary = &snapshot.summary;
-    let converged = summary
+    let converged_text = summary
         .converged_at_us
         .map_or("not yet".to_owned(), |time| {
             seconds(SimTime::from_micros(time))
         });
-    let duration = |micros: Option<u64>| {
+    let format_duration = |micros: Option<u64>| {
         micros.map_or(String::new(), |micros| {
             seconds(SimTime::from_micros(micros))
         })
@@ -99,43 +99,48 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
     let per_rumor = summary
         .sent_per_rumor
         .map_or(String::new(), |mean| format!("{mean:.1}"));
-    let count = |number: u64| number.to_string();
+    let format_count = |number: u64| number.to_string();
+    // The CSS class, the label and the value. The class `rare` also marks the rows that are left out while they are zero.
     let mut rows = vec![
         ("", "Agreement", percent(summary.coverage)),
-        ("", "All agree since", converged),
+        ("", "All agree since", converged_text),
         (
             "rare",
             "Until all know, median",
-            duration(summary.latency_median_us),
+            format_duration(summary.latency_median_us),
         ),
-        ("rare of-which", "at most", duration(summary.latency_max_us)),
+        (
+            "rare of-which",
+            "at most",
+            format_duration(summary.latency_max_us),
+        ),
         (
             "",
             "Nodes up",
             format!("{} of {}", summary.up, summary.nodes),
         ),
-        ("rare", "Frozen", count(summary.frozen as u64)),
-        ("", "Sent", count(summary.sent)),
+        ("rare", "Frozen", format_count(summary.frozen as u64)),
+        ("", "Sent", format_count(summary.sent)),
         ("rare of-which", "per rumor", per_rumor),
-        ("", "Delivered", count(summary.delivered)),
-        ("of-which", "news", count(summary.new)),
-        ("of-which", "stale", count(summary.stale)),
-        ("of-which", "duplicates", count(summary.duplicates)),
-        ("rare of-which", "forged", count(summary.forged)),
+        ("", "Delivered", format_count(summary.delivered)),
+        ("of-which", "news", format_count(summary.new)),
+        ("of-which", "stale", format_count(summary.stale)),
+        ("of-which", "duplicates", format_count(summary.duplicates)),
+        ("rare of-which", "forged", format_count(summary.forged)),
         (
             "rare of-which",
             "about peers",
-            count(MessageOutcomes::from(summary).introductions),
+            format_count(MessageOutcomes::from(summary).introductions),
         ),
-        ("of-which", "TTL spent", count(summary.expired)),
-        ("rare", "Questions, answers", count(summary.control)),
-        ("rare", "Second copies", count(summary.duplicated)),
-        ("", "Lost on the way", count(summary.lost)),
-        ("rare", "Cut off", count(summary.cut)),
-        ("", "Undeliverable", count(summary.dead)),
-        ("rare", "Dropped", count(summary.dropped)),
-        ("", "In flight", count(summary.in_flight as u64)),
-        ("", "Events", count(summary.events)),
+        ("of-which", "TTL spent", format_count(summary.expired)),
+        ("rare", "Questions, answers", format_count(summary.control)),
+        ("rare", "Second copies", format_count(summary.duplicated)),
+        ("", "Lost on the way", format_count(summary.lost)),
+        ("rare", "Cut off", format_count(summary.cut)),
+        ("", "Undeliverable", format_count(summary.dead)),
+        ("rare", "Dropped", format_count(summary.dropped)),
+        ("", "In flight", format_count(summary.in_flight as u64)),
+        ("", "Events", format_count(summary.events)),
     ];
     rows.retain(|(class, _, value)| {
         !(class.starts_with("rare") && (value == "0" || value.is_empty()))
@@ -148,14 +153,14 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
 
 /// The memory of the page, and the part of it that holds snapshots for going back.
 fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
-    let snapshot_bytes = format!(
+    let checkpoint_usage = format!(
         "{} of at most {}",
         bytes(checkpoints.bytes as u64),
         bytes(checkpoints.bytes_max as u64)
     );
     let rows = [
         ("", "Used by the page", bytes(page_bytes)),
-        ("", "Snapshots for going back", snapshot_bytes),
+        ("", "Snapshots for going back", checkpoint_usage),
         (
             "of-which",
             "snapshots of this run",
@@ -183,20 +188,23 @@ fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
 /// The list of invariants, each with its state and its number of checks.
 fn invariant_list(snapshot: &Snapshot) -> Html {
     let items = snapshot.invariants.iter().map(|(invariant, record)| {
-        let excuse = record.excuse.as_ref();
-        let (class, state) = match (&record.violation, excuse, record.checked) {
+        // A fault that the user has caused can make a violation expected.
+        let expected_violation = record.excuse.as_ref();
+        let (class, state) = match (&record.violation, expected_violation, record.checked) {
             (Some(_), ..) => ("broken", "broken".to_owned()),
             (None, Some((_, reason)), _) => ("expected", format!("expected: {reason}")),
             (None, None, 0) => ("unchecked", "not checked yet".to_owned()),
             (None, None, _) => ("holds", "holds".to_owned()),
         };
-        let excuse_note = excuse.map(|(time, _)| format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*time)));
+        let expected_note = expected_violation.map(|(time, _)| {
+            format!("It has not held since {}. This is not a bug in Watercooler.", seconds(*time))
+        });
         let violation = record.violation.as_ref();
         html! {
             <li key={invariant.name()} {class} title={invariant.why()}>
                 <span class="invariant-name">{ invariant.name() }</span>
                 <span class="invariant-state">{ format!("{state}, {} checks", record.checked) }</span>
-                { for excuse_note.map(|sentence| small("", sentence)) }
+                { for expected_note.map(|sentence| small("", sentence)) }
                 { for violation.map(|(time, description)| small("", format!("At {}: {description}", seconds(*time)))) }
             </li>
         }

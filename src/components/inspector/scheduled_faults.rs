@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_faults::node_faults;
+use super::node_faults::node_fault_selects;
 use crate::base::english::counted;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{folded_section, send_on_click, small};
@@ -21,35 +21,38 @@ const NODE_OPTIONS_MAX: usize = 300;
 
 /// What a repeated fault acts on.
 #[derive(Clone, Copy)]
-enum Target {
+enum FaultTarget {
     /// The chosen node, whose name is followed by these arguments.
-    Node {
-        arguments: &'static str,
-    },
+    Node { arguments: &'static str },
     /// The two halves of the room.
     Halves,
+    /// All nodes, or all links.
     Room,
 }
 
 /// A chosen node, without further arguments.
-const ONE_NODE: Target = Target::Node { arguments: "" };
+const ONE_NODE: FaultTarget = FaultTarget::Node { arguments: "" };
 
 /// The faults that can be repeated: command, label and target.
-const FAULTS: [(&str, &str, Target); 8] = [
+const REPEATABLE_FAULTS: [(&str, &str, FaultTarget); 8] = [
     ("isolate", "cut off", ONE_NODE),
     ("freeze", "freeze", ONE_NODE),
     ("kill", "kill", ONE_NODE),
     (
         "slow",
         "slow down",
-        Target::Node {
+        FaultTarget::Node {
             arguments: " 300ms",
         },
     ),
-    ("partition", "split the room in two", Target::Halves),
-    ("loss 50%", "lose half of all messages", Target::Room),
-    ("latency 1s", "delay messages by a second", Target::Room),
-    ("freeze", "freeze everyone", Target::Room),
+    ("partition", "split the room in two", FaultTarget::Halves),
+    ("loss 50%", "lose half of all messages", FaultTarget::Room),
+    (
+        "latency 1s",
+        "delay messages by a second",
+        FaultTarget::Room,
+    ),
+    ("freeze", "freeze everyone", FaultTarget::Room),
 ];
 
 /// Properties of [`NemesisPanel`].
@@ -99,6 +102,7 @@ fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     let (number, command, next_at) = (schedule.number, &schedule.line, schedule.next_at);
     let state = match schedule.in_force_since {
         Some(since) => format!("active since {}", tenths(since)),
+        // It has no time, because a book's title triggers it.
         None if next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
         None => format!("next at {}", tenths(next_at)),
     };
@@ -146,7 +150,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
     let fault_index = use_state_eq(|| 0_usize);
     let (period_s, duration_s) = (use_state(|| "5".to_owned()), use_state(|| "2".to_owned()));
     let node_select = use_node_ref();
-    let (command, _, target) = FAULTS[*fault_index];
+    let (command, _, target) = REPEATABLE_FAULTS[*fault_index];
     let ports: Vec<u16> = props.nodes.iter().map(|node| node.port).collect();
     let partition_command = halves(&ports).unwrap_or_default();
     let onsubmit = {
@@ -154,19 +158,22 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
             (node_select.clone(), period_s.clone(), duration_s.clone());
         on_submit(&props.dispatch, move || {
             let fault = match target {
-                Target::Node { arguments } => {
+                FaultTarget::Node { arguments } => {
                     format!("{command} {}{arguments}", field_value(&node_select))
                 }
-                Target::Halves => partition_command.clone(),
-                Target::Room => command.to_owned(),
+                FaultTarget::Halves => partition_command.clone(),
+                FaultTarget::Room => command.to_owned(),
             };
             Action::Command(format!("every {}s for {}s {fault}", *period_s, *duration_s))
         })
     };
     let onchange = state_setter(&fault_index).reform(|event: Event| target_selected_index(&event));
-    let faults = FAULTS.iter().enumerate().map(|(index, (_, label, _))| {
-        html! { <option key={index} selected={index == *fault_index}>{ *label }</option> }
-    });
+    let fault_options = REPEATABLE_FAULTS
+        .iter()
+        .enumerate()
+        .map(|(index, (_, label, _))| {
+            html! { <option key={index} selected={index == *fault_index}>{ *label }</option> }
+        });
     html! {
         <form class="schedule-form" {onsubmit}>
             <p class="way">
@@ -202,9 +209,9 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
             <p class="way">
                 <label>
                     <span class="unseen">{ "Fault" }</span>
-                    <select id="repeated-fault" {onchange}>{ for faults }</select>
+                    <select id="repeated-fault" {onchange}>{ for fault_options }</select>
                 </label>
-                if matches!(target, Target::Node { .. }) {
+                if matches!(target, FaultTarget::Node { .. }) {
                     <label>
                         <span class="unseen">{ "Node" }</span>
                         <select id="repeated-fault-node" ref={node_select}>{ for node_options(&props.nodes) }</select>
@@ -292,16 +299,16 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
     let Some(node) = node else {
         return Html::default();
     };
-    let flap = Action::Command(format!("flap {} up 4s down 1s", node.name));
+    let flap_action = Action::Command(format!("flap {} up 4s down 1s", node.name));
     html! {
         <>
             <div class="fault">
                 <label for="ailing">{ "Node" }</label>
                 <select id="ailing" ref={select} {onchange}>{ for node_options(&props.nodes) }</select>
             </div>
-            { node_faults(&props.dispatch, "ailing", node) }
+            { node_fault_selects(&props.dispatch, "ailing", node) }
             <p class="tools">
-                <button type="button" class="small" onclick={send_on_click(&props.dispatch, flap)}>
+                <button type="button" class="small" onclick={send_on_click(&props.dispatch, flap_action)}>
                     { format!("Make {}'s connection flap", node.name) }
                 </button>
             </p>

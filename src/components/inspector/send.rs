@@ -29,22 +29,24 @@ pub fn send_panel(props: &InspectorProps) -> Html {
         .collect();
     let recipient_index = index_of(&ids, &props.selected);
     let origin_index = index_of(&ids, &draft.about);
-    let names = nodes
+    let recipient_options = nodes
         .iter()
         .map(|node| format!("{}:{}", node.name, node.port).into());
-    let names = once("choose a node".into()).chain(names).collect();
-    let addresses = nodes
+    let recipient_options = once("choose a node".into())
+        .chain(recipient_options)
+        .collect();
+    let origin_options = nodes
         .iter()
         .map(|node| format!("{}, at {HOME}:{}", node.name, node.port).into());
-    let addresses = once("someone else".into()).chain(addresses).collect();
+    let origin_options = once("someone else".into()).chain(origin_options).collect();
     let id_at = move |index: usize| ids.get(index).copied().flatten();
     let origin_at = id_at.clone();
     let on_origin = send_if_some(dispatch, move |index| {
         Some(Action::Draft(DraftAction::About(origin_at(index)?)))
     });
     let on_recipient = dispatch.reform(move |index| Action::Draft(DraftAction::To(id_at(index))));
-    let node = props.selected_node();
-    let deliver_label = node.map_or("Deliver".to_owned(), |node| {
+    let recipient = props.selected_node();
+    let deliver_label = recipient.map_or("Deliver".to_owned(), |node| {
         format!("Deliver to {}", node.name)
     });
     let outcome = match &draft.outcome {
@@ -55,8 +57,8 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     html! {
         <>
             <h2>{ "Write a message" }</h2>
-            { labelled_select("send-node", "field column", "Deliver to", names, recipient_index, on_recipient) }
-            { labelled_select("send-about", "field column", "Origin", addresses, origin_index, on_origin) }
+            { labelled_select("send-node", "field column", "Deliver to", recipient_options, recipient_index, on_recipient) }
+            { labelled_select("send-about", "field column", "Origin", origin_options, origin_index, on_origin) }
             <label class="field column">
                 <span>{ "The message, as JSON" }</span>
                 <textarea
@@ -83,7 +85,7 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     }
 }
 
-/// The preview; after the delivery its actual effect, and that of delivering it again.
+/// The preview of a message. Once it is delivered: what it did, and what delivering it again would do.
 fn outcome_view(
     preview: &Preview,
     notes: &[String],
@@ -100,7 +102,8 @@ fn outcome_view(
         };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*time));
-    let repeat_reason =
+    // The public `Preview` has only the finished sentence, which `Narrator::predicted` begins with these words.
+    let redelivery_sentence =
         preview
             .reason
             .replacen("If you deliver it,", "If you deliver it again,", 1);
@@ -109,31 +112,35 @@ fn outcome_view(
             { for notes }
             { small("reason", effect.reason.clone()) }
             { before_and_after(effect, caption) }
-            { small("note", repeat_reason) }
+            { small("note", redelivery_sentence) }
         </>
     }
 }
 
 /// A node before and after, side by side.
 fn before_and_after(preview: &Preview, caption: String) -> Html {
-    let changes = preview.changes();
-    let unchanged_count = changes.iter().filter(|change| !change.is_change()).count();
+    let comparisons = preview.changes();
+    let unchanged_count = comparisons
+        .iter()
+        .filter(|comparison| !comparison.is_change())
+        .count();
     let unlisted = unchanged_count.saturating_sub(UNCHANGED_ROWS_MAX);
     let mut unchanged_so_far = 0;
-    let rows = changes
+    let rows = comparisons
         .iter()
-        .filter(|change| {
-            unchanged_so_far += usize::from(!change.is_change());
-            change.is_change() || unchanged_so_far <= UNCHANGED_ROWS_MAX
+        .filter(|comparison| {
+            unchanged_so_far += usize::from(!comparison.is_change());
+            comparison.is_change() || unchanged_so_far <= UNCHANGED_ROWS_MAX
         })
-        .map(|change| {
-            let (class, mark) = if change.is_change() {
+        .map(|comparison| {
+            let (class, mark) = if comparison.is_change() {
                 ("changed", " (changed)")
             } else {
                 ("", "")
             };
-            let cells = [&change.before, &change.after].map(|text| ("", or_nothing(text).into()));
-            table_row(class, format!("{}{mark}", change.what), cells)
+            let cells =
+                [&comparison.before, &comparison.after].map(|text| ("", or_nothing(text).into()));
+            table_row(class, format!("{}{mark}", comparison.what), cells)
         });
     html! {
         <>

@@ -60,7 +60,8 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
         table_row("", name, cells)
     });
     let mut nodes: Vec<&NodeTraffic> = traffic.nodes.iter().collect();
-    let undelivered = |node: &NodeTraffic| node.out.gone().messages + node.into.gone().messages;
+    let undelivered_count =
+        |node: &NodeTraffic| node.out.gone().messages + node.into.gone().messages;
     match *sort_order {
         SortOrder::Name => sort::sort_by(&mut nodes, |a, b| a.name.cmp(&b.name)),
         SortOrder::Sent => {
@@ -70,7 +71,9 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(node.into.sent.bytes));
         }
         SortOrder::Undelivered => {
-            sort::sort_by_key(&mut nodes, |node| std::cmp::Reverse(undelivered(node)));
+            sort::sort_by_key(&mut nodes, |node| {
+                std::cmp::Reverse(undelivered_count(node))
+            });
         }
     }
     let columns = COLUMNS.map(|(column, label, title)| {
@@ -99,7 +102,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
                 { table_head("", &["Messages that were", "Number", "Bytes"]) }
                 <tbody>{ for outcome_rows }</tbody>
             </table>
-            { time_table(traffic) }
+            { traffic_over_time_table(traffic) }
             <h3>{ "By node" }</h3>
             <table class="tally budget-nodes">
                 <caption class="unseen">{ "Sent and incoming messages and bytes of each node" }</caption>
@@ -122,7 +125,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
     }
 }
 
-/// Returns messages and bytes as one cell.
+/// Returns a cell with messages and bytes: its CSS class, which is empty, and its text.
 fn amount_cell(amount: Amount) -> (&'static str, AttrValue) {
     let text = format!("{} · {}", amount.messages, bytes(amount.bytes));
     ("", text.into())
@@ -132,10 +135,10 @@ fn amount_cell(amount: Amount) -> (&'static str, AttrValue) {
 fn node_row(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     let mut undelivered = node.out.gone();
     undelivered += node.into.gone();
-    let select = send_on_click(dispatch, Action::Select(Some(node.id)));
+    let on_select = send_on_click(dispatch, Action::Select(Some(node.id)));
     html! {
         <tr key={node.id.0}>
-            <th scope="row"><button type="button" class="why" onclick={select}>{ &*node.name }</button></th>
+            <th scope="row"><button type="button" class="why" onclick={on_select}>{ &*node.name }</button></th>
             { for [amount_cell(node.out.sent), amount_cell(node.into.sent), amount_cell(undelivered)].map(table_cell) }
         </tr>
     }
@@ -154,18 +157,18 @@ fn link_row(link: &LinkTraffic) -> Html {
 }
 
 /// The table of traffic by period of time.
-fn time_table(traffic: &TrafficView) -> Html {
-    let bytes_max = traffic.spans.iter().map(|span| span.bytes).max();
+fn traffic_over_time_table(traffic: &TrafficView) -> Html {
+    let bytes_max = traffic.spans.iter().map(|period| period.bytes).max();
     let bytes_max = bytes_max.unwrap_or(0).max(1);
-    let rows = traffic.spans.iter().zip(0_u64..).map(|(span, index)| {
+    let rows = traffic.spans.iter().zip(0_u64..).map(|(period, index)| {
         let from = SimTime::from_micros(traffic.span.as_micros() * index);
-        let bar_level = (span.bytes * u64::from(BAR_LEVELS)).div_ceil(bytes_max);
-        let cells = [span.sent, span.delivered, span.gone].map(|count| table_cell(("", count.to_string().into())));
+        let bar_level = (period.bytes * u64::from(BAR_LEVELS)).div_ceil(bytes_max);
+        let cells = [period.sent, period.delivered, period.gone].map(|count| table_cell(("", count.to_string().into())));
         html! {
             <tr key={index}>
                 <th scope="row">{ format!("from {}", seconds(from)) }</th>
                 { for cells }
-                <td>{ bytes(span.bytes) }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>
+                <td>{ bytes(period.bytes) }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>
             </tr>
         }
     });

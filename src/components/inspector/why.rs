@@ -18,27 +18,27 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
             Action::Time(TimeAction::Seek(time)),
         )
     };
-    let chain = answer.chain.iter().map(|link| {
+    let chain = answer.chain.iter().map(|hop| {
         html! {
-            <li key={link.number} data-point={Pointed::Message(link.number).to_string()}>
-                { seek_button(seconds(link.at), link.at) }
-                <span>{ &link.sentence }</span>
+            <li key={hop.number} data-point={Pointed::Message(hop.number).to_string()}>
+                { seek_button(seconds(hop.at), hop.at) }
+                <span>{ &hop.sentence }</span>
             </li>
         }
     });
-    let chances = answer.chances.iter().enumerate().map(|(index, chance)| {
-        let cause = chance.cause.as_ref().map(|cause| {
-            let source = match cause.schedule {
+    let missed_chance_items = answer.chances.iter().enumerate().map(|(index, missed)| {
+        let cause = missed.cause.as_ref().map(|cause| {
+            let schedule_prefix = match cause.schedule {
                 None => String::new(),
                 Some(number) => format!("schedule {number}: "),
             };
-            let label = format!("{} {source}{}", seconds(cause.at), cause.line);
+            let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
             html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
         });
         html! {
             <li key={index}>
-                { seek_button(seconds(chance.at), chance.at) }
-                <span>{ &chance.sentence }{ for cause }</span>
+                { seek_button(seconds(missed.at), missed.at) }
+                <span>{ &missed.sentence }{ for cause }</span>
             </li>
         }
     });
@@ -52,7 +52,7 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
             if !answer.chain.is_empty() { { small("note", "The way it came:") }<ol class="steps">{ for chain }</ol> }
             if !answer.chances.is_empty() {
                 { small("note", "The latest missed chances:") }
-                <ol class="steps">{ for chances }</ol>
+                <ol class="steps">{ for missed_chance_items }</ol>
             }
         </section>
     }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::node_actions::send_on_single_click;
+use super::node_actions::send_on_first_click;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
@@ -10,23 +10,23 @@ use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
-/// The caption, and a notice if something keeps news from spreading. `task` is the label and the command of a thing to try.
+/// The caption, and a notice if something keeps news from spreading. `offer` is the label and the command of a thing to try.
 pub fn caption(
     dispatch: &Callback<Action>,
-    words: &Words,
-    task: Option<(&'static str, &'static str)>,
+    content: &Words,
+    offer: Option<(&'static str, &'static str)>,
     notice: Option<&Words>,
 ) -> Html {
-    // The effect is seen once time passes.
-    let task = task.map(|(label, command)| Offer {
+    // `Try` gives the command and starts the time, so that the effect is seen.
+    let offer = offer.map(|(label, command)| Offer {
         label: format!("Try: {label}"),
         action: Action::Bar(BarAction::Try(command)),
     });
     story_caption(
         dispatch,
-        words,
+        content,
         &Story {
-            offer: task,
+            offer,
             ..Story::default()
         },
         notice,
@@ -36,17 +36,17 @@ pub fn caption(
 /// The [`caption`] with a story's aside and its one thing to try. If the text begins with the story's lead, the lead is bold.
 pub(crate) fn story_caption(
     dispatch: &Callback<Action>,
-    words: &Words,
+    content: &Words,
     story: &Story,
     notice: Option<&Words>,
 ) -> Html {
     let (lead, offer) = (&*story.lead, story.offer.as_ref());
-    let (lead, rest) = words
+    let (lead, rest) = content
         .text
         .strip_prefix(lead)
-        .map_or(("", &*words.text), |rest| (lead, rest));
-    // A notice has its own button.
-    let task = offer
+        .map_or(("", &*content.text), |rest| (lead, rest));
+    // A notice has its own button, so the offer is hidden.
+    let offer_button = offer
         .filter(|_| notice.is_none())
         .map(|Offer { label, action }| {
             html! {
@@ -54,7 +54,7 @@ pub(crate) fn story_caption(
                     key="task"
                     type="button"
                     class="task inline"
-                    onclick={send_on_single_click(dispatch, action.clone())}
+                    onclick={send_on_first_click(dispatch, action.clone())}
                 >
                     { label }
                 </button>
@@ -64,20 +64,23 @@ pub(crate) fn story_caption(
         <>
             <div class="caption">
                 <div class="caption-text">
-                    <p>if !lead.is_empty() { <strong>{ bind_units(lead) }</strong> }{ bind_units(rest) }</p>
-                    if !story.aside.is_empty() { <div class="caption-aside">{ bind_units(&story.aside) }</div> }
-                    if !words.notes.is_empty() {
-                        <ul>{ for words.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                    <p>
+                        if !lead.is_empty() { <strong>{ with_no_break_units(lead) }</strong> }
+                        { with_no_break_units(rest) }
+                    </p>
+                    if !story.aside.is_empty() { <div class="caption-aside">{ with_no_break_units(&story.aside) }</div> }
+                    if !content.notes.is_empty() {
+                        <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
                     }
                 </div>
                 <Toolbar class="caption-buttons" label="What to do next">
-                    { for action_buttons(dispatch, words) }
-                    { for task }
+                    { for action_buttons(dispatch, content) }
+                    { for offer_button }
                 </Toolbar>
             </div>
             if let Some(notice) = notice {
                 <div class="notice" role="note">
-                    <p>{ bind_units(&notice.text) }</p>
+                    <p>{ with_no_break_units(&notice.text) }</p>
                     <div class="caption-buttons">{ for action_buttons(dispatch, notice) }</div>
                 </div>
             }
@@ -107,7 +110,7 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored_run_label: Option<&st
 }
 
 /// Returns the text with a no-break space between each number and its unit.
-pub(crate) fn bind_units(text: &str) -> String {
+pub(crate) fn with_no_break_units(text: &str) -> String {
     let mut words = text.split(' ');
     let mut joined = words.next().unwrap_or_default().to_owned();
     for word in words {
@@ -115,8 +118,12 @@ pub(crate) fn bind_units(text: &str) -> String {
             word.trim_end_matches([',', ';', '.', ':']),
             "s" | "ms" | "%"
         );
-        let is_number = joined.ends_with(|letter: char| letter.is_ascii_digit());
-        joined.push(if is_unit && is_number { '\u{a0}' } else { ' ' });
+        let follows_number = joined.ends_with(|last: char| last.is_ascii_digit());
+        joined.push(if is_unit && follows_number {
+            '\u{a0}'
+        } else {
+            ' '
+        });
         joined.push_str(word);
     }
     joined
@@ -125,11 +132,11 @@ pub(crate) fn bind_units(text: &str) -> String {
 /// The buttons that belong to a caption or a notice.
 fn action_buttons<'a>(
     dispatch: &'a Callback<Action>,
-    words: &'a Words,
+    content: &'a Words,
 ) -> impl Iterator<Item = Html> + 'a {
-    let buttons = words.buttons.iter().enumerate();
+    let buttons = content.buttons.iter().enumerate();
     buttons.map(move |(index, (label, action))| {
-        let class = (words.primary == Some(index)).then_some("primary");
+        let class = (content.primary == Some(index)).then_some("primary");
         // Once it is pressed, the pause button takes its place.
         let focus_slot = (*action == Action::Time(TimeAction::Play)).then_some("play");
         html! {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_actions::{self, send_on_single_click};
+use super::node_actions::{self, send_on_first_click};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{BAR_LEVELS, send_on_click, table_row_with};
@@ -33,13 +33,13 @@ pub struct CardProps {
     pub node: Rc<NodeView>,
     /// Its side of the partition.
     pub side: Option<u32>,
-    /// The card's size.
+    /// The card's size: full, compact, tile or cell.
     pub density: Density,
     /// It is selected.
     pub is_selected: bool,
     /// It is highlighted.
     pub is_lit: bool,
-    /// The Tab key stops here. It does at one card only; arrow keys go to the others.
+    /// The card is a Tab stop. In a list only one is; arrow keys go to the others.
     pub is_stop: bool,
 }
 
@@ -47,20 +47,20 @@ pub struct CardProps {
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let view = CardView::of(&props.node, &[], SimTime::ZERO);
-    html! { <NodeCard card={props.clone()} view={Rc::new(view)} colour={own_colour(props.node.port)} /> }
+    html! { <RoomCard card_props={props.clone()} content={Rc::new(view)} colour_index={own_colour(props.node.port)} /> }
 }
 
-/// Properties of [`NodeCard`].
+/// Properties of [`RoomCard`].
 #[derive(PartialEq, Properties)]
-pub(super) struct NodeCardProps {
-    pub card: CardProps,
+pub(super) struct RoomCardProps {
+    pub card_props: CardProps,
     /// The content of a full card; `None` in the smaller sizes.
-    pub view: Option<Rc<CardView>>,
+    pub content: Option<Rc<CardView>>,
     /// The index of the node's colour.
-    pub colour: usize,
+    pub colour_index: usize,
     /// The number of lines that its table has room for.
     #[prop_or(usize::MAX)]
-    pub table_lines: usize,
+    pub table_lines_max: usize,
     /// The origin of the followed news.
     #[prop_or_default]
     pub followed_origin: Option<NodeId>,
@@ -77,17 +77,22 @@ pub(super) struct NodeCardProps {
 
 /// A card in a room.
 #[component]
-pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
-    let card = &props.card;
-    let (dispatch, node, side, density) = (&card.dispatch, &card.node, card.side, card.density);
+pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
+    let card_props = &props.card_props;
+    let (dispatch, node, side, density) = (
+        &card_props.dispatch,
+        &card_props.node,
+        card_props.side,
+        card_props.density,
+    );
     let id = node.id;
     let is_small = matches!(density, Density::Cell | Density::Tile);
-    // Only the parts of an active card scroll, so that the Tab key need not stop at those of all cards.
+    // Only the scrolling parts of one or two cards are Tab stops, so that the Tab key need not go through those of all cards.
     let is_hovered = use_state_eq(|| false);
-    let is_active = card.is_stop || *is_hovered;
+    let has_tab_stops = card_props.is_stop || *is_hovered;
     let track_hover = |is_entering: bool| {
         let is_hovered = is_hovered.setter();
-        // A finger leaves after each touch.
+        // A finger leaves after each touch, so a touched card counts as hovered from then on.
         let update = move |event: PointerEvent| {
             is_hovered.set(is_entering || event.pointer_type() == "touch");
         };
@@ -98,17 +103,17 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
         "card",
         density.name(),
         status_word(node.status),
-        colour_class(props.colour),
-        card.is_selected.then_some("selected"),
-        card.is_lit.then_some("lit"),
+        colour_class(props.colour_index),
+        card_props.is_selected.then_some("selected"),
+        card_props.is_lit.then_some("lit"),
         (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
         side.filter(|_| is_small).map(side_class),
         props.has_full_card.then_some("open"),
         props.shade.class(),
     );
     let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
-    let select = send_on_click(dispatch, Action::Select(Some(id)));
-    let tabindex = if card.is_stop { "0" } else { "-1" };
+    let on_select = send_on_click(dispatch, Action::Select(Some(id)));
+    let tabindex = if card_props.is_stop { "0" } else { "-1" };
     let action_buttons = node_actions::frequent_actions(node)
         .into_iter()
         .map(|action| {
@@ -127,14 +132,16 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
                     {tabindex}
                     aria-label={label.clone()}
                     title={label}
-                    onclick={send_on_single_click(dispatch, action.action)}
+                    onclick={send_on_first_click(dispatch, action.action)}
                 >
                     { content }
                 </button>
             }
         });
-    let body = match (density, &props.view) {
-        (Density::Full, Some(view)) => body::full_body(props, view, state_line(node), is_active),
+    let body = match (density, &props.content) {
+        (Density::Full, Some(full_content)) => {
+            body::full_body(props, full_content, status_line(node), has_tab_stops)
+        }
         (Density::Compact, _) => {
             html! { <>{ favourite_line(node) }{ knowledge_line(node) }{ body::facts_line(&compact_facts(node)) }</> }
         }
@@ -149,8 +156,8 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
                     class="card-name"
                     {tabindex}
                     title={accessible_name(node, side)}
-                    onclick={select}
-                    aria-pressed={card.is_selected.to_string()}
+                    onclick={on_select}
+                    aria-pressed={card_props.is_selected.to_string()}
                     aria-label={(density == Density::Cell).then(|| accessible_name(node, side))}
                 >
                     { name_button_content(node, side, density) }
@@ -163,7 +170,7 @@ pub(super) fn NodeCard(props: &NodeCardProps) -> Html {
                             {tabindex}
                             aria-haspopup="menu"
                             aria-label={format!("More for {}", node.name)}
-                            onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
+                            onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
                         />
                     </span>
                 }
@@ -247,8 +254,8 @@ fn avatar(node: &NodeView) -> Html {
     html! { <span class="avatar" aria-hidden="true" data-initial={letter}>{ for icon_path.map(icon) }</span> }
 }
 
-/// A line about what is wrong with a node, if anything is.
-fn state_line(node: &NodeView) -> Html {
+/// A line about a node's status and faults; nothing if it is up and has none.
+fn status_line(node: &NodeView) -> Html {
     html! {
         if node.status != Status::Up || !node.health.signs.is_empty() {
             <p class="card-state">
@@ -275,13 +282,13 @@ fn fault_mark(node: &NodeView, style: FaultStyle) -> Html {
     let Some(first) = faults.first() else {
         return Html::default();
     };
-    let words: Vec<&str> = faults.iter().map(|fault| fault.word).collect();
+    let fault_names: Vec<&str> = faults.iter().map(|fault| fault.word).collect();
     let text = match faults.len() {
         _ if style == FaultStyle::Symbol => "!".to_owned(),
         1 => first.word.to_owned(),
         count => format!("{} +{}", first.word, count - 1),
     };
-    html! { <span class="ailing" title={words.join(", ")}>{ text }</span> }
+    html! { <span class="ailing" title={fault_names.join(", ")}>{ text }</span> }
 }
 
 /// Returns the share of all favourites that a node knows, from 0 to [`BAR_LEVELS`].
@@ -300,7 +307,7 @@ fn favourite_line(node: &NodeView) -> Html {
     }
 }
 
-/// The line with a node's state, and a bar for how many favourites it knows.
+/// The line with a node's status and faults, and a bar for how many favourites it knows.
 fn knowledge_line(node: &NodeView) -> Html {
     html! {
         <p class="knows">
@@ -321,7 +328,8 @@ fn waiting_text(node: &NodeView) -> Option<String> {
     (waiting > 0).then(|| plural(waiting, "message waits", "messages wait"))
 }
 
-/// Returns the small print of a compact card: what its protocols add, or else its waiting messages or peers, and its traffic.
+/// Returns the small print of a compact card: the facts from its protocols. Without any, it has its waiting messages or its peers, and
+/// its traffic.
 fn compact_facts(node: &NodeView) -> Vec<String> {
     if !node.facts.is_empty() {
         let facts = node.facts.iter();
@@ -329,14 +337,17 @@ fn compact_facts(node: &NodeView) -> Vec<String> {
             .map(|(label, fact)| format!("{label} {fact}"))
             .collect();
     }
-    let first = waiting_text(node).unwrap_or_else(|| {
+    let waiting_or_peers = waiting_text(node).unwrap_or_else(|| {
         if node.knows_everybody {
             "knows all".to_owned()
         } else {
             counted(node.peer_count() as u64, "peer")
         }
     });
-    vec![first, format!("↑{} ↓{}", node.sent, node.delivered)]
+    vec![
+        waiting_or_peers,
+        format!("↑{} ↓{}", node.sent, node.delivered),
+    ]
 }
 
 /// A row of a table of books, with an optional cell after the name (CSS class and text), and further cells at its end.
@@ -351,21 +362,21 @@ pub fn book_row(
         (false, None) => "",
         (false, Some(_)) => "behind",
     };
-    let title = ("title", book.title.to_string().into());
-    let version = ("version", version_label(book).into());
-    let cells = second_cell.into_iter().chain([title, version]);
+    let title_cell = ("title", book.title.to_string().into());
+    let version_cell = ("version", version_label(book).into());
+    let cells = second_cell.into_iter().chain([title_cell, version_cell]);
     table_row_with(
         class,
-        display_name(&book.label, book.has_left),
+        name_with_left_mark(&book.label, book.has_left),
         cells,
         last_cells,
     )
 }
 
 /// Returns a node's name, marked if it has left.
-pub fn display_name(label: &str, has_left: bool) -> String {
-    let left = if has_left { " (left)" } else { "" };
-    format!("{label}{left}")
+pub fn name_with_left_mark(name: &str, has_left: bool) -> String {
+    let left_suffix = if has_left { " (left)" } else { "" };
+    format!("{name}{left_suffix}")
 }
 
 /// Returns a book's version, with the newest one if it is behind.
@@ -378,7 +389,7 @@ fn version_label(book: &BookRow) -> String {
 
 /// Returns the action that opens the node's menu below the clicked button.
 #[must_use]
-pub fn menu_below(event: &MouseEvent, node: NodeId) -> Action {
+pub fn open_menu_below(event: &MouseEvent, node: NodeId) -> Action {
     let button: web_sys::Element = event.target_unchecked_into();
     let bounds = button.get_bounding_client_rect();
     Action::Menu(Some(MenuAt {

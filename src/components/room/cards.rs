@@ -6,9 +6,9 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::card::{CardProps, NodeCard};
+use super::card::{CardProps, RoomCard};
 use super::context::RoomContext;
-use super::node_actions::send_on_single_click;
+use super::node_actions::send_on_first_click;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
@@ -28,7 +28,7 @@ use crate::page::action::{Action, RoomAction};
 pub struct CardsProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// The run.
+    /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
     /// The selected node.
     pub selected: Option<NodeId>,
@@ -57,14 +57,14 @@ const ADD_NODE_COMMAND: &str = "new 1";
 /// The data from which the cards of a room are built.
 struct CardBuilder<'a> {
     props: &'a CardsProps,
-    views: CardViews,
+    card_contents: CardViews,
     context: RoomContext,
     /// The colour of each node.
-    colours: Vec<usize>,
+    colour_indexes: Vec<usize>,
     /// The indexes of the nodes whose cards are on the page.
-    listed: Range<usize>,
+    rendered_range: Range<usize>,
     /// The index of the card at which the Tab key stops.
-    tab_stop: usize,
+    tab_stop_index: usize,
 }
 
 /// Where a card stands.
@@ -87,72 +87,78 @@ pub fn Cards(props: &CardsProps) -> Html {
     } else {
         Sizes::DESK
     };
-    let (width, pane_height) = (width / props.text, height / props.text);
+    let (unscaled_width, unscaled_height) = (width / props.text, height / props.text);
     let has_tiles = props.density.is_none() && nodes.len() > FULL_CARDS_MAX;
-    let pane = has_tiles.then(|| Pane::of(nodes.len(), width, pane_height, sizes));
+    let tile_layout =
+        has_tiles.then(|| Pane::of(nodes.len(), unscaled_width, unscaled_height, sizes));
     let top_row = use_state_eq(|| 0);
-    let listed = match pane {
-        Some(pane) => {
-            let rows = pane.rows_around(nodes.len(), *top_row);
-            rows.start * pane.tile_columns..nodes.len().min(rows.end * pane.tile_columns)
+    let rendered_range = match tile_layout {
+        Some(tile_layout) => {
+            let rows = tile_layout.rows_around(nodes.len(), *top_row);
+            rows.start * tile_layout.tile_columns
+                ..nodes.len().min(rows.end * tile_layout.tile_columns)
         }
         None => 0..nodes.len().min(CARDS_MAX),
     };
-    let selected_index = listed
+    let selected_index = rendered_range
         .clone()
         .find(|index| Some(nodes[*index].id) == props.selected);
     let builder = CardBuilder {
         props,
-        views: use_context::<CardViews>().unwrap_or_default(),
+        card_contents: use_context::<CardViews>().unwrap_or_default(),
         context: use_context::<RoomContext>().unwrap_or_default(),
-        colours: colours(nodes.iter().map(|node| node.port)),
-        tab_stop: selected_index.unwrap_or(listed.start),
-        listed,
+        colour_indexes: colours(nodes.iter().map(|node| node.port)),
+        tab_stop_index: selected_index.unwrap_or(rendered_range.start),
+        rendered_range,
     };
     let row_height = sizes.tile_height * props.text;
-    let onscroll = pane.map(|_| {
+    let onscroll = tile_layout.map(|_| {
         state_setter(&top_row).reform(move |event: Event| {
             (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / row_height) as usize
         })
     });
+    // The app chooses which nodes get full cards, so it has to know how many fit.
     let dispatch = props.dispatch.clone();
     use_effect_with(
-        pane.map(|pane| pane.open).filter(|_| width > 0.0),
+        tile_layout
+            .map(|tile_layout| tile_layout.open)
+            .filter(|_| unscaled_width > 0.0),
         move |open_count| {
             if let Some(open_count) = *open_count {
                 dispatch.emit(Action::Room(RoomAction::FitCards(open_count)));
             }
         },
     );
-    use_newcomer_in_view(&container, &props.snapshot);
+    use_scroll_to_top_at_start(&container, props.snapshot.now);
+    use_scroll_to_newcomer(&container, &props.snapshot);
     let density = props.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
         Density::Full
     });
     let columns = match density {
-        Density::Full => full_columns(nodes.len(), width / sizes.card_scale),
-        Density::Tile => sizes.tile_columns(width),
-        Density::Compact | Density::Cell => columns(width / sizes.card_scale, density),
+        Density::Full => full_columns(nodes.len(), unscaled_width / sizes.card_scale),
+        Density::Tile => sizes.tile_columns(unscaled_width),
+        Density::Compact | Density::Cell => columns(unscaled_width / sizes.card_scale, density),
     };
-    let followed = builder.context.followed.as_ref();
-    let rumor_style = followed.map_or(String::new(), |followed| {
+    let followed = builder.context.followed_news.as_ref();
+    let followed_colour_style = followed.map_or(String::new(), |followed| {
         format!("--rumor: var(--person-{}); ", followed.colour)
     });
     let style = format!(
-        "{rumor_style}--pane-height: {height:.0}px; --rows: {}; --tile-rows: {}",
-        builder.table_lines(),
-        pane.map_or(0, |pane| pane.tile_rows)
+        "{followed_colour_style}--pane-height: {height:.0}px; --rows: {}; --tile-rows: {}",
+        builder.table_lines_max(),
+        tile_layout.map_or(0, |tile_layout| tile_layout.tile_rows)
     );
     html! {
         <div
-            class={classes!("cards-room", has_tiles.then_some("mixed"), builder.part_classes())}
+            class={classes!("cards-room", has_tiles.then_some("mixed"), builder.optional_section_classes())}
             {style}
             ref={container}
         >
-            if width > 0.0 {
+            if unscaled_width > 0.0 {
                 if density == Density::Cell { { cells_legend() } }
-                if let Some(pane) = pane { { builder.full_cards(pane) } }
+                if let Some(tile_layout) = tile_layout { { builder.full_cards(tile_layout) } }
                 { builder.list(density, columns, onscroll) }
             }
         </div>
@@ -161,7 +167,7 @@ pub fn Cards(props: &CardsProps) -> Html {
 
 impl CardBuilder<'_> {
     /// Returns the number of lines that each table has room for.
-    fn table_lines(&self) -> usize {
+    fn table_lines_max(&self) -> usize {
         match self.props.snapshot.nodes.len() {
             count @ 0..=COLOURS_MAX => count,
             _ => EXCERPT_LINES,
@@ -169,16 +175,17 @@ impl CardBuilder<'_> {
     }
 
     /// Returns the CSS classes for the parts that not all protocols have.
-    fn part_classes(&self) -> Classes {
+    fn optional_section_classes(&self) -> Classes {
         let nodes = self.props.snapshot.nodes.iter().map(|node| node.id);
+        // All nodes run the same protocols, so one card stands for all. Each has at least one group of peers.
         let first_card = self
             .context
-            .open
+            .full_card_nodes
             .iter()
             .copied()
             .chain(nodes)
             .next()
-            .and_then(|id| self.views.get(id));
+            .and_then(|id| self.card_contents.get(id));
         classes!(
             first_card
                 .filter(|view| view.peers[0].label != PEERS)
@@ -193,11 +200,16 @@ impl CardBuilder<'_> {
     /// of the cards that are out of view.
     fn list(&self, density: Density, columns: usize, onscroll: Option<Callback<Event>>) -> Html {
         let count = self.props.snapshot.nodes.len();
-        let (skipped_above, skipped_below) = (self.listed.start, count - self.listed.end);
+        let (skipped_above, skipped_below) =
+            (self.rendered_range.start, count - self.rendered_range.end);
         let is_virtualised = onscroll.is_some();
-        let spacer = |cards: usize| {
+        let spacer = |card_count: usize| {
             html! {
-                <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", cards.div_ceil(columns))} />
+                <li
+                    class="unlisted"
+                    aria-hidden="true"
+                    style={format!("grid-row: span {}", card_count.div_ceil(columns))}
+                />
             }
         };
         let row_step = i32::try_from(columns).unwrap_or(1);
@@ -222,7 +234,7 @@ impl CardBuilder<'_> {
                 {onscroll}
             >
                 if skipped_above > 0 { { spacer(skipped_above) } }
-                <>{ for self.listed.clone().map(|index| self.card(index, density, Placement::List)) }</>
+                <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
                 if has_free_cell { { add_node_cell(&self.props.dispatch) } }
                 if skipped_below > 0 && is_virtualised {
                     { spacer(skipped_below) }
@@ -237,13 +249,17 @@ impl CardBuilder<'_> {
 
     /// The full cards of a large room.
     #[inline(never)]
-    fn full_cards(&self, pane: Pane) -> Html {
+    fn full_cards(&self, tile_layout: Pane) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let open_nodes = self.context.open.iter().take(pane.open);
-        let open_nodes = open_nodes.filter_map(|id| nodes.iter().position(|node| node.id == *id));
+        let ids = self.context.full_card_nodes.iter().take(tile_layout.open);
+        let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
-            <ul class="open-cards full" style={format!("--columns: {}", pane.card_columns)} aria-label="Open cards">
-                { for open_nodes.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
+            <ul
+                class="open-cards full"
+                style={format!("--columns: {}", tile_layout.card_columns)}
+                aria-label="Open cards"
+            >
+                { for indexes.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
             </ul>
         }
     }
@@ -260,44 +276,55 @@ impl CardBuilder<'_> {
             density,
             is_selected: Some(node.id) == props.selected,
             is_lit: props.lit.has_node(node.id),
-            is_stop: has_tile || index == self.tab_stop,
+            is_stop: has_tile || index == self.tab_stop_index,
         };
-        let view = (density == Density::Full).then(|| {
-            let fallback_view = || {
+        let content = (density == Density::Full).then(|| {
+            let fallback_content = || {
                 Rc::new(CardView::of(
                     node,
                     &Person::all(&props.snapshot),
                     SimTime::ZERO,
                 ))
             };
-            self.views
+            self.card_contents
                 .get(node.id)
-                .map_or_else(fallback_view, Rc::clone)
+                .map_or_else(fallback_content, Rc::clone)
         });
         let audience = self
             .context
-            .followed
+            .followed_news
             .as_ref()
             .map(|followed| &followed.audience);
         html! {
-            <NodeCard
+            <RoomCard
                 key={node.id.0}
-                {card}
-                {view}
-                colour={self.colours[index]}
-                table_lines={self.table_lines()}
+                card_props={card}
+                {content}
+                colour_index={self.colour_indexes[index]}
+                table_lines_max={self.table_lines_max()}
                 followed_origin={audience.map(|audience| audience.news.origin)}
                 shade={self.context.shade(index)}
-                has_full_card={!has_tile && self.context.open.contains(&node.id)}
+                has_full_card={!has_tile && self.context.full_card_nodes.contains(&node.id)}
                 {has_tile}
             />
         }
     }
 }
 
-/// Scrolls to the first node that a command has added, and back to the top in another room.
+/// Scrolls back to the top whenever the time becomes zero, as when another room is opened.
 #[hook]
-fn use_newcomer_in_view(container: &NodeRef, snapshot: &Rc<Snapshot>) {
+fn use_scroll_to_top_at_start(container: &NodeRef, now: SimTime) {
+    let container = container.clone();
+    use_effect_with(now == SimTime::ZERO, move |is_at_start| {
+        if let Some(container) = container.cast::<Element>().filter(|_| *is_at_start) {
+            scrolling_list(&container).set_scroll_top(0);
+        }
+    });
+}
+
+/// Scrolls to the first node that a command has added.
+#[hook]
+fn use_scroll_to_newcomer(container: &NodeRef, snapshot: &Rc<Snapshot>) {
     let previous = use_mut_ref(|| Rc::clone(snapshot)).replace(Rc::clone(snapshot));
     let has_same_node = |index: usize| {
         snapshot
@@ -305,6 +332,7 @@ fn use_newcomer_in_view(container: &NodeRef, snapshot: &Rc<Snapshot>) {
             .get(index)
             .is_some_and(|node| node.name == previous.nodes[index].name)
     };
+    // It is taken for the same room if time has not gone back, and the last of the earlier nodes is still in its place.
     let was_added_by_command = snapshot.commands_given > previous.commands_given
         && snapshot.now >= previous.now
         && previous
@@ -317,18 +345,12 @@ fn use_newcomer_in_view(container: &NodeRef, snapshot: &Rc<Snapshot>) {
         .get(previous.nodes.len())
         .filter(|_| was_added_by_command)
         .map(|node| node.id);
-    let pane = container.clone();
-    use_effect_with(snapshot.now == SimTime::ZERO, move |is_at_start| {
-        if let Some(pane) = pane.cast::<Element>().filter(|_| *is_at_start) {
-            scrolling_list(&pane).set_scroll_top(0);
-        }
-    });
     let container = container.clone();
     use_effect_with(newcomer, move |newcomer| {
-        if let Some((pane, id)) = container.cast::<Element>().zip(*newcomer) {
+        if let Some((container, id)) = container.cast::<Element>().zip(*newcomer) {
             // Its card is rendered after this component.
             gloo_timers::callback::Timeout::new(0, move || {
-                scroll_to_card(&pane, id);
+                scroll_to_card(&container, id);
             })
             .forget();
         }
@@ -336,15 +358,16 @@ fn use_newcomer_in_view(container: &NodeRef, snapshot: &Rc<Snapshot>) {
 }
 
 /// Returns the element that scrolls the list of cards.
-fn scrolling_list(pane: &Element) -> Element {
-    let tiles = pane.query_selector(".mixed > .cards").ok().flatten();
-    tiles.unwrap_or_else(|| pane.clone())
+fn scrolling_list(container: &Element) -> Element {
+    let tiles = container.query_selector(".mixed > .cards").ok().flatten();
+    tiles.unwrap_or_else(|| container.clone())
 }
 
-/// Scrolls the list of cards, and nothing around it, until a node's card is fully visible; `None` if it has no card yet.
-fn scroll_to_card(pane: &Element, id: NodeId) -> Option<()> {
-    let list = scrolling_list(pane);
-    let Some(name_button) = pane.query_selector(&format!("#card-{}", id.0)).ok()? else {
+/// Scrolls the list of cards, and nothing around it, until a node's card is fully visible. If the card is not rendered yet, it scrolls to
+/// the end and returns `None`.
+fn scroll_to_card(container: &Element, id: NodeId) -> Option<()> {
+    let list = scrolling_list(container);
+    let Some(name_button) = container.query_selector(&format!("#card-{}", id.0)).ok()? else {
         // Its tile comes when the list is scrolled to its end.
         list.set_scroll_top(list.scroll_height());
         return None;
@@ -364,7 +387,7 @@ fn add_node_cell(dispatch: &Callback<Action>) -> Html {
         <li class="free-place">
             <button
                 type="button"
-                onclick={send_on_single_click(dispatch, Action::Command(ADD_NODE_COMMAND.to_owned()))}
+                onclick={send_on_first_click(dispatch, Action::Command(ADD_NODE_COMMAND.to_owned()))}
             >
                 { icon(lucide::PLUS) }
                 <strong>{ "Add a node" }</strong>

@@ -11,7 +11,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
 
-/// The message beside the input line.
+/// The feedback beside the input line: a preview, an error or a result. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Echo {
     /// Nothing.
@@ -84,16 +84,16 @@ pub struct CommandLineProps {
 pub fn CommandLine(props: &CommandLineProps) -> Html {
     let dispatch = &props.dispatch;
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
-    let can_undo = props.can_undo || props.before.is_some();
-    let hidden_class = (!can_undo && !props.can_redo).then_some("away");
+    let is_undo_enabled = props.can_undo || props.before.is_some();
+    let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
     let redo_title = AttrValue::from("Redo the last undone command (Ctrl+Shift+Z)");
-    let history_button = |label: &'static str,
-                          style: Option<&'static str>,
-                          title: AttrValue,
-                          icon_path,
-                          is_enabled: bool,
-                          action| {
-        let class = classes!("quiet", hidden_class, style);
+    let undo_redo_button = |label: &'static str,
+                            extra_class: Option<&'static str>,
+                            title: AttrValue,
+                            icon_path,
+                            is_enabled: bool,
+                            action| {
+        let class = classes!("quiet", hidden_class, extra_class);
         html! {
             <button type="button" {class} disabled={!is_enabled} {title} onclick={send_on_click(dispatch, action)}>
                 { icon(icon_path) }
@@ -122,7 +122,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
             "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
             "Escape" => {
                 let input: HtmlInputElement = event.target_unchecked_into();
-                // An input that has the focus can lose it.
+                // This cannot fail for an input.
                 let _ = input.blur();
                 return is_open.then_some(Action::Bar(BarAction::OpenOrClose));
             }
@@ -202,8 +202,8 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 </pre>
             </div>
             <Toolbar class="undo" label="Undo and redo">
-                { history_button("Undo", None, undo_title.into(), lucide::UNDO, can_undo, Action::Time(TimeAction::Undo)) }
-                { history_button("Redo", Some("wordless"), redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
+                { undo_redo_button("Undo", None, undo_title.into(), lucide::UNDO, is_undo_enabled, Action::Time(TimeAction::Undo)) }
+                { undo_redo_button("Redo", Some("wordless"), redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
             </Toolbar>
         </form>
     }

@@ -1,4 +1,4 @@
-//! The context of the room's components: the data that their properties, which are released, cannot get.
+//! The context of the room's components. It has the data that their properties cannot get, because those are public API.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::scenario::showcase::Timing;
 
-/// What the playground draws attention to. A lesson, and a component outside the page, get the default.
+/// The playground's state that cards and picture show. A lesson, and a component outside the page, get the default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RoomContext {
     /// Clicks on books and people have an effect.
@@ -19,25 +19,25 @@ pub(crate) struct RoomContext {
     /// The protocol spreads favourite books.
     pub has_books: bool,
     /// The user's choice of the news to follow.
-    pub choice: Choice,
+    pub follow_choice: Choice,
     /// The news that is followed, and who has heard it.
-    pub followed: Option<Rc<Followed>>,
+    pub followed_news: Option<Rc<Followed>>,
     /// The nodes with full cards in a large room.
-    pub open: Rc<Vec<NodeId>>,
+    pub full_card_nodes: Rc<Vec<NodeId>>,
     /// The nodes whose names the picture shows even where others have no room.
-    pub named: Rc<Vec<NodeId>>,
+    pub always_named_nodes: Rc<Vec<NodeId>>,
     /// The nodes that suspect another or think it dead.
     pub suspicions: Rc<Vec<Suspicion>>,
     /// The pairs of nodes that can talk, by index, in a small room in which everyone knows everyone.
     pub implied_links: Rc<Vec<(usize, usize)>>,
-    /// The timing of the room, which may not suit another protocol.
+    /// The room's round length and latency, which the Protocol dialog checks against another protocol; `None` outside the page.
     pub timing: Option<Timing>,
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
 }
 
 impl RoomContext {
-    /// Copies from the cards whose answers are right.
+    /// Copies the verdicts on all answers from the cards.
     pub(crate) fn update_verdicts(&mut self, cards: &CardViews) {
         let answers = cards.question().and_then(|view| view.answers.as_ref());
         let verdicts = answers.map(|answers| answers.verdicts.clone());
@@ -46,6 +46,6 @@ impl RoomContext {
 
     /// Returns what the colour of the node at an index says.
     pub(crate) fn shade(&self, index: usize) -> Shade {
-        Shade::of(self.followed.as_deref(), &self.verdicts, index)
+        Shade::of(self.followed_news.as_deref(), &self.verdicts, index)
     }
 }

@@ -9,15 +9,16 @@ use crate::base::english::{grouped, percent};
 use crate::display::snapshot::Snapshot;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct MeterProps {
+pub(crate) struct SpreadMeterProps {
     pub snapshot: Rc<Snapshot>,
 }
 
-/// The number of nodes that have heard the followed news, or else the share of all favourites that is known.
+/// The number of nodes that have heard the followed news, and the share of all favourites that is known. While news is followed, only
+/// screen readers get the share.
 #[component]
-pub(crate) fn Meter(props: &MeterProps) -> Html {
-    let followed = use_context::<RoomContext>().and_then(|room| room.followed);
-    let heard_count = followed.as_ref().map(|followed| {
+pub(crate) fn SpreadMeter(props: &SpreadMeterProps) -> Html {
+    let followed = use_context::<RoomContext>().and_then(|room| room.followed_news);
+    let heard_label = followed.as_ref().map(|followed| {
         let audience = &followed.audience;
         html! {
             <span title={format!("The running nodes that have {} in their tables", audience.title)}>
@@ -30,7 +31,7 @@ pub(crate) fn Meter(props: &MeterProps) -> Html {
     });
     html! {
         <>
-            { for heard_count }
+            { for heard_label }
             <span
                 class={followed.map(|_| "unseen")}
                 title="100% when every node knows the newest favourite of every other"

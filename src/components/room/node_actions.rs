@@ -7,10 +7,10 @@ use crate::components::widgets::lucide;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, BarAction, Tab};
 
-/// An action on a node.
+/// An action on a node, with the label and the icon of its button. Its names are public API.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verb {
-    /// The button's slot: the button that replaces a pressed one has the same slot, and gets the focus.
+    /// The button's focus slot, its attribute `data-place`: the button that replaces a pressed one has the same slot, and gets the focus.
     pub place: &'static str,
     /// The button's label.
     pub label: &'static str,
@@ -20,9 +20,9 @@ pub struct Verb {
     pub action: Action,
 }
 
-/// Returns the click handler of an action's button. The first click of a double click replaces the button by its opposite, so the second
-/// one is ignored.
-pub(crate) fn send_on_single_click(
+/// Returns a click handler that ignores the second click of a double click. That would repeat the action, or undo it if the button has
+/// turned into its opposite.
+pub(crate) fn send_on_first_click(
     dispatch: &Callback<Action>,
     action: Action,
 ) -> Callback<MouseEvent> {
@@ -50,13 +50,13 @@ pub fn kill_or_restart_command(node: &NodeView) -> String {
 }
 
 fn node_action(
-    slot: &'static str,
+    focus_slot: &'static str,
     label: &'static str,
     icon_path: &'static str,
     action: Action,
 ) -> Verb {
     Verb {
-        place: slot,
+        place: focus_slot,
         label,
         sign: icon_path,
         action,
@@ -64,48 +64,59 @@ fn node_action(
 }
 
 /// Returns the action that puts a line into the command bar, for the user to finish.
-fn prefill_command(command: &str) -> Action {
+fn prefill_action(command: &str) -> Action {
     Action::Bar(BarAction::Fill(format!("watercooler {command}")))
 }
 
 /// Returns the most frequent actions. The opposite of each takes its place.
 #[must_use]
 pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
-    let freeze = Action::Command(freeze_or_thaw_command(node));
-    let kill = Action::Command(kill_or_restart_command(node));
+    let freeze_or_thaw = Action::Command(freeze_or_thaw_command(node));
+    let kill_or_restart = Action::Command(kill_or_restart_command(node));
 
     match node.status {
         Status::Up => vec![
-            node_action("freeze", "Freeze", lucide::SNOWFLAKE, freeze),
-            node_action("kill", "Kill", lucide::POWER, kill),
+            node_action("freeze", "Freeze", lucide::SNOWFLAKE, freeze_or_thaw),
+            node_action("kill", "Kill", lucide::POWER, kill_or_restart),
         ],
         Status::Frozen => vec![
-            node_action("freeze", "Thaw", lucide::FLAME, freeze),
-            node_action("kill", "Kill", lucide::POWER, kill),
+            node_action("freeze", "Thaw", lucide::FLAME, freeze_or_thaw),
+            node_action("kill", "Kill", lucide::POWER, kill_or_restart),
         ],
-        Status::Dead => vec![node_action("kill", "Restart", lucide::POWER, kill)],
+        Status::Dead => vec![node_action(
+            "kill",
+            "Restart",
+            lucide::POWER,
+            kill_or_restart,
+        )],
     }
 }
 
-/// Returns all actions that a node's state allows.
+/// Returns the actions that a node's state allows, except those for faults. Sending a message and removing the node are last, which the
+/// menu relies on.
 #[must_use]
-pub fn all_actions(node: &NodeView) -> Vec<Verb> {
+pub fn general_actions(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
-    let command = |word| Action::Command(format!("{word} {name}"));
+    let command = |command_name| Action::Command(format!("{command_name} {name}"));
     let mut actions = frequent_actions(node);
     if node.status == Status::Dead {
-        let blank = Action::Command(format!("restart {name} blank"));
-        actions.push(node_action("blank", "Restart blank", lucide::CIRCLE, blank));
+        let restart_blank = Action::Command(format!("restart {name} blank"));
+        actions.push(node_action(
+            "blank",
+            "Restart blank",
+            lucide::CIRCLE,
+            restart_blank,
+        ));
     } else {
-        let book = prefill_command(&format!("book {name} \""));
-        let link = prefill_command(&format!("link {name} "));
-        let send = Action::Tab(Tab::Send);
+        let book = prefill_action(&format!("book {name} \""));
+        let link = prefill_action(&format!("link {name} "));
+        let open_send_tab = Action::Tab(Tab::Send);
         actions.extend([
             node_action("book", "New favourite…", lucide::BOOK, book),
             node_action("delete", "Delete favourite", lucide::X, command("delete")),
             node_action("link", "Link to…", lucide::LINK, link),
             node_action("isolate", "Isolate", lucide::SCISSORS, command("isolate")),
-            node_action("send", "Send a message…", lucide::MAIL, send),
+            node_action("send", "Send a message…", lucide::MAIL, open_send_tab),
         ]);
     }
     let remove = node_action("remove", "Remove for good", lucide::X, command("remove"));
@@ -117,9 +128,10 @@ pub fn all_actions(node: &NodeView) -> Vec<Verb> {
 #[must_use]
 pub fn fault_actions(node: &NodeView) -> Vec<Verb> {
     let name = &node.name;
-    let command = |word, arguments| Action::Command(format!("{word} {name}{arguments}"));
-    let drift = prefill_command(&format!("drift {name} +10%"));
-    let flap = prefill_command(&format!("flap {name} up 4s down 1s"));
+    let command =
+        |command_name, arguments| Action::Command(format!("{command_name} {name}{arguments}"));
+    let drift = prefill_action(&format!("drift {name} +10%"));
+    let flap = prefill_action(&format!("flap {name} up 4s down 1s"));
     vec![
         match &*node.health.slow {
             "off" => node_action(

@@ -17,7 +17,7 @@ use crate::page::action::{Action, MenuAt, RoomAction, Tab};
 pub struct NodeMenuProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// Its position.
+    /// Its node and its position on the screen.
     pub at: MenuAt,
     /// The node.
     pub node: Rc<NodeView>,
@@ -52,7 +52,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
         consume_event(&event);
         focus(target_item.and_then(|item| item.first_element_child()));
     });
-    let close = send_on_click(&props.dispatch, Action::Menu(None));
+    let close_by_click = send_on_click(&props.dispatch, Action::Menu(None));
     let close_by_right_click = props.dispatch.reform(|event: MouseEvent| {
         event.prevent_default();
         Action::Menu(None)
@@ -61,7 +61,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
     let style = format!("--x: {}px; --y: {}px", props.at.x as i32, props.at.y as i32);
     html! {
         <>
-            <div class="scrim" onclick={close} oncontextmenu={close_by_right_click} />
+            <div class="scrim" onclick={close_by_click} oncontextmenu={close_by_right_click} />
             <ul
                 class="menu"
                 role="menu"
@@ -78,7 +78,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
 
 /// Returns the label and the action of each item.
 fn menu_items(node: &NodeView) -> Vec<(&'static str, Action)> {
-    let mut actions = node_actions::all_actions(node);
+    let mut actions = node_actions::general_actions(node);
     if node.status != Status::Dead {
         // Sending a message and removing the node stay last.
         let index = actions.len() - 2;
@@ -96,6 +96,7 @@ fn menu_items(node: &NodeView) -> Vec<(&'static str, Action)> {
         node_actions::frequent_actions(node).len(),
         ("Follow its favourite", follow),
     );
+    // Opening the menu has selected the node.
     items.insert(0, ("Inspect", Action::Tab(Tab::Node)));
     items
 }
@@ -106,8 +107,8 @@ fn use_focus_while_open(menu: &NodeRef, position: MenuAt) {
     let menu = menu.clone();
     use_effect_with(position, move |_| {
         let document = web_sys::window().and_then(|window| window.document());
-        let focused_element = move || document.as_ref()?.active_element();
-        let previously_focused = focused_element();
+        let current_focus = move || document.as_ref()?.active_element();
+        let previously_focused = current_focus();
         let menu = menu.cast::<HtmlElement>();
         focus(
             menu.as_ref()
@@ -115,13 +116,13 @@ fn use_focus_while_open(menu: &NodeRef, position: MenuAt) {
         );
         move || {
             // The focus returns to where it was, unless the chosen action has moved it.
-            let is_inside = focused_element().is_none_or(|element| {
+            let should_restore_focus = current_focus().is_none_or(|element| {
                 element.tag_name() == "BODY"
                     || menu
                         .as_ref()
                         .is_some_and(|menu| menu.contains(Some(&element)))
             });
-            if is_inside {
+            if should_restore_focus {
                 focus(previously_focused);
             }
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::card::display_name;
+use super::card::name_with_left_mark;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::snapshot::{NodeView, Status};
@@ -14,7 +14,7 @@ use crate::page::action::Action;
 /// The most nodes in the list of possible peers; the command bar has no such limit.
 const CANDIDATES_MAX: usize = 300;
 
-/// The peers of a node, each with buttons that select and remove it, and a select that adds one of `all_nodes`.
+/// The peers of a node, each as a chip with a button that removes it, and a list from which one of `all_nodes` can be added.
 pub fn peer_editor(
     dispatch: &Callback<Action>,
     node: &NodeView,
@@ -29,7 +29,7 @@ pub fn peer_editor(
         html! {
             <span class="peer" key={peer.id.0}>
                 if peer.has_left {
-                    <span class="chip">{ display_name(&label, true) }</span>
+                    <span class="chip">{ name_with_left_mark(&label, true) }</span>
                 } else {
                     { button(dispatch, "chip", label, Action::Select(Some(peer.id))) }
                 }
@@ -61,6 +61,7 @@ pub fn peer_editor(
         dispatch.reform(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
             let peer_name = select.value();
+            // The select goes back to "choose…".
             select.set_value("");
             Action::Command(format!("link {name} {peer_name}"))
         })

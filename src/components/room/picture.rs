@@ -20,12 +20,12 @@ use crate::message::NodeId;
 use crate::page::action::{Action, Side};
 
 use super::context::RoomContext;
-use board::Board;
+use board::InteractivePicture;
 
 mod board;
 mod canvas;
+mod canvas_room;
 mod following;
-mod large;
 mod layers;
 mod legend;
 mod message_layer;
@@ -40,7 +40,7 @@ mod tools;
 pub struct PictureProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// The run.
+    /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
     /// The moving messages.
     pub moving: Animation,
@@ -56,7 +56,7 @@ pub struct PictureProps {
     pub is_still: bool,
     /// The dark theme is on; canvases read their colours again when this changes.
     pub is_dark: bool,
-    /// Its side in Compare, if it is one of two pictures. Those have no tools, and the other run's picture takes no commands.
+    /// Its side in Compare, if it is one of two pictures. Neither of the two has tools, and the other run's picture takes no commands.
     #[prop_or_default]
     pub side: Option<Side>,
 }
@@ -72,44 +72,47 @@ const TOOLS_HEIGHT_MIN_PX: f64 = 240.0;
 /// The picture, as large as the space allows.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
-    html! { <PictureFrame picture={props.clone()} room={RoomContext::default()} /> }
+    html! { <PictureFrame picture_props={props.clone()} room_context={RoomContext::default()} /> }
 }
 
 /// The picture of the playground's own room. Only this one reads the [`RoomContext`], whose indexes fit no other room.
 #[component]
-pub(crate) fn StagePicture(props: &PictureProps) -> Html {
-    let room = use_context::<RoomContext>().unwrap_or_default();
-    html! { <PictureFrame picture={props.clone()} {room} /> }
+pub(crate) fn PlaygroundPicture(props: &PictureProps) -> Html {
+    let room_context = use_context::<RoomContext>().unwrap_or_default();
+    html! { <PictureFrame picture_props={props.clone()} {room_context} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct PictureFrameProps {
-    picture: PictureProps,
-    room: RoomContext,
+    picture_props: PictureProps,
+    room_context: RoomContext,
 }
 
 /// Divides the available space between the board and the rows above and below it.
 #[component]
 fn PictureFrame(
     PictureFrameProps {
-        picture: props,
-        room,
+        picture_props: props,
+        room_context,
     }: &PictureFrameProps,
 ) -> Html {
     let container = use_node_ref();
     let (width, height) = use_size(&container);
-    let is_alone = props.side.is_none();
-    let has_tools = is_alone && width >= TOOLS_WIDTH_MIN_PX && height >= TOOLS_HEIGHT_MIN_PX;
+    let is_only_picture = props.side.is_none();
+    let has_tools = is_only_picture && width >= TOOLS_WIDTH_MIN_PX && height >= TOOLS_HEIGHT_MIN_PX;
     let top_row_px = (if has_tools {
         TOOLS_ROW_PX
     } else {
         LEGEND_ROW_PX
     } * props.text)
         .ceil();
-    let is_crowded = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room.has_books;
-    let has_menu = has_tools && room.is_interactive && (room.followed.is_some() || is_crowded);
-    // The menu takes the legend's place.
-    let bottom_row_px = if has_menu {
+    let followed_news = room_context.followed_news.as_ref();
+    let has_too_much_news = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room_context.has_books;
+    let has_follow_menu = has_tools
+        && room_context.is_interactive
+        && (room_context.followed_news.is_some() || has_too_much_news);
+    // The menu takes the legend's place, so the legend moves below the picture.
+    let bottom_row_px = if has_follow_menu {
         (LEGEND_ROW_PX * props.text).ceil()
     } else {
         0.0
@@ -118,26 +121,34 @@ fn PictureFrame(
         width.floor(),
         (height - top_row_px - bottom_row_px).max(0.0).floor(),
     );
-    let rumor_style = room.followed.as_ref().map_or(String::new(), |followed| {
-        format!("; --rumor: var(--person-{})", followed.colour)
-    });
+    let followed_colour_style = room_context
+        .followed_news
+        .as_ref()
+        .map_or(String::new(), |followed| {
+            format!("; --rumor: var(--person-{})", followed.colour)
+        });
     let style = format!(
-        "--top-row: {}px; --bottom-row: {}px{rumor_style}",
+        "--top-row: {}px; --bottom-row: {}px{followed_colour_style}",
         px(top_row_px),
         px(bottom_row_px)
     );
     let class = classes!(
         "picture-room",
         has_tools.then_some("with-tools"),
-        has_menu.then_some("with-menu")
+        has_follow_menu.then_some("with-menu")
     );
     html! {
         <div {class} {style} ref={container}>
-            if has_menu {
-                { following::follow_menu(&props.dispatch, &props.snapshot, room.choice, room.followed.as_ref()) }
+            if has_follow_menu {
+                { following::follow_menu(&props.dispatch, &props.snapshot, room_context.follow_choice, followed_news) }
             }
             if board_width > 0.0 && board_height > 0.0 {
-                <Board picture={props.clone()} {size} {has_tools} room={room.clone()} />
+                <InteractivePicture
+                    picture_props={props.clone()}
+                    {size}
+                    {has_tools}
+                    room_context={room_context.clone()}
+                />
             }
         </div>
     }

@@ -45,11 +45,11 @@ impl Selection {
     }
 }
 
-/// The dialog. Nothing changes until one of its two buttons is pressed.
+/// The dialog. Choosing a protocol or an option changes nothing until a button uses it.
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     let (dispatch, running_config) = (&props.dispatch, props.now);
-    let timing = use_context::<RoomContext>().and_then(|room| room.timing);
+    let room_timing = use_context::<RoomContext>().and_then(|room| room.timing);
     let selection = use_state_eq(|| {
         let running_entry = entries().find(|entry| entry.is_in(&running_config));
         Selection::of(
@@ -67,7 +67,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { protocol_details(dispatch, running_config, timing, &selection) }
+                { protocol_details(dispatch, running_config, room_timing, &selection) }
             </div>
         </Window>
     }
@@ -80,12 +80,12 @@ fn purpose_group(
     selection: &UseStateHandle<Selection>,
 ) -> Html {
     let rows = entries().filter(|entry| entry.guide.purpose == purpose).map(|entry| {
-        let is_selected = (entry == selection.entry).to_string();
+        let aria_pressed = (entry == selection.entry).to_string();
         html! {
             <button
                 type="button"
                 class="quiet"
-                aria-pressed={is_selected}
+                aria-pressed={aria_pressed}
                 onclick={store_on_click(selection, Selection::of(entry, running_config))}
             >
                 <span>{ entry.guide.title }</span>
@@ -100,20 +100,20 @@ fn purpose_group(
 fn protocol_details(
     dispatch: &Callback<Action>,
     running_config: ProtocolConfig,
-    timing: Option<Timing>,
+    room_timing: Option<Timing>,
     selection: &UseStateHandle<Selection>,
 ) -> Html {
     let Selection { entry, config } = **selection;
     let (showcase, conflict) = (Showcase::of(&entry), config.conflict());
     let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
-    let use_in_room = send_all_on_click(
+    let on_use_in_room = send_all_on_click(
         dispatch,
         [
             Action::Dialog(None),
             Action::Command(format!("protocol {config}")),
         ],
     );
-    let open_showcase = send_all_on_click(
+    let on_open_showcase = send_all_on_click(
         dispatch,
         [
             Action::Scenario(showcase.index),
@@ -133,15 +133,19 @@ fn protocol_details(
                 <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
             }
             if config != running_config && conflict.is_none() {
-                { for timing.and_then(|timing| timing_warning(dispatch, timing, config)) }
+                { for room_timing.and_then(|room_timing| timing_warning(dispatch, room_timing, config)) }
             }
             <p
                 class="protocol-buttons"
             >
-                <button type="button" disabled={config == running_config || conflict.is_some()} onclick={use_in_room}>
+                <button
+                    type="button"
+                    disabled={config == running_config || conflict.is_some()}
+                    onclick={on_use_in_room}
+                >
                     { "Use it in my room" }
                 </button>
-                <button type="button" class="primary" onclick={open_showcase}>{ "Show me" }</button>
+                <button type="button" class="primary" onclick={on_open_showcase}>{ "Show me" }</button>
             </p>
         </section>
     }
@@ -150,10 +154,10 @@ fn protocol_details(
 /// The reason why the room's timing does not suit a protocol, with a button that changes both; `None` if it suits.
 fn timing_warning(
     dispatch: &Callback<Action>,
-    timing: Timing,
+    room_timing: Timing,
     config: ProtocolConfig,
 ) -> Option<Html> {
-    let objection = timing.objection(&config)?;
+    let objection = room_timing.objection(&config)?;
     let change_both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
     let onclick = send_all_on_click(dispatch, [Action::Dialog(None), Action::Room(change_both)]);
     Some(html! {
@@ -167,25 +171,26 @@ fn timing_warning(
     })
 }
 
-/// The fields of an option: its word if it has several, and its number if it has one. The tooltip explains it.
+/// The fields of an option: a select if it has several variants, and an input if it has a number. The tooltip explains it.
 fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
     let Selection { entry, config } = **selection;
     let (option, label) = (&entry.about.options[index], entry.guide.labels[index]);
     let (word_index, number) = config.option(entry.layer, index);
-    let with_option = move |word_index, number| Selection {
+    let selection_with = move |word_index, number| Selection {
         entry,
         config: config.with(entry.layer, index, word_index, number),
     };
-    let on_word = state_setter(selection).reform(move |word_index| with_option(word_index, number));
+    let on_word =
+        state_setter(selection).reform(move |word_index| selection_with(word_index, number));
     let on_number = state_setter(selection).reform(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let changed = with_option(word_index, input.value().trim().parse().unwrap_or(number));
+        let changed = selection_with(word_index, input.value().trim().parse().unwrap_or(number));
         // The field shows the number that was accepted.
         let (_, accepted) = changed.config.option(entry.layer, index);
         input.set_value(&accepted.to_string());
         changed
     });
-    let has_words = option.words.len() > 1;
+    let has_word_choice = option.words.len() > 1;
     let words = option
         .words
         .iter()
@@ -193,10 +198,13 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         .collect();
     html! {
         <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>
-            if has_words { { labelled_select(option.words[0], "field column", label, words, word_index, on_word) } }
+            if has_word_choice {
+                { labelled_select(option.words[0], "field column", label, words, word_index, on_word) }
+            }
             if option.number.is_some() {
                 <label class="field column">
-                    <span>{ if has_words { "K" } else { label } }</span>
+                    // Beside a select, the number is the parameter that the papers call k.
+                    <span>{ if has_word_choice { "K" } else { label } }</span>
                     <input class="number" inputmode="numeric" size="5" value={number.to_string()} onchange={on_number} />
                 </label>
             }

@@ -15,8 +15,8 @@ use crate::scenario::file::{IN_THE_MENU, SCENARIOS};
 pub(crate) struct ScenarioMenuProps {
     pub(crate) dispatch: Callback<Action>,
     /// The index of the built-in scenario; `None` if the run was opened from elsewhere.
-    pub(crate) scenario: Option<usize>,
-    pub(crate) title: AttrValue,
+    pub(crate) scenario_index: Option<usize>,
+    pub(crate) run_title: AttrValue,
     pub(crate) seed: AttrValue,
 }
 
@@ -38,16 +38,16 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
             Action::Seed(typed_seed)
         })
     };
-    let face = html! {
+    let button_content = html! {
         <>
             <span class="unseen">{ "Scenario: " }</span>
-            <span class="run-title chosen">{ &props.title }</span>
+            <span class="run-title chosen">{ &props.run_title }</span>
             { " " }
             <span class="run-seed unseen">{ format!("seed {}", props.seed) }</span>
         </>
     };
     html! {
-        <Popover class="run-menu" title="Choose a scenario, a seed or a file" {face}>
+        <Popover class="run-menu" title="Choose a scenario, a seed or a file" face={button_content}>
             <div class="run-source">
                 <form
                     class="field seed"
@@ -78,7 +78,7 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                 </form>
                 { button(dispatch, "", "Open a file…", Action::AskForFile) }
             </div>
-            <ScenarioList dispatch={dispatch.clone()} selected={props.scenario} />
+            <ScenarioList dispatch={dispatch.clone()} selected_index={props.scenario_index} />
         </Popover>
     }
 }
@@ -86,28 +86,29 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct ScenarioListProps {
     dispatch: Callback<Action>,
-    selected: Option<usize>,
+    selected_index: Option<usize>,
 }
 
 /// The number of scenarios that the menu lists before those of the well-known protocols.
-const FIRST_SCENARIOS: usize = 6;
+const INTRO_SCENARIO_COUNT: usize = 6;
 
 /// The scenarios, each with the first sentence of its story. It is a component, so that it is computed only while the menu is open.
 #[component]
 fn ScenarioList(props: &ScenarioListProps) -> Html {
-    // Their indexes are released, so new scenarios stand at the end of the list; the menu has the empty room there.
+    // The indexes of scenarios are public and fixed, so new ones are appended after the empty room. The menu moves those up, behind
+    // the introductory ones, so that the empty room is last.
     let empty_room_index = SCENARIOS
         .iter()
         .position(|scenario| scenario.slug == "empty-room");
-    let first_newer = empty_room_index.map_or(IN_THE_MENU, |index| index + 1);
-    let order = (0..FIRST_SCENARIOS)
-        .chain(first_newer..IN_THE_MENU)
-        .chain(FIRST_SCENARIOS..first_newer);
+    let first_appended_index = empty_room_index.map_or(IN_THE_MENU, |index| index + 1);
+    let order = (0..INTRO_SCENARIO_COUNT)
+        .chain(first_appended_index..IN_THE_MENU)
+        .chain(INTRO_SCENARIO_COUNT..first_appended_index);
     let scenarios = order.map(|index| (index, &SCENARIOS[index])).map(|(index, scenario)| {
-        let is_selected = (props.selected == Some(index)).to_string();
+        let aria_pressed = (props.selected_index == Some(index)).to_string();
         let onclick = send_on_click(&props.dispatch, Action::Scenario(index));
         html! {
-            <button key={index} type="button" class="scenario" aria-pressed={is_selected} {onclick}>
+            <button key={index} type="button" class="scenario" aria-pressed={aria_pressed} {onclick}>
                 <span>{ scenario.title() }</span>
                 <small>{ scenario.summary() }</small>
             </button>

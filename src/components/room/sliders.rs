@@ -1,4 +1,4 @@
-//! The most used settings, as sliders. Each shows its command in the command bar.
+//! The most used settings, as sliders. Moving one gives its command.
 
 use std::rc::Rc;
 
@@ -13,13 +13,13 @@ use crate::protocol::ProtocolConfig;
 pub(crate) struct SlidersProps {
     pub(crate) dispatch: Callback<Action>,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
-    pub(crate) choice: ProtocolConfig,
+    pub(crate) protocol_config: ProtocolConfig,
 }
 
 /// The sliders. They are a component, so that they are computed only while their menu is open.
 #[component]
 pub(crate) fn Sliders(props: &SlidersProps) -> Html {
-    let sliders = sliders(&props.settings, &props.choice).into_iter();
+    let sliders = sliders(&props.settings, &props.protocol_config).into_iter();
     html! { <div class="sliders">{ for sliders.map(|slider| slider_field(&props.dispatch, slider)) }</div> }
 }
 

@@ -12,83 +12,92 @@ use crate::components::widgets::controls::{button, send_on_click, small, toggle_
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::{Snapshot, Status};
+use crate::display::snapshot::{Fault, Snapshot, Status};
 use crate::page::action::{Action, Dialog, View};
 use crate::protocol::ProtocolConfig;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct RoomState {
+pub(crate) struct ToolbarSummary {
     /// The name of the protocol, for its button.
-    pub(crate) protocol: String,
+    pub(crate) protocol_label: String,
     /// The state of the network in a word or two, for its menu.
-    pub(crate) network: String,
+    pub(crate) network_label: String,
     pub(crate) has_nodes: bool,
-    pub(crate) has_running: bool,
-    pub(crate) has_frozen: bool,
-    pub(crate) is_split: bool,
+    pub(crate) has_running_nodes: bool,
+    pub(crate) has_frozen_nodes: bool,
+    pub(crate) is_partitioned: bool,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
     pub(crate) protocol_config: ProtocolConfig,
 }
 
-impl RoomState {
+impl ToolbarSummary {
     pub(crate) fn of(snapshot: &Snapshot) -> Self {
         let has_status = |status| snapshot.nodes.iter().any(|node| node.status == status);
-        let (config, is_split) = (snapshot.choice, !snapshot.sides.is_empty());
-        let name = config.about().spelled();
+        let (config, is_partitioned) = (snapshot.choice, !snapshot.sides.is_empty());
+        let protocol_name = config.about().spelled();
         let global_fault = match &snapshot.faults[..] {
-            [only] if snapshot.schedules.is_empty() => only.what.strip_suffix(" everywhere"),
+            [only] if snapshot.schedules.is_empty() => global_setting_of(only, snapshot),
             _ => None,
         };
         Self {
             // A failure detector or an overlay is what such a room is about.
-            protocol: match config.about_membership() {
+            protocol_label: match config.about_membership() {
                 membership if membership.keeps_watch || membership.has_partial_views() => {
-                    format!("{} + {name}", capital(membership.spelled()))
+                    format!("{} + {protocol_name}", capital(membership.spelled()))
                 }
-                _ => capital(name),
+                _ => capital(protocol_name),
             },
-            network: match (
+            network_label: match (
                 global_fault,
                 snapshot.faults.len() + snapshot.schedules.len(),
             ) {
-                _ if is_split => "Partition".to_owned(),
-                (Some(fault), _) => capital(fault),
+                _ if is_partitioned => "Partition".to_owned(),
+                (Some(fault), _) => capital(&fault),
                 (None, 0) => "No loss".to_owned(),
                 (None, count) => counted(count as u64, "fault"),
             },
             has_nodes: !snapshot.nodes.is_empty(),
-            has_running: has_status(Status::Up),
-            has_frozen: has_status(Status::Frozen),
-            is_split,
+            has_running_nodes: has_status(Status::Up),
+            has_frozen_nodes: has_status(Status::Frozen),
+            is_partitioned,
             settings: Rc::clone(&snapshot.settings),
             protocol_config: config,
         }
     }
 
     fn is_all_frozen(&self) -> bool {
-        self.has_frozen && !self.has_running
+        self.has_frozen_nodes && !self.has_running_nodes
     }
 }
 
+/// Returns the setting for all links that a fault consists of, such as `loss 30%`; `None` for any other fault.
+fn global_setting_of(fault: &Fault, snapshot: &Snapshot) -> Option<String> {
+    let (name, value) = snapshot
+        .settings
+        .iter()
+        .find(|(name, _)| fault.undo == format!("{name} default"))?;
+    Some(format!("{name} {value}"))
+}
+
 #[derive(PartialEq, Properties)]
-pub(crate) struct RoomToolsProps {
+pub(crate) struct RoomToolbarProps {
     pub(crate) dispatch: Callback<Action>,
     /// The index of the built-in scenario; `None` if the run was opened from elsewhere.
-    pub(crate) scenario: Option<usize>,
-    pub(crate) title: AttrValue,
+    pub(crate) scenario_index: Option<usize>,
+    pub(crate) run_title: AttrValue,
     pub(crate) seed: AttrValue,
-    pub(crate) state: RoomState,
+    pub(crate) summary: ToolbarSummary,
     pub(crate) view: View,
     /// The last chosen view of the room: both, cards or picture.
-    pub(crate) room: View,
+    pub(crate) last_room_view: View,
     /// There is a second run, or Compare is open.
     pub(crate) can_compare: bool,
     /// Whether the inspector is open; `None` if something else has its place.
-    pub(crate) inspector: Option<bool>,
+    pub(crate) is_inspector_open: Option<bool>,
 }
 
-/// The most letters of a protocol or a state of the network that leave room for the word before it.
+/// The most letters of a button's value, such as the protocol, that leave room for its label.
 const SHORT_VALUE_CHARS_MAX: usize = 9;
 
 fn command(line: &str) -> Action {
@@ -121,8 +130,8 @@ impl RoomButton {
         }
     }
 
-    fn freeze_or_thaw(state: &RoomState) -> Self {
-        let (icon_path, label, line) = if state.is_all_frozen() {
+    fn freeze_or_thaw(summary: &ToolbarSummary) -> Self {
+        let (icon_path, label, command_line) = if summary.is_all_frozen() {
             (lucide::FLAME, "Thaw all", "thaw")
         } else {
             (lucide::SNOWFLAKE, "Freeze all", "freeze")
@@ -133,13 +142,13 @@ impl RoomButton {
             accessible_name: label,
             label,
             narrow_label: "All",
-            action: command(line),
-            is_enabled: state.has_nodes,
+            action: command(command_line),
+            is_enabled: summary.has_nodes,
         }
     }
 
-    fn split_or_heal(state: &RoomState) -> Self {
-        let (icon_path, accessible_name, label, action) = if state.is_split {
+    fn split_or_heal(summary: &ToolbarSummary) -> Self {
+        let (icon_path, accessible_name, label, action) = if summary.is_partitioned {
             (lucide::MERGE, "Heal the room", "Heal", command("heal"))
         } else {
             (lucide::SPLIT, "Split the room", "Split", Action::Split)
@@ -151,7 +160,7 @@ impl RoomButton {
             label,
             narrow_label: label,
             action,
-            is_enabled: state.has_nodes,
+            is_enabled: summary.has_nodes,
         }
     }
 
@@ -181,32 +190,38 @@ impl RoomButton {
 
 /// The toolbar.
 #[component]
-pub(crate) fn RoomTools(props: &RoomToolsProps) -> Html {
-    let (dispatch, state) = (&props.dispatch, &props.state);
+pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
+    let (dispatch, summary) = (&props.dispatch, &props.summary);
+    // With Compare there are six buttons for views, and the style sheet hides labels to make room for them.
     html! {
         <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
             <Toolbar class="run-tools" label="Run">
-                <ScenarioMenu {dispatch} scenario={props.scenario} title={&props.title} seed={&props.seed} />
+                <ScenarioMenu
+                    {dispatch}
+                    scenario_index={props.scenario_index}
+                    run_title={&props.run_title}
+                    seed={&props.seed}
+                />
                 <button
                     type="button"
                     class="protocol off-narrow"
                     title="Choose the protocol"
                     onclick={send_on_click(dispatch, Action::Dialog(Some(Dialog::Protocol)))}
                 >
-                    { labelled_value("Protocol", &state.protocol) }
+                    { labelled_value("Protocol", &summary.protocol_label) }
                 </button>
                 <Popover
                     class="dials off-narrow"
                     title="Loss, latency, TTL and more"
-                    face={labelled_value("Network", &state.network)}
+                    face={labelled_value("Network", &summary.network_label)}
                 >
-                    { network_controls(dispatch, state) }
+                    { network_controls(dispatch, summary) }
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
                 { RoomButton::add_node().view(dispatch) }
-                { RoomButton::freeze_or_thaw(state).view(dispatch) }
-                { RoomButton::split_or_heal(state).view(dispatch) }
+                { RoomButton::freeze_or_thaw(summary).view(dispatch) }
+                { RoomButton::split_or_heal(summary).view(dispatch) }
                 { overflow_menu(props) }
             </Toolbar>
             { view_toolbar(props) }
@@ -224,26 +239,26 @@ fn labelled_value(label: &'static str, value: &str) -> Html {
 }
 
 /// The content of the Network menu.
-fn network_controls(dispatch: &Callback<Action>, state: &RoomState) -> Html {
+fn network_controls(dispatch: &Callback<Action>, summary: &ToolbarSummary) -> Html {
     html! {
         <>
-            <Sliders {dispatch} settings={Rc::clone(&state.settings)} choice={state.protocol_config} />
+            <Sliders {dispatch} settings={Rc::clone(&summary.settings)} protocol_config={summary.protocol_config} />
             <NetworkFaults {dispatch} />
         </>
     }
 }
 
 /// Returns the kinds of views that can be opened, the room first.
-fn available_views(props: &RoomToolsProps) -> impl Iterator<Item = View> {
+fn available_view_kinds(props: &RoomToolbarProps) -> impl Iterator<Item = View> {
     View::KINDS
         .into_iter()
         .filter(|kind| *kind != View::Compare || props.can_compare)
 }
 
 /// The menu of rare actions and of views. On a phone it also has what the toolbar has no room for.
-fn overflow_menu(props: &RoomToolsProps) -> Html {
-    let (dispatch, state) = (&props.dispatch, &props.state);
-    let split = RoomButton::split_or_heal(state);
+fn overflow_menu(props: &RoomToolbarProps) -> Html {
+    let (dispatch, summary) = (&props.dispatch, &props.summary);
+    let split_or_heal = RoomButton::split_or_heal(summary);
     let view_item = |class, view: View| {
         toggle_button(
             dispatch,
@@ -253,8 +268,8 @@ fn overflow_menu(props: &RoomToolsProps) -> Html {
             Some(Action::View(view)),
         )
     };
-    let charts = available_views(props).skip(1);
-    let charts = charts.map(|view| {
+    let other_views = available_view_kinds(props).filter(|kind| *kind != View::Both);
+    let other_views = other_views.map(|view| {
         view_item(
             if view == View::Tree {
                 ""
@@ -273,36 +288,41 @@ fn overflow_menu(props: &RoomToolsProps) -> Html {
             face={icon(lucide::ELLIPSIS)}
         >
             { button(dispatch, "", "Add twelve nodes", command("new 12")) }
-            if state.has_frozen && !state.is_all_frozen() { { button(dispatch, "", "Thaw all", command("thaw")) } }
-            if state.has_nodes {
-                { button(dispatch, "narrow-only", split.accessible_name, split.action) }
+            if summary.has_frozen_nodes && !summary.is_all_frozen() {
+                { button(dispatch, "", "Thaw all", command("thaw")) }
+            }
+            if summary.has_nodes {
+                { button(dispatch, "narrow-only", split_or_heal.accessible_name, split_or_heal.action) }
                 { button(dispatch, "danger", "Stop all", command("stop")) }
             }
             { small("group", "Show") }
-            <div
-                class="view-rows"
-            >
+            <div class="view-rows">
                 { for View::ROOM.map(|view| view_item("", view)) }
-                { for charts }
-                if props.inspector.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
+                { for other_views }
+                if props.is_inspector_open.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
             </div>
             <div class="narrow-only">
-                { small("group", format!("Network: {}", state.network)) }
-                { network_controls(dispatch, state) }
+                { small("group", format!("Network: {}", summary.network_label)) }
+                { network_controls(dispatch, summary) }
             </div>
-            { button(dispatch, "narrow-only", format!("Protocol: {}…", state.protocol), open_protocols) }
+            { button(dispatch, "narrow-only", format!("Protocol: {}…", summary.protocol_label), open_protocols) }
         </Popover>
     }
 }
 
 /// The buttons that switch between the views, and the one that closes the inspector.
-fn view_toolbar(props: &RoomToolsProps) -> Html {
+fn view_toolbar(props: &RoomToolbarProps) -> Html {
     let dispatch = &props.dispatch;
     // The tree is in the menu, and has a button only while it is shown.
     let kinds =
-        available_views(props).filter(|kind| *kind != View::Tree || props.view == View::Tree);
+        available_view_kinds(props).filter(|kind| *kind != View::Tree || props.view == View::Tree);
     let buttons = kinds.map(|kind| {
-        let view = if kind == View::Both { props.room } else { kind };
+        // `View::Both` stands for all views of the room.
+        let view = if kind == View::Both {
+            props.last_room_view
+        } else {
+            kind
+        };
         html! {
             <button
                 key={kind.kind_label()}
@@ -320,7 +340,7 @@ fn view_toolbar(props: &RoomToolsProps) -> Html {
         <Toolbar class="view-tools off-narrow" label="View">
             <div class="views">{ for buttons }</div>
             // The menu opens the inspector, and this closes it.
-            if props.inspector == Some(true) {
+            if props.is_inspector_open == Some(true) {
                 <button
                     type="button"
                     class="quiet wordless"

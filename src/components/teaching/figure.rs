@@ -13,7 +13,7 @@ use crate::display::layout::figure::{NOTE, Placing, Way, place, width_of};
 use crate::display::people::colour_class;
 use crate::page::lesson::figure::{Figure, Person, Tone, short};
 
-use messages::{Messages, Ways};
+use messages::{FigureMessages, LinkCurves};
 
 mod messages;
 
@@ -27,7 +27,7 @@ pub(super) struct LessonPictureProps {
     pub figure: Rc<Figure>,
     pub animation: Animation,
     /// Messages do not move.
-    pub is_still: bool,
+    pub is_motion_reduced: bool,
     /// The text size; 1 is the default.
     pub text_scale: f64,
 }
@@ -46,7 +46,7 @@ pub(super) fn LessonPicture(props: &LessonPictureProps) -> Html {
                         {size}
                         text_scale={props.text_scale}
                         animation={props.animation.clone()}
-                        is_still={props.is_still}
+                        is_motion_reduced={props.is_motion_reduced}
                     />
                 }
             </div>
@@ -60,6 +60,7 @@ pub(super) fn colour_style(figure: &Figure) -> String {
     /// The colours that are near orange.
     const WARM_COLOURS: [usize; 4] = [1, 6, 7, 10];
     let news_colour = figure.about.map_or(0, |index| figure.people[index].colour);
+    // Orange, which is colour 1, unless the news is near that; then blue, which is colour 0.
     let other_colour = usize::from(!WARM_COLOURS.contains(&news_colour));
     format!("--news: var(--person-{news_colour}); --other: var(--person-{other_colour})")
 }
@@ -80,7 +81,7 @@ pub(super) struct FigureDrawingProps {
     #[prop_or_default]
     pub animation: Option<Animation>,
     #[prop_or_default]
-    pub is_still: bool,
+    pub is_motion_reduced: bool,
 }
 
 /// The picture at a given size.
@@ -92,15 +93,16 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
         place(plan, widths, *size, *text_scale)
     });
     let ends: Vec<(usize, usize)> = figure.links.iter().map(|link| link.ends).collect();
-    let ways: Rc<Ways> = use_memo(
+    let link_curves: Rc<LinkCurves> = use_memo(
         (Rc::clone(&placing), ends, size),
         |(placing, ends, size)| {
-            let way = |&(a, b): &(usize, usize)| ((a, b), placing.way(a, b, *size));
-            ends.iter().map(way).collect()
+            let curve_of = |&(a, b): &(usize, usize)| ((a, b), placing.way(a, b, *size));
+            ends.iter().map(curve_of).collect()
         },
     );
     let font_size = placing.font;
-    let lines = figure.links.iter().zip(ways.iter()).map(|(link, (_, way))| {
+    let lines = figure.links.iter().zip(link_curves.iter()).map(|(link, (_, way))| {
+        // The key packs both indexes into one number.
         let (from, to) = link.ends;
         html! { <path key={from << 16 | to} class={link.stroke.class()} d={curve_path(*way)} /> }
     });
@@ -112,7 +114,7 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
         .filter(|_| figure.has_walls)
         .map(|ends| brick_wall(ends, font_size));
     let people = figure.people.iter().enumerate();
-    let delivered = figure
+    let bubble = figure
         .delivered
         .as_ref()
         .map(|(index, content)| delivery_bubble(content, *index, &placing, size));
@@ -127,10 +129,16 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
             <g>{ for headings }</g>
             <g class="figure-lines">{ for lines }</g>
             <g>{ for walls }</g>
-            <Messages {figure} placing={&placing} {ways} animation={props.animation.clone()} is_still={props.is_still} />
+            <FigureMessages
+                {figure}
+                placing={&placing}
+                {link_curves}
+                animation={props.animation.clone()}
+                is_motion_reduced={props.is_motion_reduced}
+            />
             <g>{ for people.clone().map(|(index, person)| person_shape(person, index, &placing)) }</g>
             <g>{ for people.filter_map(|(index, person)| fault_tag(person, index, &placing, size)) }</g>
-            { for delivered }
+            { for bubble }
         </svg>
     }
 }
@@ -154,7 +162,8 @@ fn delivery_bubble(
         spot.y + direction * half_height,
         spot.y + direction * (half_height + 0.9 * font_size),
     );
-    let pointer = format!(
+    // The tail reaches one pixel into the box, so that no gap shows.
+    let tail_path = format!(
         "M{} {}l{} {}h{}z",
         px(spot.x),
         px(tip_y),
@@ -165,8 +174,8 @@ fn delivery_bubble(
     let centre = Spot::at(spot.x, base_y + direction * TAG_HEIGHT_EM * font_size / 2.0);
     html! {
         <g class="figure-delivered">
-            <path d={pointer} />
-            { tag("", content, centre_inside(centre, content, font_size, picture_size), font_size) }
+            <path d={tail_path} />
+            { tag("", content, clamp_tag_centre(centre, content, font_size, picture_size), font_size) }
         </g>
     }
 }
@@ -228,8 +237,8 @@ fn tag(class: &'static str, text: &str, centre: Spot, font_size: f64) -> Html {
     }
 }
 
-/// Returns the nearest centre at which a tag is within the picture.
-fn centre_inside(centre: Spot, text: &str, font_size: f64, (picture_width, _): Size) -> Spot {
+/// Moves the centre of a tag sideways until the tag is within the picture.
+fn clamp_tag_centre(centre: Spot, text: &str, font_size: f64, (picture_width, _): Size) -> Spot {
     let (tag_width, _) = tag_size(text, font_size);
     let half_width = (tag_width / 2.0).min(picture_width / 2.0);
     Spot::at(
@@ -315,7 +324,7 @@ fn fault_tag(
     Some(tag(
         "figure-fault",
         text,
-        centre_inside(centre, text, font_size, size),
+        clamp_tag_centre(centre, text, font_size, size),
         font_size,
     ))
 }

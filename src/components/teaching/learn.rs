@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
-use super::worksheet::Printer;
+use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::help::manual_link;
 use crate::components::widgets::lucide::{self, icon};
@@ -15,7 +15,7 @@ use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
 
 /// What each lesson is about.
-const TOPICS: [&str; LESSONS.len()] = [
+const LESSON_SUBTITLES: [&str; LESSONS.len()] = [
     "How long until everyone has heard?",
     "What if people repeat old news?",
     "What does a TTL count?",
@@ -29,25 +29,25 @@ const TOPICS: [&str; LESSONS.len()] = [
 #[derive(PartialEq, Properties)]
 pub(crate) struct LearnProps {
     pub(crate) dispatch: Callback<Action>,
-    /// The names of the finished lessons.
-    pub(crate) finished: Vec<String>,
+    /// The slugs of the finished lessons.
+    pub(crate) finished_slugs: Vec<String>,
 }
 
 /// The galleries of lessons, challenges and real failures.
 #[component]
 pub(crate) fn Learn(props: &LearnProps) -> Html {
-    let (dispatch, finished) = (&props.dispatch, &props.finished);
-    let next_index = next_lesson(finished);
-    let open_lesson = |index| Action::Lesson(LessonAction::Open(index));
+    let (dispatch, finished_slugs) = (&props.dispatch, &props.finished_slugs);
+    let next_index = next_lesson(finished_slugs);
+    let open_lesson_action = |index| Action::Lesson(LessonAction::Open(index));
     let lessons = LESSONS.iter().enumerate().map(|(index, lesson)| {
         let tile = Tile {
             title: format!("{}. {}", index + 1, lesson.title()),
-            subtitle: TOPICS[index],
+            subtitle: LESSON_SUBTITLES[index],
             lesson_slug: Some(lesson.slug),
-            is_done: is_done(lesson.slug, finished),
+            is_done: is_done(lesson.slug, finished_slugs),
             is_next: next_index == Some(index),
         };
-        tile.button(dispatch, open_lesson(index))
+        tile.into_list_item(dispatch, open_lesson_action(index))
     });
     let resume_button = next_index.map(|index| {
         let verb = if index == 0 { "Begin" } else { "Continue" };
@@ -55,13 +55,13 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             dispatch,
             "primary",
             format!("{verb} with lesson {}", index + 1),
-            open_lesson(index),
+            open_lesson_action(index),
         )
     });
-    let done_count = |lessons: &[BuiltIn]| {
+    let done_label = |lessons: &[BuiltIn]| {
         let count = lessons
             .iter()
-            .filter(|lesson| is_done(lesson.slug, finished))
+            .filter(|lesson| is_done(lesson.slug, finished_slugs))
             .count();
         html! { <small>{ format!(" {count} of {} done", lessons.len()) }</small> }
     };
@@ -73,56 +73,56 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                     <p>{ "Guess, watch, and get the idea by its name. Each lesson takes about a minute." }</p>
                 </div>
                 <div class="learn-actions">
-                    <Printer series={Series::default()} />
+                    <PrintControls series={Series::default()} />
                     { manual_link("manual-teachers.html", "For teachers") }
                     { for resume_button }
                 </div>
             </div>
-            <h3>{ "The basics" }{ done_count(LESSONS) }</h3>
+            <h3>{ "The basics" }{ done_label(LESSONS) }</h3>
             <ul class="gallery">{ for lessons }</ul>
             <h3>{ "Going further" }</h3>
-            <ul class="gallery">{ further_tiles(dispatch, finished) }</ul>
+            <ul class="gallery">{ further_tiles(dispatch, finished_slugs) }</ul>
             <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
-            <ul class="gallery">{ challenge_tiles(dispatch, finished) }</ul>
-            <h3>{ "Real failures" }{ done_count(FAILURES) }</h3>
-            { failure_gallery(dispatch, finished) }
+            <ul class="gallery">{ challenge_tiles(dispatch, finished_slugs) }</ul>
+            <h3>{ "Real failures" }{ done_label(FAILURES) }</h3>
+            { failure_gallery(dispatch, finished_slugs) }
         </>
     }
 }
 
-/// The tiles of the crowd and the exercise.
-fn further_tiles(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+/// The tiles of the experiment with 100,000 people and of the exercise, with ticks if they are among the `finished_slugs`.
+fn further_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
     let crowd = Tile {
-        is_done: is_done(CROWD, finished),
+        is_done: is_done(CROWD, finished_slugs),
         ..Tile::plain("A rumor among 100,000", "How much longer than among 10?")
     };
     let exercise = Tile {
-        is_done: is_done(EXERCISE, finished),
+        is_done: is_done(EXERCISE, finished_slugs),
         ..Tile::plain("Write it yourself", "Five steps to your own protocol")
     };
     html! {
         <>
-            { crowd.button(dispatch, Action::Dialog(Some(Dialog::Crowd))) }
-            { exercise.button(dispatch, Action::Go(Place::Write)) }
+            { crowd.into_list_item(dispatch, Action::Dialog(Some(Dialog::Crowd))) }
+            { exercise.into_list_item(dispatch, Action::Go(Place::Write)) }
         </>
     }
 }
 
 /// The tiles of the challenges. Each opens in Write.
-fn challenge_tiles(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+fn challenge_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
     let tile = |(index, challenge): (usize, &Challenge)| {
         let tile = Tile {
-            is_done: is_done(challenge.name, finished),
+            is_done: is_done(challenge.name, finished_slugs),
             ..Tile::plain(challenge.title(), challenge.topic)
         };
-        let open = DraftsAction::Assignment(Assignment::FIRST_CHALLENGE + index);
-        tile.button(dispatch, Action::Write(WriteAction::Drafts(open)))
+        let open_action = DraftsAction::Assignment(Assignment::FIRST_CHALLENGE + index);
+        tile.into_list_item(dispatch, Action::Write(WriteAction::Drafts(open_action)))
     };
     CHALLENGES.iter().enumerate().map(tile).collect()
 }
 
-/// The three tiles that are offered after the last lesson.
-pub(super) fn next_steps(dispatch: &Callback<Action>) -> Html {
+/// The three tiles that are offered after the last lesson, all without ticks.
+pub(super) fn follow_up_gallery(dispatch: &Callback<Action>) -> Html {
     let failures = Tile::plain(
         "Real failures",
         "How gossip broke Amazon S3, Consul and others",
@@ -130,28 +130,30 @@ pub(super) fn next_steps(dispatch: &Callback<Action>) -> Html {
     html! {
         <ul class="gallery">
             { further_tiles(dispatch, &[]) }
-            { failures.button(dispatch, Action::Lesson(LessonAction::Failure(0))) }
+            { failures.into_list_item(dispatch, Action::Lesson(LessonAction::Failure(0))) }
         </ul>
     }
 }
 
 /// The list of real failures. Each opens as a lesson.
-pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished: &[String]) -> Html {
+pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
     let tiles = FAILURES.iter().enumerate().map(|(index, failure)| {
         let tile = Tile {
             title: failure.title(),
             subtitle: failure.whose(),
             lesson_slug: Some(failure.slug),
-            is_done: is_done(failure.slug, finished),
+            is_done: is_done(failure.slug, finished_slugs),
             is_next: false,
         };
-        tile.button(dispatch, Action::Lesson(LessonAction::Failure(index)))
+        tile.into_list_item(dispatch, Action::Lesson(LessonAction::Failure(index)))
     });
     html! { <ul class="gallery">{ for tiles }</ul> }
 }
 
-fn is_done(slug: &str, finished: &[String]) -> bool {
-    finished.iter().any(|finished_slug| finished_slug == slug)
+fn is_done(slug: &str, finished_slugs: &[String]) -> bool {
+    finished_slugs
+        .iter()
+        .any(|finished_slug| finished_slug == slug)
 }
 
 /// An entry of a gallery.
@@ -159,7 +161,7 @@ fn is_done(slug: &str, finished: &[String]) -> bool {
 struct Tile {
     title: String,
     subtitle: &'static str,
-    /// The name of the built-in lesson whose picture it shows.
+    /// The slug of the built-in lesson whose picture it shows.
     lesson_slug: Option<&'static str>,
     is_done: bool,
     /// It is the lesson to take next.
@@ -178,7 +180,7 @@ impl Tile {
     }
 
     /// The tile as a list item, whose button sends `action`.
-    fn button(self, dispatch: &Callback<Action>, action: Action) -> Html {
+    fn into_list_item(self, dispatch: &Callback<Action>, action: Action) -> Html {
         let class = classes!(
             self.is_done.then_some("done"),
             self.is_next.then_some("next")

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::figure::LessonPicture;
-use super::learn::next_steps;
+use super::learn::follow_up_gallery;
 use super::show_of_hands::{self, HandCounts};
 use super::text::rich_text;
-use super::worksheet::Printer;
+use super::worksheet::PrintControls;
 use crate::base::english::{capital, counted, whole};
 use crate::components::widgets::controls::{button, send_on_click, toggle_button};
 use crate::components::widgets::handlers::{send_if_some, store_on_click};
@@ -24,19 +24,19 @@ use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::presentation::UsedIn;
 
-/// The toolbar during a lesson.
+/// The toolbar during a lesson, without the buttons that print.
 pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
-    lesson_tools(dispatch, lesson, None)
+    lesson_toolbar(dispatch, lesson, None)
 }
 
 /// The label of the one button that leads from a lesson to the playground.
 const PLAYGROUND_LABEL: &str = "Open it in the playground";
 
-/// The toolbar during a lesson. With a `setting` it also has the buttons that print the lessons of the series.
-pub(crate) fn lesson_tools(
+/// The toolbar during a lesson. With a `step_context` it also has the buttons that print the lessons of the series.
+pub(crate) fn lesson_toolbar(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
-    setting: Option<&Setting>,
+    step_context: Option<&Setting>,
 ) -> Html {
     let lessons = lesson.titles.iter().enumerate().map(|(index, title)| {
         let action = Some(Action::Lesson(LessonAction::Open(index)));
@@ -44,33 +44,40 @@ pub(crate) fn lesson_tools(
         toggle_button(dispatch, "scenario", label, index == lesson.at, action)
     });
     let title = lesson.titles.get(lesson.at).cloned().unwrap_or_default();
-    let face = html! {
+    let button_content = html! {
         <span class="lesson-place chosen">
             { format!("{} {} of {}", lesson.called, lesson.at + 1, lesson.titles.len()) }
             <span class="lesson-title">{ format!(": {title}") }</span>
         </span>
     };
     // The button to the playground gives way to the button that the lesson itself offers, and keeps its space.
-    let is_hidden = setting.is_some_and(|setting| setting.leads_to_playground);
-    let class = if is_hidden { "quiet away" } else { "quiet" };
+    let hides_playground_button =
+        step_context.is_some_and(|step_context| step_context.leads_to_playground);
+    let class = if hides_playground_button {
+        "quiet away"
+    } else {
+        "quiet"
+    };
     html! {
         <section class="room-tools" aria-label="The lessons">
             <Toolbar class="lesson-tools" label="Lesson">
-                <Popover class="quiet" title="Choose a lesson" {face}>{ for lessons }</Popover>
+                <Popover class="quiet" title="Choose a lesson" face={button_content}>{ for lessons }</Popover>
                 { button(dispatch, class, PLAYGROUND_LABEL, Action::Lesson(LessonAction::Leave)) }
-                if let Some(setting) = setting { <Printer series={setting.series.clone()} open_index={lesson.at} /> }
+                if let Some(step_context) = step_context {
+                    <PrintControls series={step_context.series.clone()} open_index={lesson.at} />
+                }
             </Toolbar>
         </section>
     }
 }
 
-/// The lesson's text, number and buttons; `trouble` is the reason why something was refused.
+/// The whole page of a lesson, without a picture; `refusal` is the reason why something was refused.
 pub fn lesson_panel(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
-    trouble: Option<&str>,
+    refusal: Option<&str>,
 ) -> Html {
-    html! { <LessonPage {dispatch} view={lesson.clone()} trouble={trouble.map(str::to_owned)} /> }
+    html! { <LessonPage {dispatch} view={lesson.clone()} refusal={refusal.map(str::to_owned)} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -78,34 +85,37 @@ pub(crate) struct LessonPageProps {
     pub dispatch: Callback<Action>,
     pub view: LessonView,
     /// The reason why something was refused.
-    pub trouble: Option<String>,
+    pub refusal: Option<String>,
+    /// What the page knows about the step beyond the public `view`.
     #[prop_or_default]
-    pub setting: Rc<Setting>,
+    pub step_context: Rc<Setting>,
     #[prop_or_default]
     pub figure: Option<Rc<Figure>>,
     /// The picture of a room that is too large for a figure.
     #[prop_or_default]
-    pub large_room: Option<Html>,
+    pub large_room_picture: Option<Html>,
+    /// The messages in flight.
     #[prop_or_default]
-    pub moving: Animation,
+    pub animation: Animation,
     #[prop_or_default]
-    pub is_still: bool,
+    pub is_motion_reduced: bool,
     /// The text size; 1 is the default.
     #[prop_or(1.0)]
-    pub text: f64,
+    pub text_scale: f64,
     /// The mistakes in the lesson's file.
     #[prop_or_default]
-    pub problems: Rc<[String]>,
+    pub file_errors: Rc<[String]>,
 }
 
 /// The lesson: its text, its picture or its report or recap, and its buttons.
 #[component]
 pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
-    let (dispatch, view, setting) = (&props.dispatch, &props.view, &props.setting);
+    let (dispatch, view, step_context) = (&props.dispatch, &props.view, &props.step_context);
     let figure = props.figure.as_deref();
     // Once a teacher counts hands, every question asks for them. They are kept by question.
     let is_counting_hands = use_state_eq(|| false);
     let hands_by_question = use_state_eq(BTreeMap::<String, HandCounts>::new);
+    // The worksheet's first text is the question.
     let [question, ..] = &view.worksheet;
     let hands = hands_by_question.get(question).cloned().unwrap_or_default();
     let on_hands = {
@@ -125,43 +135,43 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
             </button>
         }
     });
-    let (step_index, _) = setting.progress;
+    let (step_index, _) = step_context.progress;
     let is_first_step = view.at == 0 && step_index == 0;
     html! {
         <>
             { text_panel(props) }
-            if is_first_step && !props.problems.is_empty() { { problem_list(&props.problems) } }
-            if let Some(story) = &setting.story {
+            if is_first_step && !props.file_errors.is_empty() { { problem_list(&props.file_errors) } }
+            if let Some(incident) = &step_context.story {
                 <section class="lesson-page" aria-label="What really happened" tabindex="0">
-                    <div class="lesson-story">{ incident_report(story) }</div>
+                    <div class="lesson-story">{ incident_report(incident) }</div>
                 </section>
-            } else if !setting.recap.is_empty() {
-                { recap_page(dispatch, &setting.recap) }
+            } else if !step_context.recap.is_empty() {
+                { recap_page(dispatch, &step_context.recap) }
             } else {
                 <div class="lesson-stage">
                     if let Some(figure) = &props.figure {
                         <LessonPicture
                             {figure}
-                            text_scale={props.text}
-                            animation={props.moving.clone()}
-                            is_still={props.is_still}
+                            text_scale={props.text_scale}
+                            animation={props.animation.clone()}
+                            is_motion_reduced={props.is_motion_reduced}
                         />
                     }
-                    { for props.large_room.clone() }
+                    { for props.large_room_picture.clone() }
                     <div
                         class="lesson-asides"
                     >
                         if has_guesses && *is_counting_hands {
                             { show_of_hands::count_fields(&view.guesses, &hands, &on_hands) }
                         }
-                        if let Some((guesses, right_index)) = &setting.judged {
+                        if let Some((guesses, right_index)) = &step_context.judged {
                             { show_of_hands::result_bars(guesses, *right_index, &hands) }
                         }
                         { for figure.and_then(person_card) }
                     </div>
                 </div>
             }
-            { for setting.used_in.iter().map(|used_in| used_in_line(dispatch, used_in)) }
+            { for step_context.used_in.iter().map(|used_in| used_in_line(dispatch, used_in)) }
             { button_bar(props, hands_button) }
         </>
     }
@@ -169,16 +179,16 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
 
 /// The step's text, and beside it the number to watch.
 fn text_panel(props: &LessonPageProps) -> Html {
-    let (view, setting) = (&props.view, &props.setting);
+    let (view, step_context) = (&props.view, &props.step_context);
     let count_note = view
         .before
         .as_ref()
         .map_or_else(|| view.clock.clone(), |before| format!("{before} before"));
     html! {
-        <section class={classes!("lesson-panel", setting.is_playing.then_some("playing"))} aria-label="Lesson">
+        <section class={classes!("lesson-panel", step_context.is_playing.then_some("playing"))} aria-label="Lesson">
             <div class="lesson-text">
                 if !view.lead.is_empty() {
-                    <p class={classes!("lesson-lead", setting.judged.is_some().then_some("lesson-verdict"))}>
+                    <p class={classes!("lesson-lead", step_context.judged.is_some().then_some("lesson-verdict"))}>
                         { rich_text(&view.lead, None) }
                     </p>
                 }
@@ -187,7 +197,7 @@ fn text_panel(props: &LessonPageProps) -> Html {
                 >
                     { rich_text(&view.text, props.figure.as_deref()) }
                 </p>
-                if let Some(error) = &props.trouble { <p class="lesson-trouble">{ error }</p> }
+                if let Some(error) = &props.refusal { <p class="lesson-trouble">{ error }</p> }
                 if !view.leads_to.is_empty() { <p class="lesson-lead">{ &view.leads_to }</p> }
             </div>
             if let Some((number, label)) = &view.count {
@@ -204,7 +214,7 @@ fn text_panel(props: &LessonPageProps) -> Html {
 
 /// The guesses and things to try, and the buttons that go back and on.
 fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
-    let (dispatch, view, setting) = (&props.dispatch, &props.view, &props.setting);
+    let (dispatch, view, step_context) = (&props.dispatch, &props.view, &props.step_context);
     let lesson_button = |class, label: &str, action| {
         button(dispatch, class, label.to_owned(), Action::Lesson(action))
     };
@@ -212,14 +222,15 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
     let guesses =
         guesses.map(|(index, guess)| lesson_button("guess", guess, LessonAction::Guess(index)));
     let tries = view.tries.iter().enumerate();
-    let tries = tries.filter(|(index, _)| Some(*index) != setting.next_try);
-    let tries = tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
-    let can_skip = setting.next_try.is_some() && view.at + 1 < view.titles.len();
-    // The first click gives the button another meaning, which the second click of a double click does not mean.
+    let tries = tries.filter(|(index, _)| Some(*index) != step_context.next_try);
+    let try_buttons =
+        tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
+    let can_skip = step_context.next_try.is_some() && view.at + 1 < view.titles.len();
+    // The first click changes what the button does, so the second click of a double click is ignored.
     let advance = send_if_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
     });
-    let (step_index, step_count) = setting.progress;
+    let (step_index, step_count) = step_context.progress;
     let dots = (0..step_count)
         .map(|index| html! { <i class={classes!((index <= step_index).then_some("past"))} /> });
     html! {
@@ -227,7 +238,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
             <div class="lesson-choices">
                 { for guesses }
                 { for hands_button }
-                { for tries }
+                { for try_buttons }
                 if let Some(incident) = &view.account {
                     <Popover
                         class="quiet account upward"
@@ -241,7 +252,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                     { lesson_button("quiet", "Next lesson", LessonAction::Open(view.at + 1)) }
                 }
             </div>
-            // They stay where they are from step to step.
+            // These buttons stay where they are from step to step.
             <div class="lesson-steps">
                 <button
                     type="button"
@@ -282,7 +293,7 @@ fn recap_page(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
         <section class="lesson-page lesson-recap" aria-label="Recap">
             <ol>{ for ideas }</ol>
             <h2>{ "Three ways on" }</h2>
-            { next_steps(dispatch) }
+            { follow_up_gallery(dispatch) }
         </section>
     }
 }
@@ -291,16 +302,19 @@ fn recap_page(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
 fn used_in_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
     let (dispatch, commands) = (dispatch.clone(), used_in.commands.clone());
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
+        // The commands choose a protocol that has a scenario of its own.
         Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {
             dispatch.emit(Action::Scenario(showcase.index));
             dispatch.emit(Action::Time(TimeAction::Play));
         }
+        // Other commands are given in the default room, which is the first scenario.
         Some(commands) => {
             dispatch.emit(Action::Scenario(0));
             for command in crate::command::statements(commands) {
                 dispatch.emit(Action::Command(command.text.trim().to_owned()));
             }
         }
+        // Without commands, the lesson's own room opens.
         None => dispatch.emit(Action::Lesson(LessonAction::Leave)),
     });
     html! {

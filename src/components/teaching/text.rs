@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::components::room::caption::bind_units;
+use crate::components::room::caption::with_no_break_units;
 use crate::display::people::{colour_class, mentions};
 use crate::page::lesson::figure::Figure;
 
 /// The text with the words between stars in bold, and the names of the people in a picture in their colours.
 pub(super) fn rich_text(text: &str, figure: Option<&Figure>) -> Html {
-    let text = bind_units(text);
+    let text = with_no_break_units(text);
     let parts = text.split('*').enumerate();
     let parts = parts.map(|(index, part)| match index % 2 {
         0 => with_coloured_names(part, figure),
@@ -22,8 +22,8 @@ fn with_coloured_names(text: &str, figure: Option<&Figure>) -> Html {
     let people = figure.map_or(&[][..], |figure| &figure.people);
     let names: Vec<&str> = people.iter().map(|person| &*person.name).collect();
     let (mut parts, mut written_up_to) = (Vec::new(), 0);
-    for (range, index) in mentions(text, &names) {
-        let class = classes!("named", colour_class(people[index].colour));
+    for (range, person_index) in mentions(text, &names) {
+        let class = classes!("named", colour_class(people[person_index].colour));
         parts.push(
             html! { <>{ &text[written_up_to..range.start] }<b {class}>{ &text[range.clone()] }</b></> },
         );

@@ -22,7 +22,7 @@ pub(super) struct ThumbnailProps {
     pub slug: &'static str,
 }
 
-/// The picture. It is a component, so that its lesson is played only once.
+/// The picture. Making it simulates the lesson, so it is a component, which does that only once.
 #[component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let figure = named(props.slug).and_then(|(series, index)| thumbnail(&series[index].lesson()));
@@ -30,11 +30,11 @@ pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
 }
 
 fn thumbnail_svg(figure: &Figure) -> Html {
-    let without_words = Widths {
+    let zero_text_widths = Widths {
         names: vec![(0.0, false); figure.people.len()],
         note: 0.0,
     };
-    let placing = place(&figure.plan, &without_words, (WIDTH, HEIGHT), 1.0);
+    let placing = place(&figure.plan, &zero_text_widths, (WIDTH, HEIGHT), 1.0);
     let lines = figure.links.iter().map(|link| {
         let (from, to) = link.ends;
         let (from, to) = (placing.spot(from), placing.spot(to));
@@ -67,7 +67,7 @@ fn thumbnail_svg(figure: &Figure) -> Html {
     }
 }
 
-/// Returns the radius at which the two nearest people do not touch.
+/// Returns a radius that leaves a gap between the two nearest people, within the limits.
 fn person_radius(placing: &Placing) -> f64 {
     let count = placing.sizes.len();
     let pairs = (0..count).flat_map(|a| (0..a).map(move |b| (a, b)));

@@ -17,7 +17,7 @@ use crate::page::lesson::worksheet::Worksheet;
 const PICTURE_SIZE: Size = (690.0, 420.0);
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PrinterProps {
+pub(super) struct PrintControlsProps {
     pub series: Series,
     /// The index of the open lesson, whose worksheet the browser's own command prints too.
     #[prop_or_default]
@@ -26,7 +26,7 @@ pub(super) struct PrinterProps {
 
 /// The buttons that print, and the pages for the printer.
 #[component]
-pub(super) fn Printer(props: &PrinterProps) -> Html {
+pub(super) fn PrintControls(props: &PrintControlsProps) -> Html {
     // The lessons that are being printed.
     let print_request = use_state(|| None::<Range<usize>>);
     let setter = print_request.setter();
@@ -40,36 +40,36 @@ pub(super) fn Printer(props: &PrinterProps) -> Html {
         });
         move || drop(listener)
     });
-    let print_on_click = |lessons: Range<usize>| {
+    let print_on_click = |lesson_range: Range<usize>| {
         let print_request = print_request.clone();
         Callback::from(move |_: MouseEvent| match web_sys::window() {
-            // The browser has not said that it is done with the same pages.
-            Some(window) if print_request.as_ref() == Some(&lessons) => drop(window.print()),
-            _ => print_request.set(Some(lessons.clone())),
+            // `afterprint` has not fired for the same pages, so the state would not change: they are printed directly.
+            Some(window) if print_request.as_ref() == Some(&lesson_range) => drop(window.print()),
+            _ => print_request.set(Some(lesson_range.clone())),
         })
     };
     let lesson_count = props.series.len();
-    let open_lesson = props.open_index.map(|index| index..index + 1);
+    let open_lesson_range = props.open_index.map(|index| index..index + 1);
     let body = web_sys::window().and_then(|window| window.document()?.body());
-    let lessons = (*print_request)
+    let lesson_range = (*print_request)
         .clone()
-        .filter(|lessons| lessons.end <= lesson_count)
-        .or(open_lesson.clone());
-    let pages = lessons.zip(body).map(|(lessons, body)| {
-        let pages = html! { <Handout series={props.series.clone()} {lessons} /> };
+        .filter(|lesson_range| lesson_range.end <= lesson_count)
+        .or(open_lesson_range.clone());
+    let pages = lesson_range.zip(body).map(|(lesson_range, body)| {
+        let pages = html! { <Handout series={props.series.clone()} {lesson_range} /> };
         create_portal(pages, body.into())
     });
     let button_content =
         |label: &'static str| html! { <>{ icon(lucide::PRINTER) }<span>{ label }</span></> };
-    let controls = match open_lesson {
-        Some(open_lesson) if lesson_count > 1 => html! {
+    let controls = match open_lesson_range {
+        Some(open_lesson_range) if lesson_count > 1 => html! {
             <Popover
                 class="quiet at-end print-menu"
                 label="Print"
                 title="Print a worksheet with its answers"
                 face={button_content("Print")}
             >
-                <button type="button" onclick={print_on_click(open_lesson)}>{ "This worksheet" }</button>
+                <button type="button" onclick={print_on_click(open_lesson_range)}>{ "This worksheet" }</button>
                 <button type="button" onclick={print_on_click(0..lesson_count)}>
                     { format!("All {lesson_count} as a handout") }
                 </button>
@@ -87,7 +87,7 @@ pub(super) fn Printer(props: &PrinterProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct HandoutProps {
     series: Series,
-    lessons: Range<usize>,
+    lesson_range: Range<usize>,
 }
 
 /// The worksheets of some lessons, followed by their answers.
@@ -100,7 +100,7 @@ fn Handout(props: &HandoutProps) -> Html {
         }
         sheet
     };
-    let sheets: Vec<Worksheet> = props.lessons.clone().map(numbered_sheet).collect();
+    let sheets: Vec<Worksheet> = props.lesson_range.clone().map(numbered_sheet).collect();
     let answers = sheets.iter().map(|sheet| {
         let paragraphs = sheet.answers.iter();
         html! {
@@ -124,8 +124,8 @@ fn student_page(sheet: &Worksheet) -> Html {
         .guesses
         .iter()
         .map(|guess| html! { <li>{ guess }</li> });
-    let tries = sheet.tries.iter();
-    let tries = tries.map(
+    let experiments = sheet.tries.iter();
+    let experiments = experiments.map(
         |experiment| html! { <p class="blank">{ format!("{experiment}. What changes?") }</p> },
     );
     html! {
@@ -142,7 +142,7 @@ fn student_page(sheet: &Worksheet) -> Html {
                 <div class="worksheet-guesses"><p>{ "Tick your guess" }</p><ul>{ for guesses }</ul></div>
             }
             <p class="blank">{ "What happened, and why?" }</p>
-            { for tries }
+            { for experiments }
         </section>
     }
 }

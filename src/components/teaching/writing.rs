@@ -19,7 +19,7 @@ use editor::{Editor, scroll_to_lines};
 use node::NodePanel;
 
 pub(crate) mod bug_hunt;
-pub(crate) mod case;
+pub(crate) mod case_diagram;
 mod cost_chart;
 mod drafts;
 mod editor;
@@ -52,37 +52,37 @@ fn reference_pane(on_close: Callback<MouseEvent>) -> Html {
     }
 }
 
-/// The panel's data that its properties, which are released, cannot get.
+/// The panel's data beyond its properties, which are public API and cannot get new fields.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct PanelContext {
+pub(crate) struct WritingContext {
     pub(crate) report: Report,
     pub(crate) drafts: DraftsView,
-    /// The search for a bug, if it has the place of the task.
-    pub(crate) hunt: Option<HuntView>,
+    /// The search for a bug, while it replaces the task.
+    pub(crate) bug_search: Option<HuntView>,
     /// Whether the room's script is the code in the editor; `None` if it runs a built-in protocol.
     pub(crate) room_runs_code: Option<bool>,
 }
 
-/// The panel.
+/// The task beside the code editor, with the reference and a node's panel if they are open.
 #[component]
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let (dispatch, view) = (&props.dispatch, &props.view);
-    let context = use_context::<PanelContext>().unwrap_or_else(|| PanelContext {
+    let context = use_context::<WritingContext>().unwrap_or_else(|| WritingContext {
         report: task::report_from_view(view),
         drafts: DraftsView {
             code: view.loaded.clone(),
             ..DraftsView::default()
         },
-        ..PanelContext::default()
+        ..WritingContext::default()
     });
     let (report, drafts) = (&context.report, &context.drafts);
-    let editor = use_node_ref();
+    let editor_ref = use_node_ref();
     let shows_reference = use_state_eq(|| false);
-    let on_click = |action| send_on_click(dispatch, Action::Write(action));
+    let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
     let problem_button = report.problem.map(|Problem { is_mistake, line }| {
         let severity = if is_mistake { "Mistake" } else { "Warning" };
-        let editor = editor.clone();
-        let onclick = move |_| scroll_to_lines(&editor, line, line);
+        let editor_ref = editor_ref.clone();
+        let onclick = move |_| scroll_to_lines(&editor_ref, line, line);
         html! {
             <button type="button" class={classes!("inline", severity.to_lowercase())} {onclick}>
                 { format!("{severity} in line {line}") }
@@ -98,28 +98,29 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         (None, None) if report.runs_in_room_of_step => "Run it here opens the room of this step.",
         (None, None) => "The room runs a built-in protocol until you press Run it here.",
     };
+    // Free writing has no steps.
     let (_, step_count) = view.at;
     let purpose = match &report.search {
         _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
         Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
-        _ => bug_hunt::SearchPurpose::Plain,
+        _ => bug_hunt::SearchPurpose::OnRequest,
     };
     html! {
         <>
             <aside class="writing-panel" aria-label="Your protocol">
                 <div class="task-pane">
-                    if !drafts.names.is_empty() { { drafts::assignment_menu(dispatch, &drafts.assignment) } }
-                    if let Some(hunt) = &context.hunt {
-                        { bug_hunt::script_hunt(dispatch, hunt, &purpose) }
+                    if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
+                    if let Some(bug_search) = &context.bug_search {
+                        { bug_hunt::script_search_pane(dispatch, bug_search, &purpose) }
                     } else if step_count == 0 {
-                        { task::free_writing(dispatch, report) }
+                        { task::free_writing_pane(dispatch, report) }
                     } else {
-                        { task::exercise_step(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
+                        { task::exercise_step_pane(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
                     }
                 </div>
                 <div class="code-pane">
                     <Toolbar class="code-tools" label="Editor">
-                        if !drafts.names.is_empty() { { drafts::drafts_menu(dispatch, drafts) } }
+                        if !drafts.names.is_empty() { { drafts::drafts_controls(dispatch, drafts) } }
                         <button
                             type="button"
                             class="quiet to-reference"
@@ -131,15 +132,15 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         <button
                             type="button"
                             title="All nodes in the room run your protocol"
-                            onclick={on_click(WriteAction::Run)}
+                            onclick={click_handler_for(WriteAction::Run)}
                         >
                             { "Run it here" }
                         </button>
                         <button
                             type="button"
-                            class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                            class={context.bug_search.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
                             title="Search small rooms with faults for a case in which your protocol fails"
-                            onclick={on_click(WriteAction::Bugs(BugAction::Search))}
+                            onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
                         >
                             { "Find a bug" }
                         </button>
@@ -149,14 +150,15 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                     <Editor
                         key={drafts.openings}
                         {dispatch}
-                        element={&editor}
+                        editor_ref={&editor_ref}
                         loaded_code={view.loaded.clone()}
                         load_count={report.loads}
                         code={drafts.code.clone()}
                         marks={view.marks.clone()}
                         scroll_request={report.scroll}
                     />
-                    // A list rendered with `for` beside the editor would make Yew create the editor anew, without what was typed.
+                    // `for` has to stay inside this paragraph: among the editor's siblings it would make Yew create the editor anew,
+                    // without what was typed.
                     <p class="code-status">
                         <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
                         if context.room_runs_code == Some(false) {
@@ -167,7 +169,9 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                 </div>
             </aside>
             if *shows_reference { { reference_pane(store_on_click(&shows_reference, false)) } }
-            if let Some(node) = &props.node { <NodePanel {dispatch} {node} card={None} answer={props.answer.clone()} /> }
+            if let Some(node) = &props.node {
+                <NodePanel {dispatch} {node} card={None} why_answer={props.answer.clone()} />
+            }
         </>
     }
 }

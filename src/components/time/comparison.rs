@@ -30,9 +30,9 @@ use crate::page::action::{Action, RunAction, Side, TimeAction};
 pub struct CompareViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// The comparison, in words and lines.
+    /// The comparison, as sentences and as curves.
     pub comparison: Rc<Comparison>,
-    /// The error in the line that was typed here; empty if there is none.
+    /// The error in the setting that was typed into this view; empty if there is none.
     pub refused: AttrValue,
     /// The current run, and its moving messages.
     pub current: (Rc<Snapshot>, Animation),
@@ -55,7 +55,7 @@ pub struct CompareViewProps {
 /// The Compare view.
 #[component]
 pub fn CompareView(props: &CompareViewProps) -> Html {
-    let (dispatch, comparison, refused) = (&props.dispatch, &props.comparison, &props.refused);
+    let (dispatch, comparison, error) = (&props.dispatch, &props.comparison, &props.refused);
     let (current_index, other_index) = comparison.places;
     let picture = |(snapshot, animation): &(Rc<Snapshot>, Animation), side: Side| {
         html! {
@@ -73,21 +73,23 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             />
         }
     };
+    // The current run has the first curve, and the other run the second.
     let run_name = |index: usize| comparison.lines.get(index).map_or("", |line| &line.name);
     let sentences = comparison.sentences.iter().map(|sentence| {
         html! { <p key={&**sentence} title={sentence.clone()}>{ sentence }</p> }
     });
-    // Agreement says nothing about failure detection.
+
     let (lines, measures) = (&comparison.lines, &comparison.measures);
+    // The chart of agreement says nothing about failure detection, so the table takes its place then.
     let has_detector = measures.iter().any(Values::has_failure_detection);
     let names: Vec<String> = lines
         .iter()
         .map(|line| format!("Run {}", line.name))
         .collect();
-    let measures = measure_table(&names, measures);
+    let measures_table = measure_table(&names, measures);
     html! {
         <div class="compare-room">
-            if !refused.is_empty() { <p id="compare-refused" class="refused">{ refused }</p> }
+            if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
             <div class="compare-sides">
                 { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
                 <div class="compare-picture" role="group" aria-label={format!("Run {}", run_name(0))}>
@@ -110,7 +112,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             if props.other.is_some() {
                 <div class="compare-below">
                     if has_detector {
-                        { measures.clone() }
+                        { measures_table.clone() }
                     } else {
                         <AgreementChart {dispatch} {comparison} text_scale={props.text} />
                     }
@@ -124,7 +126,10 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
                             { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
                         }
                         if !has_detector {
-                            <details class="chart-more"><summary>{ "All measures" }</summary>{ measures }</details>
+                            <details class="chart-more">
+                                <summary>{ "All measures" }</summary>
+                                { measures_table }
+                            </details>
                         }
                     </div>
                 </div>
@@ -165,7 +170,7 @@ fn side_header(
         (Side::Other, Some(id)) => Action::Runs(RunAction::Compare(*id)),
         (_, None) => Action::Refuse("that run was deleted".to_owned()),
     });
-    let (id, label) = match side {
+    let (select_id, label) = match side {
         Side::Current => ("compare-current", "This run"),
         Side::Other => ("compare-other", "Against"),
     };
@@ -174,12 +179,12 @@ fn side_header(
     html! {
         <div class="compare-head">
             if let Some(selected_index) = selected_index {
-                { labelled_select(id, "field", label, labels, selected_index, on_choice) }
+                { labelled_select(select_id, "field", label, labels, selected_index, on_choice) }
             }
             if side == Side::Current && selected_index.is_none() {
                 <p class="compare-alone">{ "This run" }</p>
             } else {
-                <SettingField {dispatch} {side} {run} is_alone={selected_index.is_none()} />
+                <VariationForm {dispatch} {side} {run} has_no_other_run={selected_index.is_none()} />
             }
             if side == Side::Current { <RunsMenu {dispatch} /> }
         </div>
@@ -187,17 +192,17 @@ fn side_header(
 }
 
 #[derive(PartialEq, Properties)]
-struct SettingFieldProps {
+struct VariationFormProps {
     dispatch: Callback<Action>,
     side: Side,
     run: Option<RunId>,
     /// There is no other run yet.
-    is_alone: bool,
+    has_no_other_run: bool,
 }
 
 /// The field for the setting that a restarted run is to have. It keeps a refused line, and is cleared when another run is chosen.
 #[component]
-fn SettingField(props: &SettingFieldProps) -> Html {
+fn VariationForm(props: &VariationFormProps) -> Html {
     let side = props.side;
     let field = use_node_ref();
     use_effect_with((field.clone(), props.run), |(field, _)| {
@@ -221,7 +226,7 @@ fn SettingField(props: &SettingFieldProps) -> Html {
             "Compare this run with the same run under this setting",
         ),
     };
-    let label = if props.is_alone {
+    let label = if props.has_no_other_run {
         "Compare it with"
     } else {
         "or with"

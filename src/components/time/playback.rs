@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::timeline::Timeline;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, tenths};
-use crate::components::question::QuestionMeterOr;
-use crate::components::room::meter::Meter;
+use crate::components::question::QuestionMeterOrChildren;
+use crate::components::room::meter::SpreadMeter;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{store_on_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
@@ -19,14 +19,14 @@ use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, TimeAction};
 
-/// Properties of [`Transport`].
+/// Properties of [`Transport`]. Their names are public API.
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The run.
     pub snapshot: Rc<Snapshot>,
-    /// The run from its beginning to its live edge.
+    /// The timeline of the run, from its beginning to the latest instant that has been simulated.
     pub strip: Rc<Strip>,
     /// The current instant, which may be a little later than the snapshot's.
     pub now: SimTime,
@@ -99,14 +99,14 @@ impl StepUnit {
     }
 }
 
-/// The time controls.
+/// The playback controls, named after the transport bar of a media player.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let (dispatch, snapshot, strip) = (&props.dispatch, &props.snapshot, &props.strip);
     let now = props.now;
-    let (is_playing, is_running) = (props.is_playing, props.is_running);
+    let (is_playing, is_fast_forwarding) = (props.is_playing, props.is_running);
     let step_unit = use_state_eq(|| StepUnit::Event);
-    let play_label = match (is_playing, is_running) {
+    let play_label = match (is_playing, is_fast_forwarding) {
         (_, true) => "Stop",
         (true, false) => "Pause",
         (false, false) if now == SimTime::ZERO => "Start",
@@ -115,7 +115,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     let (back, forward) = (step_unit.back_button(), step_unit.forward_button());
     // While the strip is empty, these buttons have no use.
     let is_strip_empty = strip.goes_to == SimTime::ZERO;
-    let is_paused = !is_playing && !is_running;
+    let is_paused = !is_playing && !is_fast_forwarding;
 
     html! {
         <section
@@ -169,7 +169,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             { clock(props, *step_unit) }
             <div class="standing">
                 <p class="figures">
-                    <QuestionMeterOr><Meter {snapshot} /></QuestionMeterOr>
+                    <QuestionMeterOrChildren><SpreadMeter {snapshot} /></QuestionMeterOrChildren>
                     <span class="sent-so-far" title={format!("{} in flight", snapshot.summary.in_flight)}>
                         <strong>{ grouped(snapshot.summary.sent) }</strong>
                         { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
@@ -206,9 +206,9 @@ fn speed_menu(
             </button>
         }
     };
-    let face = html! { <><span class="unseen">{ "Speed " }</span><span class="pace">{ speed.label }</span></> };
+    let button_content = html! { <><span class="unseen">{ "Speed " }</span><span class="pace">{ speed.label }</span></> };
     html! {
-        <Popover class="upward quiet speed" title="Speed, and the size of a step" {face}>
+        <Popover class="upward quiet speed" title="Speed, and the size of a step" face={button_content}>
             <label class="group" for="speed">{ "Speed" }</label>
             <input
                 id="speed"
@@ -231,7 +231,7 @@ fn speed_menu(
     }
 }
 
-/// The current time, and beside it the round, the name of the run, and whether this is its past.
+/// The current time, and beside it the actual speed, the round, the name of the run, and whether this is its past.
 fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
     let (strip, now) = (&props.strip, props.now);
     let (badge, title) = if strip.is_live {
@@ -242,7 +242,7 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
             "This is the run's past. A command given here starts a new run and keeps this one; End goes to the live edge",
         )
     };
-    // What is not worth a look is still there for screen readers.
+    // Details that say nothing new are hidden, but stay for screen readers.
     let hidden_unless = |is_useful: bool| (!is_useful).then_some("unseen");
     html! {
         <div class="clock" aria-label="Clock" role="group">
@@ -258,7 +258,7 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
                 >
                     { format!("round {}", props.snapshot.round) }
                 </span>
-                <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN))}>
+                <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN_NAME))}>
                     { format!("run {}", strip.run) }
                 </span>
                 <span class={classes!("badge", badge.to_lowercase(), hidden_unless(!strip.is_live))} {title}>
@@ -270,4 +270,4 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
 }
 
 /// The name of the run that a session begins with.
-const FIRST_RUN: &str = "A";
+const FIRST_RUN_NAME: &str = "A";

@@ -16,8 +16,10 @@ use crate::page::action::{Action, TimeAction};
 
 /// The number of steps of the scrubber; the last is the end of the strip.
 const SCRUBBER_STEPS: u64 = 1_000;
-/// The width of a stop, the button for the commands at one point of the strip, in CSS pixels: a touch target.
-const STOP_WIDTH_PX: f64 = 26.0;
+/// The width and height of the square in which [`curve`] draws.
+const CURVE_SIZE: u32 = 1_000;
+/// The width of a marker, the button for the events at one point of the strip, in CSS pixels: a touch target.
+const MARKER_WIDTH_PX: f64 = 26.0;
 
 /// Properties of [`Timeline`].
 #[derive(PartialEq, Properties)]
@@ -41,7 +43,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let end = strip.goes_to.max(live_at);
     let end_us = end.as_micros();
     // Rounded to the nearest step, so that the scrubber stays where it was put. Only the end itself is the last step.
-    let step = if (strip.is_live && now >= end) || end_us == 0 {
+    let scrubber_position = if (strip.is_live && now >= end) || end_us == 0 {
         SCRUBBER_STEPS
     } else {
         let nearest =
@@ -49,15 +51,18 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         nearest.min(SCRUBBER_STEPS - 1)
     };
     // Whole steps and the remainder are scaled apart, so that the product cannot overflow.
-    let time_at = move |step: u64| {
+    let time_at = move |scrubber_position: u64| {
         SimTime::from_micros(
-            end_us / SCRUBBER_STEPS * step + end_us % SCRUBBER_STEPS * step / SCRUBBER_STEPS,
+            end_us / SCRUBBER_STEPS * scrubber_position
+                + end_us % SCRUBBER_STEPS * scrubber_position / SCRUBBER_STEPS,
         )
     };
     let oninput =
         dispatch.reform(
             move |event: InputEvent| match target_value(&event).parse::<u64>() {
-                Ok(step) if step < SCRUBBER_STEPS => Action::Time(TimeAction::Seek(time_at(step))),
+                Ok(scrubber_position) if scrubber_position < SCRUBBER_STEPS => {
+                    Action::Time(TimeAction::Seek(time_at(scrubber_position)))
+                }
                 _ if end > live_at => Action::Time(TimeAction::Seek(end)),
                 _ => Action::Time(TimeAction::SeekLive),
             },
@@ -71,15 +76,15 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     };
     html! {
         <div class="timeline">
-            <Stops {dispatch} {strip} now={if strip.is_live { live_at } else { now }} range={props.seen} />
+            <MarkerStrip {dispatch} {strip} now={if strip.is_live { live_at } else { now }} range={props.seen} />
             <input
                 id="scrubber"
                 type="range"
-                style={format!("--place: {step}")}
+                style={format!("--place: {scrubber_position}")}
                 min="0"
                 max={SCRUBBER_STEPS.to_string()}
                 step="1"
-                value={step.to_string()}
+                value={scrubber_position.to_string()}
                 disabled={end_us == 0}
                 aria-label="Time in the run"
                 aria-valuetext={spoken_time}
@@ -90,25 +95,25 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// Properties of [`Stops`].
+/// Properties of [`MarkerStrip`].
 #[derive(PartialEq, Properties)]
-struct StopsProps {
+struct MarkerStripProps {
     dispatch: Callback<Action>,
     strip: Rc<Strip>,
     now: SimTime,
     range: Option<(SimTime, SimTime)>,
 }
 
-/// The strip: the run's commands as stops, with the coverage curve behind them.
+/// The strip: markers for the run's commands, forks, bookmarks and violations, with the coverage curve behind them.
 #[component]
-fn Stops(props: &StopsProps) -> Html {
+fn MarkerStrip(props: &MarkerStripProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
     let container = use_node_ref();
     let (width, _) = use_size(&container);
-    let stop_count_max = (width / STOP_WIDTH_PX).max(1.0) as usize;
-    let stops = use_memo(
-        (Rc::clone(strip), stop_count_max),
-        |(strip, stop_count_max)| stops(&strip.marks, strip.goes_to, *stop_count_max),
+    let marker_count_max = (width / MARKER_WIDTH_PX).max(1.0) as usize;
+    let markers = use_memo(
+        (Rc::clone(strip), marker_count_max),
+        |(strip, marker_count_max)| stops(&strip.marks, strip.goes_to, *marker_count_max),
     );
     let curve_points = use_memo(
         (Rc::clone(&strip.points), strip.live_at, strip.goes_to),
@@ -116,27 +121,27 @@ fn Stops(props: &StopsProps) -> Html {
     );
     let fraction_of =
         |time: SimTime| time.as_micros() as f64 / strip.goes_to.as_micros().max(1) as f64;
-    // Before anything was computed, past and future look the same.
+    // The part of the strip that has not been simulated yet is shaded, if there is one.
     let has_future = strip.goes_to > strip.live_at;
-    let buttons = stops.iter().enumerate().map(|(index, stop)| {
-        let is_current = stop.ats.contains(&now);
+    let buttons = markers.iter().enumerate().map(|(index, marker)| {
+        let is_current = marker.ats.contains(&now);
         html! {
             <button
                 key={index}
                 type="button"
-                class={classes!("stop", mark_class(stop.kind), is_current.then_some("here"), stop.is_to_come.then_some("to-come"))}
-                style={format!("--at: {:.4}", fraction_of(stop.ats[0]))}
-                title={stop.what.clone()}
-                aria-label={stop.what.clone()}
-                onclick={send_on_click(dispatch, Action::Time(TimeAction::Seek(next_of(stop, now))))}
+                class={classes!("stop", mark_class(marker.kind), is_current.then_some("here"), marker.is_to_come.then_some("to-come"))}
+                style={format!("--at: {:.4}", fraction_of(marker.ats[0]))}
+                title={marker.what.clone()}
+                aria-label={marker.what.clone()}
+                onclick={send_on_click(dispatch, Action::Time(TimeAction::Seek(next_of(marker, now))))}
             >
-                { icon(mark_icon(stop.kind)) }
-                if stop.ats.len() > 1 { <span class="how-many" aria-hidden="true">{ stop.ats.len() }</span> }
+                { icon(mark_icon(marker.kind)) }
+                if marker.ats.len() > 1 { <span class="how-many" aria-hidden="true">{ marker.ats.len() }</span> }
             </button>
         }
     });
-    let range_bounds = props.range.and_then(|range| stretch(range, strip.goes_to));
-    let range_highlight = range_bounds.map(|(from, width)| {
+    let range_offset_and_width = props.range.and_then(|range| stretch(range, strip.goes_to));
+    let range_highlight = range_offset_and_width.map(|(from, width)| {
         html! { <span class="stretch" style={format!("--from: {from:.4}; --wide: {width:.4}")} aria-hidden="true" /> }
     });
     html! {
@@ -151,7 +156,7 @@ fn Stops(props: &StopsProps) -> Html {
             }
             <svg
                 class="curve"
-                viewBox="0 0 1000 1000"
+                viewBox={format!("0 0 {CURVE_SIZE} {CURVE_SIZE}")}
                 preserveAspectRatio="none"
                 aria-hidden="true"
                 focusable="false"
@@ -168,7 +173,7 @@ fn area_points(curve: &str) -> String {
     let x_of = |point: Option<&str>| point?.split_once(',').map(|(x, _)| x.to_owned());
     let mut points = curve.split_whitespace();
     match x_of(points.clone().next()).zip(x_of(points.next_back())) {
-        Some((first, last)) => format!("{first},1000 {curve} {last},1000"),
+        Some((first, last)) => format!("{first},{CURVE_SIZE} {curve} {last},{CURVE_SIZE}"),
         None => String::new(),
     }
 }

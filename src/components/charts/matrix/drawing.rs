@@ -19,7 +19,7 @@ use crate::page::action::Action;
 /// The most nodes in the ranking beside the drawing.
 const RANKED_MAX: usize = 12;
 /// The number of rows and columns in the lens.
-const LENS_CELLS: usize = 9;
+const LENS_SIDE_CELLS: usize = 9;
 /// The smallest frame around a cell, in CSS pixels: smaller ones are invisible.
 const FRAME_MIN_PX: f64 = 7.0;
 /// The space for numbers at the left and upper edge of the drawing, in CSS pixels, as in the style sheet.
@@ -62,8 +62,9 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     };
     let onclick = {
         // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
-        let ask_why = cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
-        send_if_some(dispatch, move |_: MouseEvent| ask_why.clone())
+        let why_action =
+            cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
+        send_if_some(dispatch, move |_: MouseEvent| why_action.clone())
     };
     let onpointermove = {
         let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
@@ -79,7 +80,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let last_index = node_count.saturating_sub(1);
     let (row, column) = (cursor.row.min(last_index), cursor.column.min(last_index));
     let cell_description = matrix.said(row, column).unwrap_or_default();
-    let cell_of = |node: NodeId, origin: NodeId| {
+    let cell_index_of = |node: NodeId, origin: NodeId| {
         let row = matrix.rows.iter().position(|row| row.id == node)?;
         let column = matrix
             .columns
@@ -90,7 +91,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let marked_cells = props.asked.iter().map(|cell| ("asked", *cell));
     let marked_cells = marked_cells.chain(highlights.cells.iter().map(|cell| ("lit", *cell)));
     let frames = marked_cells.filter_map(|(class, (node, origin))| {
-        Some(cell_frame(class, cell_of(node, origin)?, cell_px))
+        Some(cell_frame(class, cell_index_of(node, origin)?, cell_px))
     });
     let selected_row = matrix
         .rows
@@ -103,8 +104,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let description = TopicTexts::of(matrix.topic).description;
     let origin_count = matrix.columns.len();
     let label = format!("{description}, as squares: {node_count} nodes by {origin_count} origins.");
-    let drawing_px = cell_px * node_count as f64;
-    let style = format!("width: {drawing_px:.2}px; height: {drawing_px:.2}px");
+    let drawing_side_px = cell_px * node_count as f64;
+    let style = format!("width: {drawing_side_px:.2}px; height: {drawing_side_px:.2}px");
     // A new element for each cell, so that screen readers announce it.
     let cursor_id = format!("matrix-{row}-{column}");
     html! {
@@ -182,7 +183,7 @@ fn ranking(matrix: &Matrix) -> Html {
     }
 }
 
-/// Returns the number of rows between two numbers on the edge of the drawing.
+/// Returns the number of rows between two numbers on the edge of the drawing; `None` if not even one interval fits.
 fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
     let steps = [10, 20, 50, 100, 200, 500, 1_000];
     let smallest_fitting = steps
@@ -194,7 +195,7 @@ fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
 /// The row and column numbers on the left and upper edge.
 fn ticks(node_count: usize, cell_px: f64) -> Html {
     let step = tick_interval(node_count, cell_px).unwrap_or(node_count.max(1));
-    let numbers = (step..=node_count).step_by(step).map(|number| {
+    let tick_labels = (step..=node_count).step_by(step).map(|number| {
         let offset = format!("{:.1}px", (number as f64 - 0.5) * cell_px);
         html! {
             <>
@@ -203,7 +204,7 @@ fn ticks(node_count: usize, cell_px: f64) -> Html {
             </>
         }
     });
-    html! { <div aria-hidden="true">{ for numbers }</div> }
+    html! { <div aria-hidden="true">{ for tick_labels }</div> }
 }
 
 /// A frame around a cell of the drawing.
@@ -222,9 +223,9 @@ fn cell_frame(class: &'static str, CellIndex { row, column }: CellIndex, cell_px
 fn lens(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Html {
     let range_around = |index: usize, count: usize| {
         let first = index
-            .saturating_sub(LENS_CELLS / 2)
-            .min(count.saturating_sub(LENS_CELLS));
-        first..(first + LENS_CELLS).min(count)
+            .saturating_sub(LENS_SIDE_CELLS / 2)
+            .min(count.saturating_sub(LENS_SIDE_CELLS));
+        first..(first + LENS_SIDE_CELLS).min(count)
     };
     let columns = range_around(column, matrix.columns.len());
     let column_headers = columns.clone().map(|index| {
@@ -258,7 +259,7 @@ fn cell_size(node_count: usize, (width, height): (f64, f64)) -> f64 {
     }
 }
 
-/// Paints one pixel per cell; the style sheet scales them up.
+/// Paints one pixel per cell; the style sheet scales them up. Returns `None` if the browser provides no canvas.
 fn paint_cells(canvas: &HtmlCanvasElement, matrix: &Matrix) -> Option<()> {
     let node_count = u32::try_from(matrix.rows.len()).ok()?;
     canvas.set_width(node_count);

@@ -13,12 +13,12 @@ use crate::display::crowd::rings::{Rings, SIDE};
 use crate::display::geometry::{px, segment};
 use crate::experiments::crowd::{CrowdSpread, DEAD};
 
-/// The lines from senders to recipients are drawn for the rounds in which at most this many have heard.
-const LINES_HEARD_MAX: u32 = 1_000;
+/// The most people who may have heard in a round that is drawn with a circle, and with lines from the senders.
+const SPARSE_ROUND_HEARD_MAX: u32 = 1_000;
 /// The smallest radius of the circle around a person on the route of the news, in pixels of the picture.
 const MARKER_RADIUS_MIN: f64 = 7.0;
 /// The most people whose names are all shown.
-const NAMED_MAX: usize = 10;
+const ALL_NAMES_POPULATION_MAX: usize = 10;
 /// The most rings that have a label.
 const ROUND_LABELS_MAX: usize = 5;
 
@@ -114,7 +114,7 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
             let rounds_with_lines = heard_by_round
                 .iter()
                 .take(current_round + 1)
-                .take_while(|count| **count <= LINES_HEARD_MAX)
+                .take_while(|count| **count <= SPARSE_ROUND_HEARD_MAX)
                 .count();
             let informed =
                 (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds_with_lines);
@@ -136,9 +136,9 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
     });
 
     let centre = SIDE as f64 / 2.0;
-    // Few people do not make a ring by themselves.
+    // A round with few people gets a circle, because its dots alone do not look like a ring.
     let ring_guides = (1..=current_round.min(last_round))
-        .filter(|round| heard_by_round[*round] <= LINES_HEARD_MAX);
+        .filter(|round| heard_by_round[*round] <= SPARSE_ROUND_HEARD_MAX);
     let ring_guides = ring_guides.map(
         |round| html! { <circle cx={px(centre)} cy={px(centre)} r={px(rings.radii[round])} /> },
     );
@@ -190,7 +190,7 @@ fn label_at(class: &'static str, (x, y): (f64, f64), text: String) -> Html {
 
 /// The names of all people in a small room; in a large one those of the origin and of the `highlighted` person.
 fn name_labels(spread: &CrowdSpread, rings: &Rings, highlighted: Option<usize>) -> Html {
-    let mut nodes = if rings.dots.len() <= NAMED_MAX {
+    let mut nodes = if rings.dots.len() <= ALL_NAMES_POPULATION_MAX {
         (0..rings.dots.len()).collect()
     } else {
         vec![origin_index(spread)]
@@ -213,7 +213,7 @@ fn name_labels(spread: &CrowdSpread, rings: &Rings, highlighted: Option<usize>) 
 /// The numbers of the rounds so far, above their rings.
 fn round_labels(rings: &Rings, current_round: usize, last_round: usize) -> Html {
     let centre = SIDE as f64 / 2.0;
-    // The smallest multiple of five that leaves at most five labels.
+    // Every round, or else the smallest multiple of five that leaves at most five labels.
     let step = if last_round <= ROUND_LABELS_MAX {
         1
     } else {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::table::BooksTable;
-use super::{NodeCardProps, display_name};
+use super::{RoomCardProps, name_with_left_mark};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::handlers::store_on_click;
@@ -25,57 +25,58 @@ const TABLE_LINES_MIN: usize = 2;
 /// The most peers that need no scrolling.
 const UNSCROLLED_PEERS_MAX: usize = 2;
 
-/// The parts of a full card. If the card `is_active`, the Tab key stops at those that scroll. `state_line` stands above the log.
+/// The parts of a full card. If the card `has_tab_stops`, the Tab key stops at those that scroll. `state_line` stands above the log.
 pub(super) fn full_body(
-    props: &NodeCardProps,
-    view: &CardView,
+    props: &RoomCardProps,
+    content: &CardView,
     state_line: Html,
-    is_active: bool,
+    has_tab_stops: bool,
 ) -> Html {
-    let (dispatch, node) = (&props.card.dispatch, &props.card.node);
+    let (dispatch, node) = (&props.card_props.dispatch, &props.card_props.node);
 
-    let onkeydown = Callback::from(keep_scrolling_keys);
+    let onkeydown = Callback::from(stop_scroll_key_propagation);
     let name = &node.name;
-    // Each group's title takes as much space as a peer.
-    let group_sizes = view.peers.iter().map(|group| group.people.len() + 1);
-    let has_many_peers = group_sizes.sum::<usize>() > UNSCROLLED_PEERS_MAX + 1;
-    let lines = view.log.iter().map(|line| {
+    // Each group's title takes the space of a peer. The first title is always there.
+    let slots_per_group = content.peers.iter().map(|group| group.people.len() + 1);
+    let has_many_peers = slots_per_group.sum::<usize>() > UNSCROLLED_PEERS_MAX + 1;
+    let lines = content.log.iter().map(|line| {
+        // A message that is received and passed on is one entry, but has two lines.
         let key = line.number * 2 + u64::from(line.is_outgoing);
         html! { <LogItem {key} {line} /> }
     });
     html! {
         <>
-            if view.answer.is_some() { <RequestButton {dispatch} name={Rc::clone(name)} /> }
-            { for view.answer.iter().map(|answer| card_answer(answer, view.has_books)) }
-            if view.has_books {
-                <CardTable
+            if content.answer.is_some() { <RequestButton {dispatch} node_name={Rc::clone(name)} /> }
+            { for content.answer.iter().map(|answer| card_answer(answer, content.has_books)) }
+            if content.has_books {
+                <CollapsibleBooksTable
                     {dispatch}
                     holder={node.id}
-                    name={Rc::clone(name)}
-                    rows={&view.table}
-                    unlisted={view.more_books}
-                    lines_max={props.table_lines}
+                    holder_name={Rc::clone(name)}
+                    rows={&content.table}
+                    unlisted_count={content.more_books}
+                    lines_max={props.table_lines_max}
                     followed_origin={props.followed_origin}
-                    {is_active}
-                    has_failure_detector={view.keeps_watch}
+                    {has_tab_stops}
+                    has_failure_detector={content.keeps_watch}
                 />
             }
             <div
                 class="peers scrolls"
                 role="group"
                 aria-label={format!("Peers of {name}")}
-                tabindex={tab_index(is_active && has_many_peers)}
+                tabindex={tab_index(has_tab_stops && has_many_peers)}
                 onkeydown={&onkeydown}
             >
-                { for view.peers.iter().map(|group| peer_group(group, node.knows_everybody)) }
+                { for content.peers.iter().map(|group| peer_group(group, node.knows_everybody)) }
             </div>
-            { facts_line(&view.facts) }
+            { facts_line(&content.facts) }
             <div class="card-events">
                 { state_line }
                 <ol
                     class="card-log scrolls"
                     aria-label={format!("Log of {name}, latest first")}
-                    tabindex={tab_index(is_active)}
+                    tabindex={tab_index(has_tab_stops)}
                     onclick={send_on_click(dispatch, Action::Room(RoomAction::FollowPointed))}
                     {onkeydown}
                 >
@@ -99,43 +100,43 @@ pub(super) fn facts_line(facts: &[String]) -> Html {
 
 /// Keeps the keys that scroll a part from going to other cards, or moving the time.
 #[expect(clippy::needless_pass_by_value, reason = "it is a callback")]
-fn keep_scrolling_keys(event: KeyboardEvent) {
+fn stop_scroll_key_propagation(event: KeyboardEvent) {
     if ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"].contains(&&*event.key()) {
         event.stop_propagation();
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct CardTableProps {
+struct CollapsibleBooksTableProps {
     dispatch: Callback<Action>,
     /// The node whose table it is.
     holder: NodeId,
-    name: Rc<str>,
+    holder_name: Rc<str>,
     rows: Rc<Vec<TableRow>>,
     /// The number of books that have no row.
-    unlisted: usize,
+    unlisted_count: usize,
     /// The number of lines that fit.
     lines_max: usize,
     /// The origin of the followed news.
     followed_origin: Option<NodeId>,
     /// The Tab key may stop in it.
-    is_active: bool,
+    has_tab_stops: bool,
     /// A failure detector runs.
     has_failure_detector: bool,
 }
 
 /// The table of books. If it does not fit, its last line counts the other rows, and switches to the whole table, which scrolls.
 #[component]
-fn CardTable(props: &CardTableProps) -> Html {
+fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     let is_expanded = use_state_eq(|| false);
-    let line_count = props.lines_max.max(TABLE_LINES_MIN);
-    let is_long = props.rows.len() > line_count;
-    let (rows, toggle_label): (Vec<TableRow>, _) = if is_long && !*is_expanded {
+    let lines_max = props.lines_max.max(TABLE_LINES_MIN);
+    let overflows = props.rows.len() > lines_max;
+    let (rows, toggle_label): (Vec<TableRow>, _) = if overflows && !*is_expanded {
         let pinned: Vec<NodeId> = std::iter::once(props.holder)
             .chain(props.followed_origin)
             .collect();
         // The button takes the last line.
-        let excerpt = Excerpt::of(&props.rows, &pinned, line_count - 1);
+        let excerpt = Excerpt::of(&props.rows, &pinned, lines_max - 1);
         (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
     } else {
         (
@@ -143,36 +144,37 @@ fn CardTable(props: &CardTableProps) -> Html {
             "Show only the news".to_owned(),
         )
     };
-    let cut_off = if *is_expanded {
+    // Rows beyond `TABLE_ROWS_MAX` are counted with the books that the view has left out.
+    let cut_row_count = if *is_expanded {
         props.rows.len() - rows.len()
     } else {
         0
     };
-    let unlisted = props.unlisted + cut_off;
-    let can_scroll = is_long && *is_expanded || unlisted > 0;
+    let unlisted_count = props.unlisted_count + cut_row_count;
+    let can_scroll = overflows && *is_expanded || unlisted_count > 0;
     html! {
         <>
             <div
-                class={classes!("card-table", "scrolls", is_long.then_some("long"))}
+                class={classes!("card-table", "scrolls", overflows.then_some("long"))}
                 role="group"
-                aria-label={format!("Table of {}", props.name)}
-                tabindex={tab_index(props.is_active && can_scroll)}
-                onkeydown={keep_scrolling_keys}
+                aria-label={format!("Table of {}", props.holder_name)}
+                tabindex={tab_index(props.has_tab_stops && can_scroll)}
+                onkeydown={stop_scroll_key_propagation}
             >
                 <BooksTable
                     dispatch={&props.dispatch}
                     holder={props.holder}
-                    name={Rc::clone(&props.name)}
+                    holder_name={Rc::clone(&props.holder_name)}
                     {rows}
                     has_failure_detector={props.has_failure_detector}
                 />
-                if unlisted > 0 { <p class="more">{ format!("and {unlisted} more") }</p> }
+                if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
             </div>
-            if is_long {
+            if overflows {
                 <button
                     type="button"
                     class="other-rows inline"
-                    tabindex={tab_index(props.is_active)}
+                    tabindex={tab_index(props.has_tab_stops)}
                     aria-expanded={is_expanded.to_string()}
                     onclick={store_on_click(&is_expanded, !*is_expanded)}
                 >
@@ -191,7 +193,7 @@ fn peer_group(group: &PeerGroup, knows_everybody: bool) -> Html {
     let peer_name = |person: &Person| {
         html! {
             <span class={classes!("who", person.colour.map(colour_class))}>
-                { display_name(&person.name, person.has_left) }
+                { name_with_left_mark(&person.name, person.has_left) }
                 if let Some(port) = person.port { <span class="port">{ format!(" :{port}") }</span> }
             </span>
         }

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::display_name;
+use super::name_with_left_mark;
 use crate::components::question::opinion_cell;
-use crate::components::room::node_actions::send_on_single_click;
+use crate::components::room::node_actions::send_on_first_click;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::display::people::colour_class;
 use crate::display::snapshot::cards::{RowState, TableRow};
@@ -16,9 +16,9 @@ use crate::page::action::{Action, RoomAction};
 #[derive(PartialEq, Properties)]
 pub(crate) struct BooksTableProps {
     pub dispatch: Callback<Action>,
-    /// The node whose table it is, and its name.
+    /// The node whose table it is.
     pub holder: NodeId,
-    pub name: Rc<str>,
+    pub holder_name: Rc<str>,
     pub rows: Vec<TableRow>,
     /// A failure detector runs: the rows say how each node seems, in place of the version.
     #[prop_or_default]
@@ -43,7 +43,7 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
         <table
             class={classes!("books", props.has_why_buttons.then_some("node-books"), props.has_failure_detector.then_some("watching"))}
         >
-            <caption class="unseen">{ format!("Books that {} knows", props.name) }</caption>
+            <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { table_head("", &headings) }
             <tbody>{ for props.rows.iter().map(|row| table_row(props, row)) }</tbody>
         </table>
@@ -63,32 +63,35 @@ fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
         Some((title, version)) => (title.to_string(), format!("{version_prefix}v{version}")),
         None => ("not heard yet".to_owned(), String::new()),
     };
-    let (person, holder) = (&row.person, props.holder);
-    let name = display_name(&person.name, person.has_left);
-    let (click_class, hint, action) = if person.id == holder {
+    let (origin, holder) = (&row.person, props.holder);
+    let origin_name = name_with_left_mark(&origin.name, origin.has_left);
+    let (click_class, tooltip_suffix, action) = if origin.id == holder {
         (
             Some("changes"),
             ": click for a new favourite",
             Some(RoomAction::NewFavourite(holder)),
         )
-    } else if person.colour.is_some() {
+    } else if origin.colour.is_some() {
+        // Only the nodes in the room have colours; the book of another origin cannot be followed.
         (
             Some("follows"),
             ": click to follow it",
             Some(RoomAction::Follow {
                 holder,
-                origin: person.id,
+                origin: origin.id,
             }),
         )
     } else {
         (None, "", None)
     };
-    let onclick = action.map(|action| send_on_single_click(&props.dispatch, Action::Room(action)));
+    let onclick = action.map(|action| send_on_first_click(&props.dispatch, Action::Room(action)));
     html! {
-        <tr class={classes!(class, person.colour.map(colour_class))}>
-            <th scope="row" class="who" title={name.clone()}>{ name }</th>
-            <td class="port">{ for person.port }</td>
-            <td class={classes!("title", click_class)} title={format!("{title}{hint}")} {onclick}>{ title }</td>
+        <tr class={classes!(class, origin.colour.map(colour_class))}>
+            <th scope="row" class="who" title={origin_name.clone()}>{ origin_name }</th>
+            <td class="port">{ for origin.port }</td>
+            <td class={classes!("title", click_class)} title={format!("{title}{tooltip_suffix}")} {onclick}>
+                { title }
+            </td>
             if props.has_failure_detector {
                 { opinion_cell(row.seems.as_ref()) }
             } else {
@@ -104,13 +107,13 @@ fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
 /// The button that asks why the node knows a row's book, or why it does not.
 #[inline(never)]
 fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
-    let is_right = matches!(row.state, RowState::JustLearnt | RowState::Current);
-    let question = if is_right { "Why?" } else { "Why not?" };
+    let knows_newest = matches!(row.state, RowState::JustLearnt | RowState::Current);
+    let question = if knows_newest { "Why?" } else { "Why not?" };
     html! {
         <button
             type="button"
             class="inline"
-            aria-label={format!("{question} {} about {}", props.name, row.person.name)}
+            aria-label={format!("{question} {} about {}", props.holder_name, row.person.name)}
             onclick={send_on_click(&props.dispatch, Action::Ask(props.holder, row.person.id))}
         >
             { question }

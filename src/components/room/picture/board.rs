@@ -10,16 +10,16 @@ use web_sys::WheelEvent;
 use yew::prelude::*;
 
 use super::layers::{Canvases, Layers};
-use super::legend::{Legend, RecentMessages};
-use super::names::{NamePlacement, force_preferred_names, place_names};
-use super::scene::{ELEMENTS_MAX, Hit, NodePositions, PictureScene};
+use super::legend::{Legend, RecentMessageKinds};
+use super::names::{NamePlacement, make_room_for_preferred_names, place_names};
+use super::scene::{Hit, NodeLayout, PictureScene, SVG_NODES_MAX};
 use super::svg_room::SvgRoom;
 use super::titles::titles_fit;
 use super::tools::{ToolCallbacks, Zoom, tools_menu};
 use super::{PictureProps, following};
 use crate::components::room::context::RoomContext;
 use crate::display::animation::Subscription;
-use crate::display::geometry::{Seating, Size, Spot, Viewport, px};
+use crate::display::geometry::{FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::{Stroke, Tool};
@@ -32,24 +32,24 @@ mod overlay;
 /// The time that nodes take to move apart or together, in milliseconds.
 const GLIDE_MS: f64 = 450.0;
 /// The smallest radius of the area that takes clicks for a node, in CSS pixels.
-const NODE_TARGET_MIN_PX: f64 = 12.0;
+const NODE_TARGET_RADIUS_MIN_PX: f64 = 12.0;
 /// The zoom factor of a button or a key.
 const ZOOM_STEP: f64 = 1.5;
 /// The most nodes that glide; more change their seats at once.
-const GLIDING_MAX: usize = 300;
+const GLIDING_NODES_MAX: usize = 300;
 
-/// Properties of [`Board`].
+/// Properties of [`InteractivePicture`].
 #[derive(PartialEq, Properties)]
-pub(super) struct BoardProps {
-    pub picture: PictureProps,
+pub(super) struct InteractivePictureProps {
+    pub picture_props: PictureProps,
     pub size: Size,
     pub has_tools: bool,
     /// What the playground draws attention to.
-    pub room: RoomContext,
+    pub room_context: RoomContext,
 }
 
 /// Events of the picture.
-pub(super) enum BoardMsg {
+pub(super) enum PictureMsg {
     PointerDown(PointerEvent),
     PointerMove(PointerEvent),
     PointerUp(PointerEvent),
@@ -62,11 +62,11 @@ pub(super) enum BoardMsg {
     SelectTool(Tool),
     Zoom(Zoom),
     /// The force layout has another step to do.
-    Settle,
+    ForceLayoutStep,
     /// An animation frame for gliding nodes, with its time in milliseconds.
-    Glide(f64),
+    GlideFrame(f64),
     /// Splits the room into the painted nodes and the others.
-    Split,
+    Partition,
     ClearPaint,
     /// Cancels drawing, and closes the actions of a node.
     Cancel,
@@ -85,7 +85,7 @@ enum Gesture {
     Cutting(Stroke),
     /// Drawing a link from the node at an index to the pointer: by a drag, or between two clicks.
     Linking {
-        from: usize,
+        from_index: usize,
         pointer: Spot,
         is_pressed: bool,
     },
@@ -102,7 +102,7 @@ enum PaintMode {
 
 /// A pointer that is down.
 #[derive(Clone, Copy)]
-struct Pointer {
+struct PressedPointer {
     id: i32,
     position: Spot,
 }
@@ -119,21 +119,21 @@ struct Glide {
 
 /// The picture with its tools and its legend.
 #[derive(Default)]
-pub(super) struct Board {
+pub(super) struct InteractivePicture {
     container: NodeRef,
     links_canvas: NodeRef,
     nodes_canvas: NodeRef,
     messages_canvas: NodeRef,
-    positions: NodePositions,
+    layout: NodeLayout,
     /// The positions on the screen: with the zoom and the glide applied.
-    seating: Rc<Seating>,
-    /// The position of each node's name.
+    screen_seating: Rc<Seating>,
+    /// Where each node's name stands relative to its disc.
     name_placements: Rc<Vec<NamePlacement>>,
     viewport: Viewport,
     tool: Tool,
     gesture: Gesture,
     /// The pointers that are down; two of them pinch.
-    pointers: Vec<Pointer>,
+    pressed_pointers: Vec<PressedPointer>,
     /// The next click is only the end of another gesture.
     ignores_next_click: bool,
     /// The nodes that the tool Sides has painted.
@@ -141,7 +141,7 @@ pub(super) struct Board {
     /// What the pointer is on, and where it came onto that.
     hover: Option<(Hit, Spot)>,
     /// The node that was clicked. Its frequent actions are offered beside it while it is selected.
-    clicked: Option<NodeId>,
+    node_with_buttons: Option<NodeId>,
     layers: Layers,
     _frame_subscription: Option<Subscription>,
     wheel_listener: Option<EventListener>,
@@ -150,74 +150,75 @@ pub(super) struct Board {
     /// The timer for the next step of the force layout.
     settle_timer: Option<Timeout>,
     glide: Option<Glide>,
-    recent_messages: RecentMessages,
+    recent_message_kinds: RecentMessageKinds,
 }
 
-impl Component for Board {
-    type Message = BoardMsg;
-    type Properties = BoardProps;
+impl Component for InteractivePicture {
+    type Message = PictureMsg;
+    type Properties = InteractivePictureProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut board = Self::default();
-        board._frame_subscription = Some(board.layers.subscribe(&ctx.props().picture.moving));
-        board.update_positions(ctx);
+        board._frame_subscription = Some(board.layers.subscribe(&ctx.props().picture_props.moving));
+        board.sync_with_props(ctx);
         board
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Self::Properties) -> bool {
         let props = ctx.props();
-        if props.picture.moving != old.picture.moving {
-            self._frame_subscription = Some(self.layers.subscribe(&props.picture.moving));
+        if props.picture_props.moving != old.picture_props.moving {
+            self._frame_subscription = Some(self.layers.subscribe(&props.picture_props.moving));
         }
         // The viewport holds positions, which change with the picture's size.
-        if props.size != old.size || props.picture.layout != old.picture.layout {
+        if props.size != old.size || props.picture_props.layout != old.picture_props.layout {
             self.viewport = Viewport::default();
         }
-        self.update_positions(ctx);
+        self.sync_with_props(ctx);
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: BoardMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: PictureMsg) -> bool {
         let previous_viewport = self.viewport;
         let should_render = match msg {
-            BoardMsg::PointerDown(event) => self.on_pointer_down(ctx, &event),
-            BoardMsg::PointerMove(event) => self.on_pointer_move(ctx, &event),
-            BoardMsg::PointerUp(event) => self.on_pointer_up(ctx, &event),
-            BoardMsg::PointerLeave(event) => self.on_pointer_leave(ctx, &event),
-            BoardMsg::Click(event) => self.on_click(ctx, &event),
-            BoardMsg::ContextMenu(event) => self.on_context_menu(ctx, &event),
-            BoardMsg::KeyDown(event) => self.on_key_down(ctx, &event),
-            BoardMsg::Wheel(event) => self.on_wheel(ctx, &event),
-            BoardMsg::SelectTool(tool) => {
+            PictureMsg::PointerDown(event) => self.on_pointer_down(ctx, &event),
+            PictureMsg::PointerMove(event) => self.on_pointer_move(ctx, &event),
+            PictureMsg::PointerUp(event) => self.on_pointer_up(ctx, &event),
+            PictureMsg::PointerLeave(event) => self.on_pointer_leave_or_cancel(ctx, &event),
+            PictureMsg::Click(event) => self.on_click(ctx, &event),
+            PictureMsg::ContextMenu(event) => self.on_context_menu(ctx, &event),
+            PictureMsg::KeyDown(event) => self.on_key_down(ctx, &event),
+            PictureMsg::Wheel(event) => self.on_wheel(ctx, &event),
+            PictureMsg::SelectTool(tool) => {
                 self.tool = tool;
                 self.gesture = Gesture::Idle;
                 self.painted.clear();
                 true
             }
-            BoardMsg::Zoom(zoom) => {
+            PictureMsg::Zoom(zoom) => {
                 self.zoom(ctx, zoom);
                 true
             }
-            BoardMsg::Settle => {
+            PictureMsg::ForceLayoutStep => {
                 self.settle_timer = None;
-                self.positions.advance_force_layout();
+                self.layout.advance_force_layout();
                 self.update_screen_positions(ctx);
                 self.schedule_settling(ctx);
                 true
             }
-            BoardMsg::Glide(now_ms) => {
+            PictureMsg::GlideFrame(now_ms) => {
                 self.advance_glide(ctx, now_ms);
                 true
             }
-            BoardMsg::Split => self.split(ctx),
-            BoardMsg::ClearPaint => {
+            PictureMsg::Partition => self.partition_painted(ctx),
+            PictureMsg::ClearPaint => {
                 self.painted.clear();
                 true
             }
-            BoardMsg::Cancel => {
-                self.clicked = None;
+            // The pointer may still be down, and its release must not count as a click.
+            PictureMsg::Cancel => {
+                self.node_with_buttons = None;
                 self.gesture = Gesture::Idle;
-                self.pointers.clear();
+                self.pressed_pointers.clear();
                 self.ignores_next_click = true;
                 true
             }
@@ -229,113 +230,115 @@ impl Component for Board {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (props, size) = (&ctx.props().picture, ctx.props().size);
+        let (picture_props, size) = (&ctx.props().picture_props, ctx.props().size);
         let (width, height) = size;
         let link = ctx.link();
-        let is_large = self.uses_canvases(ctx);
-        let followed = ctx.props().room.followed.as_ref();
-        let has_rings = !self.positions.ring_radii.is_empty();
-        let is_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
+        let uses_canvases = self.uses_canvases(ctx);
+        let followed = ctx.props().room_context.followed_news.as_ref();
+        let has_news_rings = !self.layout.ring_radii.is_empty();
+        let is_unzoomed_and_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
-            is_large.then_some("large"),
+            uses_canvases.then_some("large"),
             followed.map(|_| "followed"),
             (self.viewport != Viewport::default()).then_some("enlarged"),
-            (self.positions.is_settling() || self.glide.is_some()).then_some("settling"),
+            (self.layout.is_settling() || self.glide.is_some()).then_some("settling"),
             format!("tool-{}", self.tool.slug()),
         );
-        let callbacks = ToolCallbacks {
-            on_tool: link.callback(BoardMsg::SelectTool),
-            on_zoom: link.callback(BoardMsg::Zoom),
-        };
 
         let legend = Legend {
-            snapshot: &props.snapshot,
-            room: &ctx.props().room,
-            recent_messages: &self.recent_messages,
-            is_large,
-            has_walls: self.seating.has_walls(),
-            is_still: props.is_still,
+            snapshot: &picture_props.snapshot,
+            room_context: &ctx.props().room_context,
+            recent_message_kinds: &self.recent_message_kinds,
+            uses_canvases,
+            has_walls: self.screen_seating.has_walls(),
+            draws_static_arrows: picture_props.is_still,
         };
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
         html! {
             <>
-                if ctx.props().has_tools {
-                    { tools_menu(&props.dispatch, &callbacks, props.layout, self.positions.layout(), self.tool, self.viewport) }
-                }
+                if ctx.props().has_tools { { self.tools(ctx) } }
                 <div
                     {class}
                     ref={self.container.clone()}
+                    // The page leaves it to this element to say what the pointer is on.
                     data-point="own"
                     data-zoom={zoom_percent}
                     style={format!("width: {0}px; height: {1}px; aspect-ratio: {0} / {1}", px(width), px(height))}
-                    onpointerdown={link.callback(BoardMsg::PointerDown)}
-                    onpointermove={link.callback(BoardMsg::PointerMove)}
-                    onpointerup={link.callback(BoardMsg::PointerUp)}
-                    onpointercancel={link.callback(BoardMsg::PointerLeave)}
-                    onpointerleave={link.callback(BoardMsg::PointerLeave)}
-                    onclick={link.callback(BoardMsg::Click)}
-                    oncontextmenu={link.callback(BoardMsg::ContextMenu)}
-                    onkeydown={link.callback(BoardMsg::KeyDown)}
+                    onpointerdown={link.callback(PictureMsg::PointerDown)}
+                    onpointermove={link.callback(PictureMsg::PointerMove)}
+                    onpointerup={link.callback(PictureMsg::PointerUp)}
+                    onpointercancel={link.callback(PictureMsg::PointerLeave)}
+                    onpointerleave={link.callback(PictureMsg::PointerLeave)}
+                    onclick={link.callback(PictureMsg::Click)}
+                    oncontextmenu={link.callback(PictureMsg::ContextMenu)}
+                    onkeydown={link.callback(PictureMsg::KeyDown)}
                 >
-                    if has_rings && is_at_rest { { following::ring_guides(&self.positions.ring_radii, size) } }
-                    if is_large {
+                    if has_news_rings && is_unzoomed_and_at_rest {
+                        { following::ring_guides(&self.layout.ring_radii, size) }
+                    }
+                    if uses_canvases {
                         <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
                         <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />
-                        { self.focus_proxy(props, size) }
+                        { self.large_room_svg(picture_props, size) }
                     } else {
                         <SvgRoom
-                            dispatch={&props.dispatch}
-                            nodes={props.snapshot.nodes.clone()}
-                            links={Rc::clone(&props.snapshot.links)}
-                            marks={Rc::clone(&props.snapshot.marks)}
-                            doubts={Rc::clone(&props.snapshot.doubts)}
-                            sides={Rc::clone(&props.snapshot.sides)}
-                            colours={Rc::clone(&self.positions.colours)}
-                            seating={Rc::clone(&self.seating)}
-                            name_placements={if has_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
-                            room={ctx.props().room.clone()}
-                            selected={props.selected}
-                            highlights={Rc::clone(&props.lit)}
+                            dispatch={&picture_props.dispatch}
+                            nodes={picture_props.snapshot.nodes.clone()}
+                            links={Rc::clone(&picture_props.snapshot.links)}
+                            link_marks={Rc::clone(&picture_props.snapshot.marks)}
+                            doubt_counts={Rc::clone(&picture_props.snapshot.doubts)}
+                            sides={Rc::clone(&picture_props.snapshot.sides)}
+                            colour_indexes={Rc::clone(&self.layout.colour_indexes)}
+                            seating={Rc::clone(&self.screen_seating)}
+                            // With rings, the names have a layer of their own.
+                            name_placements={if has_news_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
+                            room_context={ctx.props().room_context.clone()}
+                            selected={picture_props.selected}
+                            highlights={Rc::clone(&picture_props.lit)}
                             {size}
-                            is_passive={props.side == Some(Side::Other)}
+                            omits_element_ids={picture_props.side == Some(Side::Other)}
                         />
                     }
-                    { self.stroke_in_progress(props, size) }
+                    { self.tool_overlay(picture_props, size) }
                     <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
-                    if is_large || has_rings { { self.name_layer(props, size) } }
-                    { self.action_buttons(props, size).unwrap_or_else(|| self.tooltip(props, size)) }
+                    if uses_canvases || has_news_rings { { self.name_layer(picture_props, size) } }
+                    { self.action_buttons(picture_props, size).unwrap_or_else(|| self.tooltip(picture_props, size)) }
                 </div>
-                { self.sides_controls(ctx) }
+                { self.partition_controls(ctx) }
                 { legend.view() }
             </>
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _is_first_render: bool) {
-        let BoardProps { picture, size, .. } = ctx.props();
+        let InteractivePictureProps {
+            picture_props,
+            size,
+            ..
+        } = ctx.props();
         if self.wheel_listener.is_none() {
             self.wheel_listener = self.listen_for_wheel(ctx);
         }
-        let can_cancel = self.gesture != Gesture::Idle || self.clicked.is_some();
+        let can_cancel = self.gesture != Gesture::Idle || self.node_with_buttons.is_some();
         if can_cancel != self.escape_listener.is_some() {
             self.escape_listener = can_cancel.then(|| listen_for_escape(ctx));
         }
         let scene = PictureScene {
-            snapshot: Rc::clone(&picture.snapshot),
-            seating: Rc::clone(&self.seating),
-            selected: picture.selected,
-            highlights: Rc::clone(&picture.lit),
+            snapshot: Rc::clone(&picture_props.snapshot),
+            seating: Rc::clone(&self.screen_seating),
+            selected: picture_props.selected,
+            highlights: Rc::clone(&picture_props.lit),
             size: *size,
-            colours: Rc::clone(&self.positions.colours),
-            text_scale: picture.text,
-            has_titles: wants_titles(picture),
-            is_still: picture.is_still,
-            is_dark: picture.is_dark,
-            is_large: self.uses_canvases(ctx),
-            followed: ctx.props().room.followed.clone(),
-            verdicts: Rc::clone(&ctx.props().room.verdicts),
-            has_rings: !self.positions.ring_radii.is_empty(),
+            colour_indexes: Rc::clone(&self.layout.colour_indexes),
+            text_scale: picture_props.text,
+            allows_titles: allows_titles(picture_props),
+            draws_static_arrows: picture_props.is_still,
+            is_dark: picture_props.is_dark,
+            uses_canvases: self.uses_canvases(ctx),
+            followed_news: ctx.props().room_context.followed_news.clone(),
+            verdicts: Rc::clone(&ctx.props().room_context.verdicts),
+            has_news_rings: !self.layout.ring_radii.is_empty(),
         };
         let canvases = Canvases {
             links: self.links_canvas.cast(),
@@ -343,38 +346,61 @@ impl Component for Board {
             messages: self.messages_canvas.cast(),
         };
         self.layers
-            .set_scene(scene, &picture.moving.frame(), canvases);
+            .show_scene(scene, &picture_props.moving.frame(), canvases);
     }
 }
 
-impl Board {
+impl InteractivePicture {
     /// Returns whether nodes and links are drawn on canvases instead of being elements.
     fn uses_canvases(&self, ctx: &Context<Self>) -> bool {
-        ctx.props().picture.snapshot.nodes.len() > ELEMENTS_MAX
+        ctx.props().picture_props.snapshot.nodes.len() > SVG_NODES_MAX
     }
 
-    /// Brings the positions of the nodes and their names up to date with the properties, and the legend with the messages.
-    fn update_positions(&mut self, ctx: &Context<Self>) {
-        let BoardProps {
-            picture,
+    /// The menu of tools, layout and zoom.
+    fn tools(&self, ctx: &Context<Self>) -> Html {
+        let PictureProps {
+            dispatch,
+            layout: chosen_layout,
+            ..
+        } = &ctx.props().picture_props;
+        let callbacks = ToolCallbacks {
+            on_tool: ctx.link().callback(PictureMsg::SelectTool),
+            on_zoom: ctx.link().callback(PictureMsg::Zoom),
+        };
+        tools_menu(
+            dispatch,
+            &callbacks,
+            *chosen_layout,
+            self.layout.layout(),
+            self.tool,
+            self.viewport,
+        )
+    }
+
+    /// Brings the layout, the names and the legend up to date with the properties, and starts a glide or the force layout if they need
+    /// one.
+    fn sync_with_props(&mut self, ctx: &Context<Self>) {
+        let InteractivePictureProps {
+            picture_props,
             size,
-            room,
+            room_context,
             ..
         } = ctx.props();
-        let previous = Rc::clone(&self.positions.unzoomed);
-        let rings = room
-            .followed
+        let previous = Rc::clone(&self.layout.unzoomed_seating);
+        let rings = room_context
+            .followed_news
             .as_ref()
             .and_then(|followed| followed.rings.clone());
-        let has_other_rings =
-            self.positions.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        self.positions.refresh(picture, rings, *size);
-        let current = &self.positions.unzoomed;
+        // Rings that stay the same are shared, so their addresses can be compared.
+        let have_rings_changed =
+            self.layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
+        self.layout.refresh(picture_props, rings, *size);
+        let current = &self.layout.unzoomed_seating;
         if !Rc::ptr_eq(&previous, current) {
             let has_same_node_count = previous.seats.len() == current.seats.len();
-            let starts_glide = !picture.is_still
-                && (previous.has_walls() != current.has_walls() || has_other_rings)
-                && current.seats.len() <= GLIDING_MAX
+            let starts_glide = !picture_props.is_still
+                && (previous.has_walls() != current.has_walls() || have_rings_changed)
+                && current.seats.len() <= GLIDING_NODES_MAX
                 && has_same_node_count;
             // A glide outlasts other changes: the size may change in the same moment, when a notice appears.
             if starts_glide {
@@ -391,10 +417,10 @@ impl Board {
         }
         self.update_names(ctx);
         self.schedule_settling(ctx);
-        let has_titles =
-            wants_titles(picture) && titles_fit(&picture.moving.titles(), *size, picture.text);
-        self.recent_messages
-            .record(&picture.moving.frame(), has_titles);
+        let has_titles = allows_titles(picture_props)
+            && titles_fit(&picture_props.moving.titles(), *size, picture_props.text);
+        self.recent_message_kinds
+            .record(&picture_props.moving.frame(), has_titles);
     }
 
     /// Moves the gliding nodes on, fast at first and then slower.
@@ -414,9 +440,11 @@ impl Board {
 
     /// Schedules the next step of the force layout, if it is still running.
     fn schedule_settling(&mut self, ctx: &Context<Self>) {
-        if self.positions.is_settling() && self.settle_timer.is_none() {
+        if self.layout.is_settling() && self.settle_timer.is_none() {
             let link = ctx.link().clone();
-            self.settle_timer = Some(Timeout::new(0, move || link.send_message(BoardMsg::Settle)));
+            self.settle_timer = Some(Timeout::new(0, move || {
+                link.send_message(PictureMsg::ForceLayoutStep);
+            }));
         }
     }
 
@@ -428,8 +456,8 @@ impl Board {
 
     /// Applies the glide and the zoom to the positions.
     fn update_seating(&mut self) {
-        let unzoomed = &self.positions.unzoomed;
-        self.seating = Rc::new(match &self.glide {
+        let unzoomed = &self.layout.unzoomed_seating;
+        self.screen_seating = Rc::new(match &self.glide {
             Some(glide) => unzoomed
                 .arriving(&glide.from, glide.progress)
                 .seen_through(self.viewport),
@@ -439,32 +467,41 @@ impl Board {
 
     /// Places the names, first those of the selected node and of the nodes that the page draws attention to.
     fn update_names(&mut self, ctx: &Context<Self>) {
-        let BoardProps {
-            picture,
+        let InteractivePictureProps {
+            picture_props,
             size,
-            room,
+            room_context,
             ..
         } = ctx.props();
-        let nodes = &picture.snapshot.nodes;
-        let ids = picture
+        let nodes = &picture_props.snapshot.nodes;
+        let ids = picture_props
             .selected
             .iter()
-            .chain(&picture.lit.named)
-            .chain(room.named.iter());
-        let mut preferred = Vec::new();
+            .chain(&picture_props.lit.named)
+            .chain(room_context.always_named_nodes.iter());
+        let mut preferred_indexes = Vec::new();
         for index in ids.filter_map(|id| nodes.iter().position(|node| node.id == *id)) {
-            if !preferred.contains(&index) {
-                preferred.push(index);
+            if !preferred_indexes.contains(&index) {
+                preferred_indexes.push(index);
             }
         }
-        let mut placements = place_names(picture, &self.seating, self.viewport, *size, &preferred);
-        if !self.positions.ring_radii.is_empty() {
-            force_preferred_names(
+        let mut placements = place_names(
+            picture_props,
+            &self.screen_seating,
+            self.viewport,
+            *size,
+            &preferred_indexes,
+        );
+        if !self.layout.ring_radii.is_empty() {
+            if nodes.len() > FULL_CARDS_MAX && self.viewport == Viewport::default() {
+                // A few names at random would only hide the news.
+                placements.fill(NamePlacement::Hidden);
+            }
+            make_room_for_preferred_names(
                 &mut placements,
-                picture,
-                &self.seating,
-                self.viewport,
-                &preferred,
+                &self.screen_seating,
+                picture_props.text,
+                &preferred_indexes,
             );
         }
         if *self.name_placements != placements {
@@ -472,9 +509,13 @@ impl Board {
         }
     }
 
-    fn selected_index(picture: &PictureProps) -> Option<usize> {
-        let id = picture.selected?;
-        picture.snapshot.nodes.iter().position(|node| node.id == id)
+    fn selected_index(picture_props: &PictureProps) -> Option<usize> {
+        let id = picture_props.selected?;
+        picture_props
+            .snapshot
+            .nodes
+            .iter()
+            .position(|node| node.id == id)
     }
 
     /// Returns the position of an event in the picture.
@@ -498,12 +539,12 @@ impl Board {
     }
 }
 
-fn request_glide_frame(ctx: &Context<Board>) -> AnimationFrame {
+fn request_glide_frame(ctx: &Context<InteractivePicture>) -> AnimationFrame {
     let link = ctx.link().clone();
-    request_animation_frame(move |now_ms| link.send_message(BoardMsg::Glide(now_ms)))
+    request_animation_frame(move |now_ms| link.send_message(PictureMsg::GlideFrame(now_ms)))
 }
 
 /// Returns whether messages may carry titles: not as arrows, and not in one of two pictures, which have to look alike.
-fn wants_titles(picture: &PictureProps) -> bool {
-    !picture.is_still && picture.side.is_none()
+fn allows_titles(picture_props: &PictureProps) -> bool {
+    !picture_props.is_still && picture_props.side.is_none()
 }

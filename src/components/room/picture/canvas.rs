@@ -6,8 +6,8 @@ use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement};
 use crate::display::geometry::Size;
 use crate::display::people::COLOURS;
 
-/// Sizes a canvas for the screen's resolution and returns its context, in CSS pixels; `None` if the browser provides none.
-pub(super) fn scaled_context(canvas: &HtmlCanvasElement, (width, height): Size) -> Option<Context> {
+/// Clears a canvas, sizes it for the screen's resolution, and returns its context, in CSS pixels; `None` if the browser provides none.
+pub(super) fn reset_canvas(canvas: &HtmlCanvasElement, (width, height): Size) -> Option<Context> {
     let pixel_ratio = web_sys::window()?.device_pixel_ratio().max(1.0);
     // Setting the size also clears it, even to the same size.
     canvas.set_width((width * pixel_ratio) as u32);
@@ -22,12 +22,14 @@ pub(super) fn scaled_context(canvas: &HtmlCanvasElement, (width, height): Size) 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Palette {
     /// The colours of the nodes, by index.
-    pub people: Vec<String>,
+    pub node_colours: Vec<String>,
     pub font: String,
     /// The colour of a message that has no origin's colour.
     pub message: String,
+    /// The colour of lost messages and of warnings.
     pub lost: String,
-    pub up: String,
+    /// The colour of what works: right answers, and links in use.
+    pub healthy: String,
     pub background: String,
     pub text: String,
     pub border: String,
@@ -43,12 +45,12 @@ impl Palette {
         let property = |name: &str| style.get_property_value(name).unwrap_or_default();
         Some(Self {
             font: property("font-family"),
-            people: (0..COLOURS)
+            node_colours: (0..COLOURS)
                 .map(|index| property(&format!("--person-{index}")))
                 .collect(),
             message: property("--message"),
             lost: property("--lost"),
-            up: property("--up"),
+            healthy: property("--up"),
             background: property("--bg"),
             text: property("--text"),
             border: property("--border"),
@@ -63,9 +65,9 @@ impl Palette {
 pub(super) struct SpriteSheet {
     canvas: HtmlCanvasElement,
     /// The side of a sprite's square, in CSS pixels.
-    side_px: f64,
+    sprite_size_px: f64,
     /// The same in device pixels.
-    side_device_px: f64,
+    sprite_size_device_px: f64,
 }
 
 impl SpriteSheet {
@@ -74,11 +76,11 @@ impl SpriteSheet {
     pub(super) fn new(count: usize, radius: f64, draw: impl Fn(&Context, usize)) -> Option<Self> {
         let window = web_sys::window()?;
         let pixel_ratio = window.device_pixel_ratio().max(1.0);
-        let side_device_px = (2.0 * (radius + 1.0) * pixel_ratio).ceil();
+        let sprite_size_device_px = (2.0 * (radius + 1.0) * pixel_ratio).ceil();
         let canvas = window.document()?.create_element("canvas").ok()?;
         let canvas = canvas.dyn_into::<HtmlCanvasElement>().ok()?;
-        canvas.set_width((side_device_px * count as f64) as u32);
-        canvas.set_height(side_device_px as u32);
+        canvas.set_width((sprite_size_device_px * count as f64) as u32);
+        canvas.set_height(sprite_size_device_px as u32);
         let context = canvas.get_context("2d").ok()??;
         let context = context.dyn_into::<Context>().ok()?;
         for index in 0..count {
@@ -88,36 +90,36 @@ impl SpriteSheet {
                     0.0,
                     0.0,
                     pixel_ratio,
-                    (index as f64 + 0.5) * side_device_px,
-                    side_device_px / 2.0,
+                    (index as f64 + 0.5) * sprite_size_device_px,
+                    sprite_size_device_px / 2.0,
                 )
                 .ok()?;
             draw(&context, index);
         }
         Some(Self {
             canvas,
-            side_px: side_device_px / pixel_ratio,
-            side_device_px,
+            sprite_size_px: sprite_size_device_px / pixel_ratio,
+            sprite_size_device_px,
         })
     }
 
     /// Copies the sprite at an index to a position, which is its centre, enlarged by `scale`.
     pub(super) fn draw(&self, context: &Context, index: usize, x: f64, y: f64, scale: f64) {
-        let side_px = self.side_px * scale;
-        let half_side = side_px / 2.0;
-        let source_x = index as f64 * self.side_device_px;
+        let sprite_size_px = self.sprite_size_px * scale;
+        let half_side = sprite_size_px / 2.0;
+        let source_x = index as f64 * self.sprite_size_device_px;
         // This fails only for a sheet without a size.
         let _ = context
             .draw_image_with_html_canvas_element_and_sw_and_sh_and_dx_and_dy_and_dw_and_dh(
                 &self.canvas,
                 source_x,
                 0.0,
-                self.side_device_px,
-                self.side_device_px,
+                self.sprite_size_device_px,
+                self.sprite_size_device_px,
                 x - half_side,
                 y - half_side,
-                side_px,
-                side_px,
+                sprite_size_px,
+                sprite_size_px,
             );
     }
 }

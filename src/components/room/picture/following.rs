@@ -15,7 +15,7 @@ use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
 
 /// The most favourites in the menu; a click on any book follows it too.
-const FAVOURITES_MAX: usize = 6;
+const MENU_FAVOURITES_MAX: usize = 6;
 
 /// The most letters of a title in the menu.
 const TITLE_CHARS_MAX: usize = 18;
@@ -28,18 +28,18 @@ pub(super) fn follow_menu(
     choice: Choice,
     followed: Option<&Rc<Followed>>,
 ) -> Html {
-    let label = |title: &str, origin: usize| {
+    let news_label = |title: &str, origin_index: usize| {
         format!(
             "{}, from {}",
             shortened(title, TITLE_CHARS_MAX),
-            short_name(&snapshot.nodes[origin])
+            short_name(&snapshot.nodes[origin_index])
         )
     };
-    let face = html! {
+    let button_content = html! {
         <>
             <span class="kind">{ "Following " }</span>
             if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
-                <span class="who">{ label(&audience.title, audience.origin) }</span>
+                <span class="who">{ news_label(&audience.title, audience.origin) }</span>
             } else {
                 { "everything" }
             }
@@ -48,20 +48,21 @@ pub(super) fn follow_menu(
     let menu_item = |label: String, is_current: bool, action| {
         toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };
-    let favourites = snapshot.nodes.iter().take(FAVOURITES_MAX).enumerate().map(|(index, node)| {
+    let favourites = snapshot.nodes.iter().take(MENU_FAVOURITES_MAX).enumerate().map(|(index, node)| {
         let is_current = matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
-        menu_item(label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
+        menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
     });
-    let is_large = snapshot.nodes.len() > UNFOLLOWED_MAX;
-    let follow_everything = if is_large {
+    let follows_by_default = snapshot.nodes.len() > UNFOLLOWED_MAX;
+    // A small room follows nothing by itself, so its automatic choice is everything.
+    let follow_everything = if follows_by_default {
         RoomAction::FollowAll
     } else {
         RoomAction::FollowLatest
     };
     html! {
-        <Popover class="following" title="Choose the news to follow" {face}>
+        <Popover class="following" title="Choose the news to follow" face={button_content}>
             { menu_item("Everything at once".to_owned(), followed.is_none(), follow_everything) }
-            if is_large {
+            if follows_by_default {
                 { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
             }
             { small("group", "Or click any book") }

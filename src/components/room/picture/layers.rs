@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use web_sys::HtmlCanvasElement;
 
-use super::large::{LinkLayer, NodeLayer};
+use super::canvas_room::{LinkLayer, NodeLayer};
 use super::message_layer::MessageLayer;
 use super::scene::PictureScene;
 use crate::display::animation::{Animation, Subscription};
@@ -28,7 +28,7 @@ struct LayerState {
     config: Option<LayerConfig>,
     /// The current scene; kept because messages move between two renderings.
     scene: Option<PictureScene>,
-    /// The source of the frames, which has their titles.
+    /// The source of the frames, which also has the titles of their messages.
     animation: Animation,
     /// The frame whose messages are on the canvas.
     drawn_frame: Option<Rc<Frame>>,
@@ -48,8 +48,8 @@ pub(super) struct Canvases {
 struct LayerConfig {
     size: Size,
     is_dark: bool,
-    is_large: bool,
-    /// News is followed; other messages then have a paler colour.
+    uses_canvases: bool,
+    /// News is followed. The style sheet then gives other messages a paler colour, so the palette has to be read again.
     is_following: bool,
 }
 
@@ -62,10 +62,10 @@ impl Layers {
         animation.watch(move |frame| layers.state.borrow_mut().draw_messages(frame))
     }
 
-    /// Switches to another scene: its canvases, links, nodes and messages.
-    pub(super) fn set_scene(&self, scene: PictureScene, frame: &Rc<Frame>, canvases: Canvases) {
+    /// Draws another scene, on new layers if it needs them.
+    pub(super) fn show_scene(&self, scene: PictureScene, frame: &Rc<Frame>, canvases: Canvases) {
         let mut state = self.state.borrow_mut();
-        let has_new_layers = state.renew_layers(&scene, canvases);
+        let has_new_layers = state.renew_layers_if_stale(&scene, canvases);
         let old = state.scene.replace(scene);
         let scene = state.scene.as_ref();
         let have_nodes_moved = !matches!((&old, scene), (Some(old), Some(new)) if Rc::ptr_eq(&old.seating, &new.seating));
@@ -78,7 +78,7 @@ impl Layers {
         if has_new_layers || have_nodes_moved {
             state.draw_links_and_nodes();
         } else if state.scheduled_redraw.is_none() {
-            // Updating the nodes took enough time in this frame; they are drawn in the next.
+            // Links and nodes are put off to the next animation frame, to spread the work.
             let layers = self.clone();
             state.scheduled_redraw = Some(request_animation_frame(move |_| {
                 let mut state = layers.state.borrow_mut();
@@ -91,7 +91,7 @@ impl Layers {
 
 impl LayerState {
     /// Creates new layers if something they depend on has changed; returns whether it did.
-    fn renew_layers(
+    fn renew_layers_if_stale(
         &mut self,
         scene: &PictureScene,
         Canvases {
@@ -104,8 +104,8 @@ impl LayerState {
         let config = LayerConfig {
             size,
             is_dark: scene.is_dark,
-            is_large: scene.is_large,
-            is_following: scene.followed.is_some(),
+            uses_canvases: scene.uses_canvases,
+            is_following: scene.followed_news.is_some(),
         };
         if self.config == Some(config) {
             return false;
@@ -131,7 +131,7 @@ impl LayerState {
 
     /// Draws links and nodes, if they belong on canvases and have changed.
     fn draw_links_and_nodes(&mut self) {
-        let Some(scene) = self.scene.as_ref().filter(|scene| scene.is_large) else {
+        let Some(scene) = self.scene.as_ref().filter(|scene| scene.uses_canvases) else {
             return;
         };
         if let Some(layer) = &mut self.links {

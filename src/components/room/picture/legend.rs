@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::large::link_stride;
+use super::canvas_room::link_stride;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
 use crate::display::shade::Shade;
@@ -10,64 +10,66 @@ use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::protocol::PacketMark;
 
 /// The legend's entry for a kind of message.
-struct MessageKey {
+struct MessageEntry {
     class: &'static str,
     label: &'static str,
     applies_to: fn(&Dot) -> bool,
 }
 
 /// The keys of messages.
-const MESSAGE_KEYS: [MessageKey; 5] = [
-    MessageKey {
+const MESSAGE_ENTRIES: [MessageEntry; 5] = [
+    MessageEntry {
         class: "key-rumor",
         label: "rumor",
         applies_to: |dot| !dot.is_lost && dot.mark == PacketMark::News,
     },
-    MessageKey {
+    MessageEntry {
         class: "key-request",
         label: "asks",
         applies_to: |dot| !dot.is_lost && dot.mark == PacketMark::Question,
     },
-    MessageKey {
+    MessageEntry {
         class: "key-peers",
         label: "answers",
         applies_to: |dot| !dot.is_lost && dot.mark == PacketMark::Answer,
     },
-    MessageKey {
+    MessageEntry {
         class: "key-cross",
         label: "lost",
         applies_to: |dot| dot.is_lost,
     },
-    MessageKey {
+    MessageEntry {
         class: "key-copy",
         label: "copy",
         applies_to: |dot| dot.is_copy,
     },
 ];
-/// The number of keys at the start of [`MESSAGE_KEYS`] that explain shapes. They are not needed while messages carry their titles.
-const SHAPE_KEYS: usize = 3;
+/// The number of keys at the start of [`MESSAGE_ENTRIES`] that explain shapes. They are not needed while messages carry their titles.
+const SHAPE_ENTRY_COUNT: usize = 3;
 
 /// The CSS class of a key, and its label if there is such a thing on the screen.
-type Key = (&'static str, Option<&'static str>);
+type Entry = (&'static str, Option<&'static str>);
 
 /// The time for which a key outlasts its last message, so that the legend does not flicker.
-const KEY_LINGER: Span = Span::from_micros(1_500_000);
+const ENTRY_LINGER: Span = Span::from_micros(1_500_000);
 
 /// The time at which each kind of message was last on the screen.
 #[derive(Default)]
-pub(super) struct RecentMessages {
-    last_seen: [Option<SimTime>; MESSAGE_KEYS.len()],
+pub(super) struct RecentMessageKinds {
+    last_seen: [Option<SimTime>; MESSAGE_ENTRIES.len()],
 }
 
-impl RecentMessages {
-    /// Records the kinds of messages in a frame, and forgets those that have been gone for [`KEY_LINGER`].
+impl RecentMessageKinds {
+    /// Records the kinds of messages in a frame, and forgets those that have been gone for [`ENTRY_LINGER`].
     pub(super) fn record(&mut self, frame: &Frame, has_titles: bool) {
-        for (index, (last_seen, key)) in self.last_seen.iter_mut().zip(MESSAGE_KEYS).enumerate() {
-            let needs_key = index >= SHAPE_KEYS || !has_titles;
-            *last_seen = if needs_key && frame.dots.iter().any(key.applies_to) {
+        for (index, (last_seen, entry)) in
+            self.last_seen.iter_mut().zip(MESSAGE_ENTRIES).enumerate()
+        {
+            let needs_entry = index >= SHAPE_ENTRY_COUNT || !has_titles;
+            *last_seen = if needs_entry && frame.dots.iter().any(entry.applies_to) {
                 Some(frame.now)
             } else {
-                last_seen.filter(|time| (*time..*time + KEY_LINGER).contains(&frame.now))
+                last_seen.filter(|time| (*time..*time + ENTRY_LINGER).contains(&frame.now))
             };
         }
     }
@@ -76,40 +78,40 @@ impl RecentMessages {
 /// The legend of a picture, with a key for each kind of message, link and node on the screen.
 pub(super) struct Legend<'a> {
     pub snapshot: &'a Snapshot,
-    pub room: &'a RoomContext,
-    pub recent_messages: &'a RecentMessages,
+    pub room_context: &'a RoomContext,
+    pub recent_message_kinds: &'a RecentMessageKinds,
     /// Nodes and links are drawn on canvases.
-    pub is_large: bool,
+    pub uses_canvases: bool,
     /// Walls separate the sides of a partition.
     pub has_walls: bool,
     /// Messages are arrows that do not move.
-    pub is_still: bool,
+    pub draws_static_arrows: bool,
 }
 
 impl Legend<'_> {
     pub(super) fn view(&self) -> Html {
-        // Messages come and go most often, and the legend is aligned at its end: so they come first.
-        let keys = self
-            .message_keys()
+        // The legend is aligned at its end. Messages come and go most often, so they are first, where they move no other entry.
+        let entries = self
+            .message_entries()
             .into_iter()
-            .chain(self.link_keys())
-            .chain(self.node_keys());
-        let keys = keys.filter_map(|(class, label)| {
+            .chain(self.link_entries())
+            .chain(self.node_entries());
+        let entries = entries.filter_map(|(class, label)| {
             Some(html! { <span key={class} class={classes!("key", class)}>{ label? }</span> })
         });
-        let faults = if self.is_large {
+        let faults = if self.uses_canvases {
             fault_names(self.snapshot)
         } else {
             Vec::new()
         };
-        let stride = if self.is_large && !self.is_following() {
+        let stride = if self.uses_canvases && !self.is_following() {
             link_stride(self.snapshot.links.len())
         } else {
             1
         };
         html! {
             <p class="legend" aria-hidden="true">
-                { for keys }
+                { for entries }
                 if !faults.is_empty() { <span class="key key-ailing">{ format!("node: {}", faults.join(", ")) }</span> }
                 if stride > 1 { <span class="key none">{ format!("1 of {stride} links shown") }</span> }
             </p>
@@ -117,19 +119,21 @@ impl Legend<'_> {
     }
 
     fn is_following(&self) -> bool {
-        self.room.followed.is_some()
+        self.room_context.followed_news.is_some()
     }
 
     /// Returns the keys of recent messages, and those of the followed news.
-    fn message_keys(&self) -> Vec<Key> {
-        let keys = MESSAGE_KEYS.iter().zip(self.recent_messages.last_seen);
-        let mut keys: Vec<_> = keys
-            .map(|(key, last_seen)| (key.class, last_seen.map(|_| key.label)))
+    fn message_entries(&self) -> Vec<Entry> {
+        let entries = MESSAGE_ENTRIES
+            .iter()
+            .zip(self.recent_message_kinds.last_seen);
+        let mut entries: Vec<_> = entries
+            .map(|(entry, last_seen)| (entry.class, last_seen.map(|_| entry.label)))
             .collect();
-        if let Some(followed) = &self.room.followed {
+        if let Some(followed) = &self.room_context.followed_news {
             let audience = &followed.audience;
-            keys.drain(..SHAPE_KEYS);
-            keys.extend([
+            entries.drain(..SHAPE_ENTRY_COUNT);
+            entries.extend([
                 ("key-ways", audience.ways().next().map(|_| "who told whom")),
                 ("key-heard", (audience.heard > 0).then_some("has heard")),
                 (
@@ -137,23 +141,28 @@ impl Legend<'_> {
                     (!audience.is_complete()).then_some("has not"),
                 ),
             ]);
-        } else if self.is_still || !self.room.verdicts.is_empty() && !self.room.has_books {
-            // Without motion, messages of every kind are arrows. Those of a script are no rumors.
-            let class = if self.is_still {
+        } else if self.draws_static_arrows
+            || !self.room_context.verdicts.is_empty() && !self.room_context.has_books
+        {
+            // One entry, "message", stands for all kinds: without motion all are arrows, and a protocol that computes answers and
+            // spreads no books sends dots that are no rumors.
+            let class = if self.draws_static_arrows {
                 "key-arrow"
             } else {
                 "key-rumor"
             };
-            let has_messages = keys.drain(..SHAPE_KEYS).any(|(_, label)| label.is_some());
-            keys.insert(0, (class, has_messages.then_some("message")));
+            let has_messages = entries
+                .drain(..SHAPE_ENTRY_COUNT)
+                .any(|(_, label)| label.is_some());
+            entries.insert(0, (class, has_messages.then_some("message")));
         }
-        keys
+        entries
     }
 
     /// Returns the keys of the links' roles and faults. Cut links that cross a wall need no key.
-    fn link_keys(&self) -> [Key; 5] {
+    fn link_entries(&self) -> [Entry; 5] {
         let (snapshot, marks) = (self.snapshot, &self.snapshot.marks);
-        let is_cut = |mark: &LinkMark| {
+        let is_cut_within_side = |mark: &LinkMark| {
             let side = |node: usize| snapshot.sides.get(node).filter(|_| self.has_walls);
             mark.is_cut()
                 && snapshot
@@ -171,7 +180,10 @@ impl Legend<'_> {
         [
             ("key-of-use", role_name(LinkMark::is_of_use)),
             ("key-spare", role_name(LinkMark::is_spare)),
-            ("key-cut", marks.iter().any(is_cut).then_some("cut")),
+            (
+                "key-cut",
+                marks.iter().any(is_cut_within_side).then_some("cut"),
+            ),
             (
                 "key-held",
                 marks.iter().any(LinkMark::is_held).then_some("held"),
@@ -183,23 +195,25 @@ impl Legend<'_> {
         ]
     }
 
-    /// Returns the keys of the nodes' states and answers.
-    fn node_keys(&self) -> [Key; 7] {
-        let (snapshot, room) = (self.snapshot, self.room);
-        let has_suspected = !self.is_large
+    /// Returns the entries for the nodes' states and answers. Only SVG nodes show doubts, and only nodes on a canvas need their shapes
+    /// explained.
+    fn node_entries(&self) -> [Entry; 7] {
+        let (snapshot, room_context) = (self.snapshot, self.room_context);
+        let has_suspected = !self.uses_canvases
             && snapshot
                 .doubts
                 .iter()
-                .any(|&[suspecting, _]| suspecting > 0);
-        let has_thought_dead = !self.is_large
+                .any(|&[suspecter_count, _]| suspecter_count > 0);
+        let has_thought_dead = !self.uses_canvases
             && snapshot
                 .doubts
                 .iter()
-                .any(|&[_, thinking_dead]| thinking_dead > 0);
-        let has_status =
-            |status| self.is_large && snapshot.nodes.iter().any(|node| node.status == status);
+                .any(|&[_, thinks_dead_count]| thinks_dead_count > 0);
+        let needs_status_entry =
+            |status| self.uses_canvases && snapshot.nodes.iter().any(|node| node.status == status);
         let verdicts = || {
-            room.verdicts
+            room_context
+                .verdicts
                 .iter()
                 .flatten()
                 .filter(|_| !self.is_following())
@@ -209,7 +223,8 @@ impl Legend<'_> {
             ("key-doubted", has_thought_dead.then_some("thought dead")),
             (
                 "key-node",
-                (has_status(Status::Up) && room.shade(0) == Shade::Person)
+                // All nodes have the same kind of shade, so the first stands for all.
+                (needs_status_entry(Status::Up) && room_context.shade(0) == Shade::Person)
                     .then_some("node, filled as it learns"),
             ),
             (
@@ -224,8 +239,14 @@ impl Legend<'_> {
                     .any(|verdict| !verdict.is_right)
                     .then_some("wrong"),
             ),
-            ("key-frozen", has_status(Status::Frozen).then_some("frozen")),
-            ("key-dead", has_status(Status::Dead).then_some("dead")),
+            (
+                "key-frozen",
+                needs_status_entry(Status::Frozen).then_some("frozen"),
+            ),
+            (
+                "key-dead",
+                needs_status_entry(Status::Dead).then_some("dead"),
+            ),
         ]
     }
 }

@@ -3,9 +3,9 @@
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
-use super::canvas::{Palette, SpriteSheet, add_circle, draw_cross, draw_ring, scaled_context};
+use super::canvas::{Palette, SpriteSheet, add_circle, draw_cross, draw_ring, reset_canvas};
 use super::scene::{Journey, PictureScene, uses_origin_colours};
-use super::titles::{Label, titles_fit};
+use super::titles::{TitlePill, titles_fit};
 use crate::display::geometry::{Size, Spot};
 use crate::display::people::COLOURS;
 use crate::display::raster::{self, Colour, MarkStyle, Raster};
@@ -15,7 +15,7 @@ use crate::protocol::PacketMark;
 
 /// The most messages that are drawn as sprites. More are drawn as one image: without a graphics processor, sprites would take many
 /// times as long.
-const SPRITES_MAX: usize = 200;
+const SPRITE_MESSAGES_MAX: usize = 200;
 /// The smallest radius of a message, in CSS pixels.
 const RADIUS_MIN_PX: f64 = 2.2;
 /// The size of other messages while news is followed, relative to those that carry it.
@@ -23,9 +23,9 @@ const UNFOLLOWED_SCALE: f64 = 0.55;
 /// The size of the messages with the selected node's news, relative to the others.
 const SELECTED_ORIGIN_SCALE: f64 = 1.35;
 /// The index of the colour for messages without that of an origin. It follows the nodes' colours.
-const NEUTRAL_COLOUR: usize = COLOURS;
+const NEUTRAL_COLOUR_INDEX: usize = COLOURS;
 /// The kinds of messages, in the order of their sprites.
-const MARKS: [PacketMark; 3] = [PacketMark::News, PacketMark::Question, PacketMark::Answer];
+const MESSAGE_KINDS: [PacketMark; 3] = [PacketMark::News, PacketMark::Question, PacketMark::Answer];
 
 /// Draws the messages.
 pub(super) struct MessageLayer {
@@ -52,7 +52,7 @@ struct Rasteriser {
 
 impl Rasteriser {
     fn new(palette: &Palette, size: Size, pixel_ratio: f64) -> Option<Self> {
-        let colours = palette.people.iter().chain([&palette.message]);
+        let colours = palette.node_colours.iter().chain([&palette.message]);
         Some(Self {
             colours: colours
                 .map(|css| raster::colour(css))
@@ -64,7 +64,7 @@ impl Rasteriser {
 
     /// Adds a message to the image.
     fn add(&mut self, message: &PlacedMessage<'_>, radius: f64) {
-        let (colour, is_copy) = (self.colours[message.colour], message.dot.is_copy);
+        let (colour, is_copy) = (self.colours[message.colour_index], message.dot.is_copy);
         let (inside, outline) = if is_copy {
             (self.background, colour)
         } else {
@@ -98,11 +98,12 @@ impl Rasteriser {
 
 /// A message as it appears on the screen.
 struct PlacedMessage<'a> {
+    /// Its data in the frame.
     dot: &'a Dot,
     position: Spot,
     journey: Journey,
     /// The index of its colour.
-    colour: usize,
+    colour_index: usize,
     /// Its size relative to the others.
     scale: f64,
     /// It is an arrow that does not move.
@@ -110,14 +111,14 @@ struct PlacedMessage<'a> {
 }
 
 impl<'a> PlacedMessage<'a> {
-    /// Returns `None` if a message with this radius is outside the picture. The news of `selected_origin`, a node's index, is larger.
+    /// Returns `None` if a message with this radius is outside the picture. The news of `selected_index`, a node's index, is larger.
     fn new(
         dot: &'a Dot,
         scene: &PictureScene,
-        selected_origin: Option<usize>,
+        selected_index: Option<usize>,
         radius: f64,
     ) -> Option<Self> {
-        let is_arrow = scene.is_still && !dot.is_lost;
+        let is_arrow = scene.draws_static_arrows && !dot.is_lost;
         let progress = if is_arrow { 0.5 } else { dot.progress };
         let journey = Journey::of(&scene.seating, &Dot { progress, ..*dot })?;
         let position @ Spot { x, y } = journey.position();
@@ -125,15 +126,17 @@ impl<'a> PlacedMessage<'a> {
         if x < -radius || y < -radius || x > width + radius || y > height + radius {
             return None;
         }
-        let (colour, scale) = match scene.rumor_colour() {
-            Some(colour) if dot.origin.is_some() => (colour, 1.0),
-            Some(_) => (NEUTRAL_COLOUR, UNFOLLOWED_SCALE),
+        let (colour_index, scale) = match scene.followed_colour_index() {
+            // While news is followed, only the messages that carry it have an origin.
+            Some(colour_index) if dot.origin.is_some() => (colour_index, 1.0),
+            Some(_) => (NEUTRAL_COLOUR_INDEX, UNFOLLOWED_SCALE),
             None => {
                 let origin = dot.origin.filter(|_| uses_origin_colours(&scene.snapshot));
-                let colour = origin.and_then(|origin| scene.colours.get(origin).copied());
-                let is_enlarged = selected_origin.is_some() && dot.origin == selected_origin;
+                let colour_index =
+                    origin.and_then(|origin| scene.colour_indexes.get(origin).copied());
+                let is_enlarged = selected_index.is_some() && dot.origin == selected_index;
                 (
-                    colour.unwrap_or(NEUTRAL_COLOUR),
+                    colour_index.unwrap_or(NEUTRAL_COLOUR_INDEX),
                     if is_enlarged {
                         SELECTED_ORIGIN_SCALE
                     } else {
@@ -146,7 +149,7 @@ impl<'a> PlacedMessage<'a> {
             dot,
             position,
             journey,
-            colour,
+            colour_index,
             scale,
             is_arrow,
         })
@@ -158,7 +161,7 @@ impl MessageLayer {
         let palette = Palette::of(canvas)?;
         let pixel_ratio = web_sys::window()?.device_pixel_ratio().max(1.0);
         Some(Self {
-            context: scaled_context(canvas, size)?,
+            context: reset_canvas(canvas, size)?,
             rasteriser: Rasteriser::new(&palette, size, pixel_ratio),
             palette,
             sprites: None,
@@ -167,27 +170,27 @@ impl MessageLayer {
 
     /// Redraws the messages.
     pub(super) fn draw(&mut self, dots: &[Dot], titles: &Titles, scene: &PictureScene) {
-        let (selected_origin, radius) = (scene.selected_index(), message_radius(dots.len(), scene));
+        let (selected_index, radius) = (scene.selected_index(), message_radius(dots.len(), scene));
         let (width, height) = scene.size;
         self.context.clear_rect(0.0, 0.0, width, height);
         let messages: Vec<_> = dots
             .iter()
-            .filter_map(|dot| PlacedMessage::new(dot, scene, selected_origin, radius))
+            .filter_map(|dot| PlacedMessage::new(dot, scene, selected_index, radius))
             .collect();
-        let moving = messages
+        let sprite_messages = messages
             .iter()
             .filter(|message| !message.dot.is_lost && !message.is_arrow);
         match &mut self.rasteriser {
-            Some(rasteriser) if dots.len() > SPRITES_MAX => {
+            Some(rasteriser) if dots.len() > SPRITE_MESSAGES_MAX => {
                 rasteriser.raster.wipe();
-                for message in moving {
+                for message in sprite_messages {
                     rasteriser.add(message, radius * message.scale);
                 }
                 rasteriser.copy_to(&self.context);
             }
-            _ => self.draw_sprites(moving, radius),
+            _ => self.draw_sprites(sprite_messages, radius),
         }
-        if scene.has_titles && titles_fit(titles, scene.size, scene.text_scale) {
+        if scene.allows_titles && titles_fit(titles, scene.size, scene.text_scale) {
             self.draw_titles(&messages, titles, scene);
         }
         for message in &messages {
@@ -198,14 +201,14 @@ impl MessageLayer {
     /// Returns the CSS colour at an index.
     fn colour(&self, index: usize) -> &str {
         self.palette
-            .people
+            .node_colours
             .get(index)
             .unwrap_or(&self.palette.message)
     }
 
     /// Sets the colours for the shape of a message. That of a second copy is hollow.
-    fn set_colours(&self, context: &Context, colour: usize, is_copy: bool) {
-        let (colour, background) = (self.colour(colour), &*self.palette.background);
+    fn set_colours(&self, context: &Context, colour_index: usize, is_copy: bool) {
+        let (colour, background) = (self.colour(colour_index), &*self.palette.background);
         let (inside, outline) = if is_copy {
             (background, colour)
         } else {
@@ -225,7 +228,7 @@ impl MessageLayer {
             return;
         };
         for message in messages {
-            let index = sprite_index(message.colour, message.dot.mark, message.dot.is_copy);
+            let index = sprite_index(message.colour_index, message.dot.mark, message.dot.is_copy);
             sheet.draw(
                 &self.context,
                 index,
@@ -245,11 +248,11 @@ impl MessageLayer {
         {
             return;
         }
-        let count = (NEUTRAL_COLOUR + 1) * MARKS.len() * 2;
+        let count = (NEUTRAL_COLOUR_INDEX + 1) * MESSAGE_KINDS.len() * 2;
         let sheet = SpriteSheet::new(count, radius * 1.7, |context, index| {
-            let (colour, mark, is_copy) = (
-                index / 2 / MARKS.len(),
-                MARKS[index / 2 % MARKS.len()],
+            let (colour_index, mark, is_copy) = (
+                index / 2 / MESSAGE_KINDS.len(),
+                MESSAGE_KINDS[index / 2 % MESSAGE_KINDS.len()],
                 index % 2 == 1,
             );
             context.begin_path();
@@ -258,7 +261,7 @@ impl MessageLayer {
                 PacketMark::Question => context.rect(-radius, -radius, 2.0 * radius, 2.0 * radius),
                 PacketMark::Answer => add_diamond(context, radius * 1.3),
             }
-            self.set_colours(context, colour, is_copy);
+            self.set_colours(context, colour_index, is_copy);
             context.set_line_width(outline_width(radius, is_copy));
             context.fill();
             context.stroke();
@@ -266,14 +269,15 @@ impl MessageLayer {
         self.sprites = sheet.map(|sheet| MessageSprites { radius, sheet });
     }
 
-    /// Covers messages with their titles, unless those would cover a node. Of two that would overlap, the older one has its title.
+    /// Covers messages with their titles, unless those would cover a node. `titles` are oldest first; of two that would
+    /// overlap, the older one is drawn.
     fn draw_titles(&self, messages: &[PlacedMessage<'_>], titles: &Titles, scene: &PictureScene) {
         /// The shortest journey with a label, in CSS pixels. On a shorter one it would cover a name.
         const JOURNEY_MIN_PX: f64 = 44.0;
         let (seats, disc_radius) = (&scene.seating.seats, scene.seating.disc());
-        // The symbols of the others say more than a title.
+        // Lost, held and second copies keep their symbols, which say more than a title.
         let is_plain = |dot: &Dot| !(dot.is_lost || dot.is_held || dot.is_copy);
-        let mut labels: Vec<Label<'_>> = Vec::new();
+        let mut drawn_pills: Vec<TitlePill<'_>> = Vec::new();
         for (number, title) in titles {
             let Some(message) = messages
                 .iter()
@@ -281,18 +285,23 @@ impl MessageLayer {
             else {
                 continue;
             };
-            let label = Label::new(title, message.position, scene.text_scale);
-            let has_room = message.journey.length() >= JOURNEY_MIN_PX * scene.text_scale
+            let pill = TitlePill::new(title, message.position, scene.text_scale);
+            let fits = message.journey.length() >= JOURNEY_MIN_PX * scene.text_scale
                 && !seats
                     .iter()
-                    .any(|seat| label.covers(seat.place, disc_radius))
-                && !labels.iter().any(|earlier| earlier.overlaps(&label));
-            if has_room {
+                    .any(|seat| pill.covers(seat.place, disc_radius))
+                && !drawn_pills.iter().any(|earlier| earlier.overlaps(&pill));
+            if fits {
                 let Palette {
                     background, font, ..
                 } = &self.palette;
-                label.draw(&self.context, self.colour(message.colour), background, font);
-                labels.push(label);
+                pill.draw(
+                    &self.context,
+                    self.colour(message.colour_index),
+                    background,
+                    font,
+                );
+                drawn_pills.push(pill);
             }
         }
     }
@@ -324,7 +333,7 @@ impl MessageLayer {
         context.line_to(x - dx - dy * 0.6, y - dy + dx * 0.6);
         context.line_to(x - dx + dy * 0.6, y - dy - dx * 0.6);
         context.close_path();
-        self.set_colours(context, message.colour, is_copy);
+        self.set_colours(context, message.colour_index, is_copy);
         context.set_line_width(if is_copy { 1.5 } else { half_length * 0.17 });
         context.fill();
         context.stroke();
@@ -348,8 +357,8 @@ fn message_radius(message_count: usize, scene: &PictureScene) -> f64 {
         201..=600 => 3.0,
         _ => RADIUS_MIN_PX,
     };
-    // A message must not be mistaken for a node.
-    if scene.followed.is_some() {
+    // Followed news has the colour of the nodes that know it, so its messages must be clearly smaller than those.
+    if scene.followed_news.is_some() {
         radius.min((scene.seating.disc() * 0.5).max(RADIUS_MIN_PX))
     } else {
         radius
@@ -366,15 +375,15 @@ fn outline_width(radius: f64, is_copy: bool) -> f64 {
 }
 
 /// Returns the index of a sprite: there is one for each colour, kind, and first or second copy.
-fn sprite_index(colour: usize, mark: PacketMark, is_copy: bool) -> usize {
-    let mark_index = MARKS
+fn sprite_index(colour_index: usize, mark: PacketMark, is_copy: bool) -> usize {
+    let mark_index = MESSAGE_KINDS
         .iter()
         .position(|candidate| *candidate == mark)
         .unwrap_or(0);
-    (colour * MARKS.len() + mark_index) * 2 + usize::from(is_copy)
+    (colour_index * MESSAGE_KINDS.len() + mark_index) * 2 + usize::from(is_copy)
 }
 
-/// Adds a diamond around the origin to the path.
+/// Adds a diamond around (0, 0) to the path.
 fn add_diamond(context: &Context, radius: f64) {
     context.move_to(0.0, -radius);
     context.line_to(radius, 0.0);

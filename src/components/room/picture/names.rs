@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::PictureProps;
-use crate::display::geometry::{FULL_CARDS_MAX, LevelName, RIM, Seating, Size, Viewport};
+use crate::display::geometry::{LevelName, RIM, Seating, Size, Viewport};
 use crate::display::layout::LARGE_TEXT;
 use crate::display::layout::figure::width_of;
 use crate::display::people::shortened;
@@ -21,8 +21,8 @@ const PADDING_PX: f64 = 6.0;
 pub(super) enum NamePlacement {
     /// There is no room for it.
     Hidden,
-    /// Outside the ring of nodes, and not rotated.
-    Horizontal {
+    /// At an offset from the disc, and not rotated.
+    AtOffset {
         /// The horizontal distance from the disc's centre to the text's centre, in CSS pixels.
         x: f64,
         /// The vertical distance from the disc's centre down to the text's baseline, in CSS pixels; negative above it.
@@ -40,86 +40,92 @@ pub(super) fn short_name(node: &NodeView) -> String {
 }
 
 /// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
-/// that has room for it. The names of the nodes at the `preferred` indexes are placed before the others.
+/// that has room for it. The names of the nodes at the `preferred_indexes` indexes are placed before the others.
 pub(super) fn place_names(
     picture: &PictureProps,
     seating: &Seating,
     viewport: Viewport,
     size: Size,
-    preferred: &[usize],
+    preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
-    let text_scale = if picture.text >= LARGE_TEXT {
+    let name_scale = if picture.text >= LARGE_TEXT {
         picture.text * LARGE_TEXT_NAME_SCALE
     } else {
         picture.text
     };
     if seating.has_level_names {
-        horizontal_names(picture, seating, size, text_scale, preferred)
+        names_around_small_ring(picture, seating, size, name_scale, preferred_indexes)
     } else if seating.is_ring {
-        radial_names(picture, seating, viewport, text_scale, preferred)
+        names_around_large_ring(picture, seating, viewport, name_scale, preferred_indexes)
     } else {
-        names_below(picture, seating, size, text_scale, preferred)
+        names_below_discs(picture, seating, size, name_scale, preferred_indexes)
     }
 }
 
-/// Places the names of a small ring, each with its note, outside the ring.
-fn horizontal_names(
+/// Places the names of a small ring outside it, each with the note that a highlight may add to it.
+fn names_around_small_ring(
     picture: &PictureProps,
     seating: &Seating,
     size: Size,
-    text_scale: f64,
-    preferred: &[usize],
+    name_scale: f64,
+    preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
     const FONT_SIZE_PX: f64 = 14.0;
     const LINE_HEIGHT_PX: f64 = 17.0;
     /// The space between a name and its note, relative to the font size.
     const NOTE_GAP: f64 = 0.3;
-    let width = |node: &Rc<NodeView>| {
+    let name_width = |node: &Rc<NodeView>| {
         let note_width = picture
             .lit
             .note(node.id)
             .map_or(0.0, |note| width_of(note) + NOTE_GAP);
-        ((width_of(&short_name(node)) + note_width) * FONT_SIZE_PX + PADDING_PX) * text_scale
+        ((width_of(&short_name(node)) + note_width) * FONT_SIZE_PX + PADDING_PX) * name_scale
     };
-    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(width).collect();
-    let placement = |name| match name {
-        Some(LevelName { x, y, .. }) => NamePlacement::Horizontal { x, y },
+    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(name_width).collect();
+    let placement = |position| match position {
+        Some(LevelName { x, y, .. }) => NamePlacement::AtOffset { x, y },
         None => NamePlacement::Hidden,
     };
-    let names = seating.names_level(&widths, LINE_HEIGHT_PX * text_scale, size, preferred);
-    names.into_iter().map(placement).collect()
+    let positions = seating.names_level(
+        &widths,
+        LINE_HEIGHT_PX * name_scale,
+        size,
+        preferred_indexes,
+    );
+    positions.into_iter().map(placement).collect()
 }
 
-/// Places the names of a large ring like rays. Without room for that, only the `preferred` nodes have names, above or below them.
-fn radial_names(
+/// Places the names of a large ring like rays. Without room for that, only the `preferred_indexes` nodes have names, above or below them.
+fn names_around_large_ring(
     picture: &PictureProps,
     seating: &Seating,
     viewport: Viewport,
-    text_scale: f64,
-    preferred: &[usize],
+    name_scale: f64,
+    preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
     const LINE_HEIGHT_PX: f64 = 16.0;
     /// The space between a disc's rim and its name, and the height of the letters above their baseline.
     const GAP_PX: f64 = 5.0;
     const ASCENT_PX: f64 = 12.0;
-    let has_room = if viewport == Viewport::default() {
+    let fits = if viewport == Viewport::default() {
         seating.has_rays
     } else {
-        seating.spacing >= LINE_HEIGHT_PX * text_scale
+        seating.spacing >= LINE_HEIGHT_PX * name_scale
     };
     let placement = |index: usize| {
-        if has_room {
+        if fits {
             NamePlacement::Radial
-        } else if preferred.contains(&index) {
+        } else if preferred_indexes.contains(&index) {
+            // An angle above zero points to the lower half of the ring.
             let is_below = seating
                 .seats
                 .get(index)
                 .is_some_and(|seat| seat.outward > 0.0);
             let offset = seating.disc() * RIM + GAP_PX;
-            NamePlacement::Horizontal {
+            NamePlacement::AtOffset {
                 x: 0.0,
                 y: if is_below {
-                    offset + ASCENT_PX * text_scale
+                    offset + ASCENT_PX * name_scale
                 } else {
                     -offset
                 },
@@ -132,56 +138,57 @@ fn radial_names(
 }
 
 /// Places a name below each disc that has room for it.
-fn names_below(
+fn names_below_discs(
     picture: &PictureProps,
     seating: &Seating,
     size: Size,
-    text_scale: f64,
-    preferred: &[usize],
+    name_scale: f64,
+    preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
     const FONT_SIZE_PX: f64 = 13.0;
     const LINE_HEIGHT_PX: f64 = 15.0;
-    let width = |node: &Rc<NodeView>| {
-        (width_of(&short_name(node)) * FONT_SIZE_PX + PADDING_PX) * text_scale
+    let name_width = |node: &Rc<NodeView>| {
+        (width_of(&short_name(node)) * FONT_SIZE_PX + PADDING_PX) * name_scale
     };
-    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(width).collect();
-    let placement = |has_room| {
-        if has_room {
+    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(name_width).collect();
+    let placement = |fits| {
+        if fits {
             NamePlacement::Below
         } else {
             NamePlacement::Hidden
         }
     };
-    let fitting = seating.names_below(&widths, LINE_HEIGHT_PX * text_scale, size, preferred);
-    fitting.into_iter().map(placement).collect()
+    let fits_by_node = seating.names_below(
+        &widths,
+        LINE_HEIGHT_PX * name_scale,
+        size,
+        preferred_indexes,
+    );
+    fits_by_node.into_iter().map(placement).collect()
 }
 
-/// Shows the names of the `preferred` nodes in a picture with rings, even where that covers a disc. In a large room the others have no
-/// names until the picture is enlarged: a few at random would only hide the news.
+/// Gives each preferred node that has no name one below its disc, even where that covers another disc, and hides the names near it.
+/// A node that is near an earlier preferred one stays without a name.
 #[inline(never)]
-pub(super) fn force_preferred_names(
+pub(super) fn make_room_for_preferred_names(
     placements: &mut [NamePlacement],
-    picture: &PictureProps,
     seating: &Seating,
-    viewport: Viewport,
-    preferred: &[usize],
+    text_scale: f64,
+    preferred_indexes: &[usize],
 ) {
     /// The space of a usual name, in CSS pixels.
     const NAME_WIDTH_PX: f64 = 56.0;
     const NAME_HEIGHT_PX: f64 = 15.0;
-    if placements.len() > FULL_CARDS_MAX && viewport == Viewport::default() {
-        placements.fill(NamePlacement::Hidden);
-    }
-    for (rank, &index) in preferred.iter().enumerate() {
+    for (rank, &index) in preferred_indexes.iter().enumerate() {
         let is_near = |neighbour: usize| {
             let (position, neighbour_position) =
                 (seating.seats[index].place, seating.seats[neighbour].place);
             neighbour != index
-                && (position.x - neighbour_position.x).abs() < NAME_WIDTH_PX * picture.text
-                && (position.y - neighbour_position.y).abs() < NAME_HEIGHT_PX * picture.text
+                && (position.x - neighbour_position.x).abs() < NAME_WIDTH_PX * text_scale
+                && (position.y - neighbour_position.y).abs() < NAME_HEIGHT_PX * text_scale
         };
         if placements[index] == NamePlacement::Hidden
-            && !preferred[..rank].iter().copied().any(is_near)
+            && !preferred_indexes[..rank].iter().copied().any(is_near)
         {
             for neighbour in (0..placements.len()).filter(|neighbour| is_near(*neighbour)) {
                 placements[neighbour] = NamePlacement::Hidden;

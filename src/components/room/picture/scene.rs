@@ -1,4 +1,4 @@
-//! The picture's geometry: the positions of nodes and messages, and what is at a position.
+//! What the picture shows and where: its scene, the layout of the nodes, the journeys of messages, and what is under the pointer.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 
 /// The most nodes that are SVG elements; larger rooms are drawn on canvases.
-pub(super) const ELEMENTS_MAX: usize = 100;
+pub(super) const SVG_NODES_MAX: usize = 100;
 /// The distance at which a pointer hits a message, in CSS pixels.
 const MESSAGE_HIT_DISTANCE_PX: f64 = 14.0;
 /// The distance at which a pointer hits even the smallest disc, in CSS pixels.
@@ -37,21 +37,21 @@ pub(super) struct PictureScene {
     pub highlights: Rc<Highlights>,
     pub size: Size,
     /// The colour of each node.
-    pub colours: Rc<Vec<usize>>,
+    pub colour_indexes: Rc<Vec<usize>>,
     /// The text size; 1 is the default.
     pub text_scale: f64,
     /// Messages carry their titles if there is room.
-    pub has_titles: bool,
+    pub allows_titles: bool,
     /// Messages are arrows that do not move.
-    pub is_still: bool,
+    pub draws_static_arrows: bool,
     pub is_dark: bool,
     /// Nodes and links are drawn on canvases instead of being elements.
-    pub is_large: bool,
-    pub followed: Option<Rc<Followed>>,
+    pub uses_canvases: bool,
+    pub followed_news: Option<Rc<Followed>>,
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
     /// The nodes sit in rings around the origin of the followed news.
-    pub has_rings: bool,
+    pub has_news_rings: bool,
 }
 
 impl PictureScene {
@@ -60,14 +60,14 @@ impl PictureScene {
         Rc::ptr_eq(&self.seating, &other.seating)
             && Rc::ptr_eq(&self.highlights, &other.highlights)
             && self.selected_index() == other.selected_index()
-            && self.colours == other.colours
-            && self.is_still == other.is_still
-            && self.rumor_colour() == other.rumor_colour()
+            && self.colour_indexes == other.colour_indexes
+            && self.draws_static_arrows == other.draws_static_arrows
+            && self.followed_colour_index() == other.followed_colour_index()
     }
 
     /// Returns the colour of the followed news.
-    pub(super) fn rumor_colour(&self) -> Option<usize> {
-        self.followed.as_ref().map(|followed| followed.colour)
+    pub(super) fn followed_colour_index(&self) -> Option<usize> {
+        self.followed_news.as_ref().map(|followed| followed.colour)
     }
 
     /// Returns the index of the selected node.
@@ -89,13 +89,13 @@ pub(super) fn mark_of(marks: &[LinkMark], link: usize) -> Option<&LinkMark> {
     index.ok().map(|index| &marks[index])
 }
 
-/// The nodes' positions, kept from one snapshot to the next.
+/// The layout of the nodes, with their colours, kept from one snapshot to the next.
 #[derive(Default)]
-pub(super) struct NodePositions {
+pub(super) struct NodeLayout {
     /// The positions in the whole picture, without zoom.
-    pub unzoomed: Rc<Seating>,
+    pub unzoomed_seating: Rc<Seating>,
     /// The colour of each node.
-    pub colours: Rc<Vec<usize>>,
+    pub colour_indexes: Rc<Vec<usize>>,
     /// The radii of the rings around the origin of followed news; empty in other layouts.
     pub ring_radii: Vec<Size>,
     /// The positions in which the force layout has left each node.
@@ -103,20 +103,20 @@ pub(super) struct NodePositions {
     /// The running force layout, and its nodes.
     force_layout: Option<(Vec<NodeId>, Force)>,
     /// The inputs from which the positions were computed.
-    key: Option<SeatingKey>,
+    inputs: Option<SeatingInputs>,
 }
 
 /// The inputs that the positions depend on.
 #[derive(Clone, PartialEq)]
-struct SeatingKey {
+struct SeatingInputs {
     layout: Layout,
     /// The rings around the origin of followed news, which take the place of the layout.
     rings: Option<Rc<Rings>>,
     size: Size,
     text_scale: f64,
-    nodes: Vec<NodeId>,
+    node_ids: Vec<NodeId>,
     /// The number of columns, if the topology is a grid.
-    columns: Option<usize>,
+    grid_columns: Option<usize>,
     /// The groups of the layout, or else the sides if there are walls.
     groups: Groups,
 }
@@ -125,21 +125,21 @@ struct SeatingKey {
 #[derive(Clone, Default, PartialEq)]
 struct Groups {
     /// The group of each node; empty without groups.
-    of_node: Vec<u32>,
+    group_by_node: Vec<u32>,
     /// The names of the groups; if empty, they have letters.
     names: Vec<&'static str>,
 }
 
 impl Groups {
-    fn lettered(of_node: Vec<u32>) -> Self {
+    fn lettered(group_by_node: Vec<u32>) -> Self {
         Self {
-            of_node,
+            group_by_node,
             names: Vec::new(),
         }
     }
 }
 
-impl NodePositions {
+impl NodeLayout {
     /// Computes the positions again if anything that they depend on has changed.
     pub(super) fn refresh(&mut self, picture: &PictureProps, rings: Option<Rc<Rings>>, size: Size) {
         let (snapshot, chosen_layout, text_scale) =
@@ -153,6 +153,7 @@ impl NodePositions {
             Layout::automatic(node_count)
         });
         let sides = &snapshot.sides;
+        // Walls need the automatic layout of a small room, and at least two sides, but not too many.
         let has_walls = chosen_layout.is_none()
             && node_count <= layout::CIRCLE_MAX
             && sides.iter().any(|side| *side != sides[0])
@@ -162,58 +163,62 @@ impl NodePositions {
             _ if has_walls => Groups::lettered(snapshot.sides.to_vec()),
             Layout::Circle | Layout::Grid | Layout::Force => Groups::default(),
         };
-        let key = SeatingKey {
+        let inputs = SeatingInputs {
             layout,
             rings: rings.filter(|_| chosen_layout.is_none() && !has_walls),
             size,
             text_scale,
-            nodes: snapshot.nodes.iter().map(|node| node.id).collect(),
-            columns: is_grid
+            node_ids: snapshot.nodes.iter().map(|node| node.id).collect(),
+            // The square root, rounded up.
+            grid_columns: is_grid
                 .then(|| node_count.isqrt() + usize::from(node_count.isqrt().pow(2) < node_count)),
             groups,
         };
-        if self.key.as_ref() == Some(&key) {
+        if self.inputs.as_ref() == Some(&inputs) {
             return;
         }
-        self.colours = Rc::new(colours(snapshot.nodes.iter().map(|node| node.port)));
-        if layout == Layout::Force && key.rings.is_none() {
-            // Choosing the force layout again restarts it.
-            let was_force = self.key.as_ref().is_some_and(|key| key.layout == layout);
+        self.colour_indexes = Rc::new(colours(snapshot.nodes.iter().map(|node| node.port)));
+        if layout == Layout::Force && inputs.rings.is_none() {
+            // Coming back from another layout restarts the force layout.
+            let was_force = self
+                .inputs
+                .as_ref()
+                .is_some_and(|inputs| inputs.layout == layout);
             if !was_force {
                 self.resting_positions.clear();
                 self.force_layout = None;
             }
-            self.start_force_layout(&key.nodes, snapshot);
+            self.start_force_layout_if_needed(&inputs.node_ids, snapshot);
         } else {
             self.force_layout = None;
         }
-        self.key = Some(key);
+        self.inputs = Some(inputs);
         self.compute_seating();
     }
 
     /// Starts the force layout from the nodes' last positions, unless all have one or it runs already.
-    fn start_force_layout(&mut self, nodes: &[NodeId], snapshot: &Snapshot) {
+    fn start_force_layout_if_needed(&mut self, node_ids: &[NodeId], snapshot: &Snapshot) {
         let resting_position = |id| self.resting_positions.get(id).copied();
-        let start_positions: Vec<Option<Spot>> = nodes.iter().map(resting_position).collect();
+        let start_positions: Vec<Option<Spot>> = node_ids.iter().map(resting_position).collect();
         let placed_count = start_positions.iter().flatten().count();
-        if placed_count == nodes.len()
+        if placed_count == node_ids.len()
             || self
                 .force_layout
                 .as_ref()
-                .is_some_and(|(force_nodes, _)| force_nodes == nodes)
+                .is_some_and(|(force_nodes, _)| force_nodes == node_ids)
         {
             return;
         }
         // A room of mostly new nodes gets a new layout.
-        let start_positions = if placed_count * 2 < nodes.len() {
+        let start_positions = if placed_count * 2 < node_ids.len() {
             Vec::new()
         } else {
             start_positions
         };
         let links = snapshot.links.iter().map(|&(a, b, _)| (a, b));
         self.force_layout = Some((
-            nodes.to_vec(),
-            Force::new(nodes.len(), links, &start_positions),
+            node_ids.to_vec(),
+            Force::new(node_ids.len(), links, &start_positions),
         ));
     }
 
@@ -237,43 +242,53 @@ impl NodePositions {
 
     /// Computes the positions for the current key.
     fn compute_seating(&mut self) {
-        let Some(key) = &self.key else {
+        let Some(inputs) = &self.inputs else {
             return;
         };
         self.ring_radii.clear();
-        if let Some(rings) = &key.rings {
-            let RingSeating { seating, radii } = rings.seated(key.size, key.text_scale);
-            (self.unzoomed, self.ring_radii) = (Rc::new(seating), radii);
+        if let Some(rings) = &inputs.rings {
+            let RingSeating { seating, radii } = rings.seated(inputs.size, inputs.text_scale);
+            (self.unzoomed_seating, self.ring_radii) = (Rc::new(seating), radii);
             return;
         }
-        let node_count = key.nodes.len();
+        let node_count = inputs.node_ids.len();
         let resting_position = |id| self.resting_positions.get(id).copied();
-        let resting_positions: Vec<Spot> = key.nodes.iter().filter_map(resting_position).collect();
-        self.unzoomed = Rc::new(match key.layout {
-            Layout::Groups => layout::groups(&key.groups.of_node, &key.groups.names, key.size),
-            _ if !key.groups.of_node.is_empty() => {
-                apart(&key.groups.of_node, key.size, key.text_scale)
+        let resting_positions: Vec<Spot> = inputs
+            .node_ids
+            .iter()
+            .filter_map(resting_position)
+            .collect();
+        self.unzoomed_seating = Rc::new(match inputs.layout {
+            Layout::Groups => layout::groups(
+                &inputs.groups.group_by_node,
+                &inputs.groups.names,
+                inputs.size,
+            ),
+            _ if !inputs.groups.group_by_node.is_empty() => {
+                apart(&inputs.groups.group_by_node, inputs.size, inputs.text_scale)
             }
-            Layout::Circle => layout::circular(node_count, key.size, key.text_scale),
+            Layout::Circle => layout::circular(node_count, inputs.size, inputs.text_scale),
             Layout::Force if resting_positions.len() == node_count => {
-                layout::settled(&resting_positions, key.size)
+                layout::settled(&resting_positions, inputs.size)
             }
             // Until the force layout has finished.
-            Layout::Force | Layout::Grid => layout::grid(node_count, key.size, key.columns),
+            Layout::Force | Layout::Grid => {
+                layout::grid(node_count, inputs.size, inputs.grid_columns)
+            }
         });
     }
 
     /// Returns the rings on which the nodes sit.
     pub(super) fn rings(&self) -> Option<&Rc<Rings>> {
-        self.key.as_ref()?.rings.as_ref()
+        self.inputs.as_ref()?.rings.as_ref()
     }
 
     /// Returns the current layout, unless the nodes sit in rings.
     pub(super) fn layout(&self) -> Option<Layout> {
-        self.key
+        self.inputs
             .as_ref()
-            .filter(|key| key.rings.is_none())
-            .map(|key| key.layout)
+            .filter(|inputs| inputs.rings.is_none())
+            .map(|inputs| inputs.layout)
     }
 }
 
@@ -301,16 +316,19 @@ fn groups_of(snapshot: &Snapshot) -> Groups {
                 names.len() - 1
             }) as u32
         };
-        let of_node = cities.iter().map(|city| group_of(*city)).collect();
-        return Groups { of_node, names };
+        let group_by_node = cities.iter().map(|city| group_of(*city)).collect();
+        return Groups {
+            group_by_node,
+            names,
+        };
     }
-    let is_open = |(index, (_, _, is_mutual)): &(usize, &(usize, usize, bool))| {
+    let is_passable = |(index, (_, _, is_mutual)): &(usize, &(usize, usize, bool))| {
         mark_of(&snapshot.marks, *index).is_none_or(|mark| {
             let [forward, backward] = &mark.ways;
             !forward.is_cut || (*is_mutual && !backward.is_cut)
         })
     };
-    let links = snapshot.links.iter().enumerate().filter(is_open);
+    let links = snapshot.links.iter().enumerate().filter(is_passable);
     Groups::lettered(layout::components(
         snapshot.nodes.len(),
         links.map(|(_, &(a, b, _))| (a, b)),
@@ -348,7 +366,7 @@ impl Hit {
             Self::Node(index) => snapshot
                 .nodes
                 .get(index)
-                .map_or(String::new(), |node| node_label(node)),
+                .map_or(String::new(), |node| node_description(node)),
             Self::Message(dot) => {
                 let name_at =
                     |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
@@ -360,13 +378,13 @@ impl Hit {
                     dot.number
                 )
             }
-            Self::Link(index) => link_label(snapshot, index),
+            Self::Link(index) => link_description(snapshot, index),
         }
     }
 }
 
-/// Returns a node's label: name, port, state, faults, and how much it knows.
-pub(super) fn node_label(node: &NodeView) -> String {
+/// Returns a node's description: name, port, state, faults, and how much it knows.
+pub(super) fn node_description(node: &NodeView) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => {
@@ -381,8 +399,8 @@ pub(super) fn node_label(node: &NodeView) -> String {
     )
 }
 
-/// Returns a link's label: its ends and its faults.
-pub(super) fn link_label(snapshot: &Snapshot, index: usize) -> String {
+/// Returns a link's description: its ends, its role and its faults.
+pub(super) fn link_description(snapshot: &Snapshot, index: usize) -> String {
     let Some(&(a, b, is_mutual)) = snapshot.links.get(index) else {
         return String::new();
     };
@@ -412,8 +430,8 @@ pub(super) fn link_label(snapshot: &Snapshot, index: usize) -> String {
     label
 }
 
-/// Returns what is at a position: a node, else a message, else a link. Messages start and end within the ring around a disc; there they
-/// take precedence.
+/// Returns what is at a position: a node's disc, else a message, else a node's halo, else a link. Messages start and end within the halo,
+/// so there they take precedence.
 pub(super) fn hit_test(
     snapshot: &Snapshot,
     dots: &[Dot],
@@ -424,7 +442,7 @@ pub(super) fn hit_test(
     if let Some(node) = seating.nearest(position, radius.max(NODE_HIT_RADIUS_MIN_PX)) {
         return Some(Hit::Node(node));
     }
-    if let Some(dot) = nearest_dot(dots, seating, position) {
+    if let Some(dot) = message_near(dots, seating, position) {
         return Some(Hit::Message(*dot));
     }
     if let Some(node) = seating.nearest(position, radius * HALO) {
@@ -444,7 +462,7 @@ pub(super) fn hit_test(
 }
 
 /// Returns the nearest message in flight, if it is close enough.
-pub(super) fn nearest_dot<'a>(
+pub(super) fn message_near<'a>(
     dots: &'a [Dot],
     seating: &Seating,
     position: Spot,

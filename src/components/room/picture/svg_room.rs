@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::names::{NamePlacement, short_name};
-use super::scene::{mark_of, node_label};
+use super::scene::{mark_of, node_description};
 use crate::components::room::card::side_class;
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_by_key;
@@ -44,14 +44,14 @@ pub(super) struct SvgRoomProps {
     pub nodes: Vec<Rc<NodeView>>,
     /// The links, as indexes of two nodes, and whether both know each other.
     pub links: Rc<Vec<(usize, usize, bool)>>,
-    /// The links' faults.
-    pub marks: Rc<Vec<LinkMark>>,
+    /// The roles and faults of links.
+    pub link_marks: Rc<Vec<LinkMark>>,
     /// For each node, the number of others that suspect it, and the number that think it is dead.
-    pub doubts: Rc<Vec<[u32; 2]>>,
+    pub doubt_counts: Rc<Vec<[u32; 2]>>,
     /// The side of the partition that each node is on; empty without a partition.
     pub sides: Rc<Vec<u32>>,
     /// The colour of each node.
-    pub colours: Rc<Vec<usize>>,
+    pub colour_indexes: Rc<Vec<usize>>,
     /// The nodes' positions.
     pub seating: Rc<Seating>,
     /// The positions of their names.
@@ -63,24 +63,27 @@ pub(super) struct SvgRoomProps {
     /// The picture's size.
     pub size: (f64, f64),
     /// What the playground draws attention to.
-    pub room: RoomContext,
-    /// It takes no commands, and leaves the element ids to the other picture.
-    pub is_passive: bool,
+    pub room_context: RoomContext,
+    /// It leaves the element ids to the other picture in Compare.
+    pub omits_element_ids: bool,
 }
 
 /// The nodes and links.
 #[component]
 pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
     let (dispatch, nodes, highlights) = (&props.dispatch, &props.nodes, &props.highlights);
-    let (links, marks, seating) = (&props.links, &props.marks, &props.seating);
+    let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
     let (width, height) = props.size;
     let selected_index = nodes
         .iter()
         .position(|node| Some(node.id) == props.selected);
     let radius = seating.disc();
     let has_selection = selected_index.is_some();
-    let room = &props.room;
-    let audience = room.followed.as_ref().map(|followed| &followed.audience);
+    let room_context = &props.room_context;
+    let audience = room_context
+        .followed_news
+        .as_ref()
+        .map(|followed| &followed.audience);
     let discs = nodes
         .iter()
         .zip(&seating.seats)
@@ -89,28 +92,28 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
             let is_selected = selected_index == Some(index);
             let name_placement = props.name_placements.get(index).copied().unwrap_or(NamePlacement::Hidden);
             html! {
-                <Disc
+                <SvgNode
                     key={node.id.0}
                     {dispatch}
                     node={Rc::clone(node)}
-                    doubts={props.doubts.get(index).copied().unwrap_or_default()}
+                    doubt_counts={props.doubt_counts.get(index).copied().unwrap_or_default()}
                     side={props.sides.get(index).copied().filter(|_| !seating.has_walls())}
-                    colours={&props.colours}
+                    colour_indexes={&props.colour_indexes}
                     {index}
                     seat={*seat}
                     radius={if audience.is_some_and(|audience| audience.origin == index) { radius * ORIGIN_SCALE } else { radius }}
-                    shade={room.shade(index)}
+                    shade={room_context.shade(index)}
                     {name_placement}
                     {is_selected}
                     is_tab_stop={is_selected || (!has_selection && index == 0)}
                     is_highlighted={highlights.has_node(node.id)}
                     note={highlights.note(node.id).cloned()}
-                    is_passive={props.is_passive}
+                    omits_element_ids={props.omits_element_ids}
                 />
             }
         });
     let ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
-    let dead: Vec<bool> = nodes
+    let is_dead_by_node: Vec<bool> = nodes
         .iter()
         .map(|node| node.status == Status::Dead)
         .collect();
@@ -124,19 +127,19 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
             aria-label="Picture of the room: arrow keys go from node to node, plus and minus zoom"
         >
             { group_borders(seating) }
-            if links.is_empty() && !room.implied_links.is_empty() {
-                { line_path("implied-links", room.implied_links.iter().copied(), seating) }
+            if links.is_empty() && !room_context.implied_links.is_empty() {
+                { line_path("implied-links", room_context.implied_links.iter().copied(), seating) }
             }
             <Links
                 {links}
-                {marks}
+                {link_marks}
                 {seating}
                 {selected_index}
                 {ids}
-                {dead}
+                {is_dead_by_node}
                 highlights={Rc::clone(highlights)}
             />
-            if !room.suspicions.is_empty() { { suspicion_lines(&room.suspicions, seating) } }
+            if !room_context.suspicions.is_empty() { { suspicion_lines(&room_context.suspicions, seating) } }
             if let Some(audience) = audience { { line_path("ways", audience.ways(), seating) } }
             { for discs }
         </svg>
@@ -161,19 +164,19 @@ fn line_path(
 
 /// A line from each node that doubts another to that one, with a sign: a question mark while it only suspects.
 #[inline(never)]
-fn suspicion_lines(doubts: &[Suspicion], seating: &Seating) -> Html {
-    let lines = doubts.iter().filter_map(|suspicion| {
+fn suspicion_lines(suspicions: &[Suspicion], seating: &Seating) -> Html {
+    let lines = suspicions.iter().filter_map(|suspicion| {
         let (from, to) = (
             seating.seats.get(suspicion.from)?,
             seating.seats.get(suspicion.about)?,
         );
         let (from, to) = between_discs(from.place, to.place, seating.disc() * RIM);
-        let symbol = from.towards(to, 0.4);
+        let symbol_position = from.towards(to, 0.4);
         Some(html! {
             <g class={classes!("suspicion", suspicion.is_final.then_some("condemned"))}>
                 <line x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
-                <circle cx={px(symbol.x)} cy={px(symbol.y)} r="0.75em" />
-                <text x={px(symbol.x)} y={px(symbol.y)} dy="0.35em">
+                <circle cx={px(symbol_position.x)} cy={px(symbol_position.y)} r="0.75em" />
+                <text x={px(symbol_position.x)} y={px(symbol_position.y)} dy="0.35em">
                     { if suspicion.is_final { "×" } else { "?" } }
                 </text>
             </g>
@@ -197,12 +200,12 @@ fn wall_lines(seating: &Seating) -> Html {
 
 /// The walls between groups of nodes or the frames around them, with their labels.
 pub(super) fn group_borders(seating: &Seating) -> Html {
-    /// The most groups with a frame.
-    const FRAMES_MAX: usize = 60;
+    /// The most groups with a box around them.
+    const GROUP_BOXES_MAX: usize = 60;
     if seating.has_walls() {
         return wall_lines(seating);
     }
-    let frames = seating.clusters.iter().take(FRAMES_MAX).map(|cluster| {
+    let boxes = seating.clusters.iter().take(GROUP_BOXES_MAX).map(|cluster| {
         let area = cluster.area;
         html! {
             <g key={cluster.label.clone()} class="cluster">
@@ -214,18 +217,18 @@ pub(super) fn group_borders(seating: &Seating) -> Html {
             </g>
         }
     });
-    html! { <g class="clusters">{ for frames }</g> }
+    html! { <g class="clusters">{ for boxes }</g> }
 }
 
 #[derive(PartialEq, Properties)]
 struct LinksProps {
     links: Rc<Vec<(usize, usize, bool)>>,
-    marks: Rc<Vec<LinkMark>>,
+    link_marks: Rc<Vec<LinkMark>>,
     seating: Rc<Seating>,
     selected_index: Option<usize>,
     ids: Rc<Vec<NodeId>>,
     /// Whether each node is dead.
-    dead: Vec<bool>,
+    is_dead_by_node: Vec<bool>,
     highlights: Rc<Highlights>,
 }
 
@@ -233,15 +236,15 @@ struct LinksProps {
 /// more often.
 #[component]
 fn Links(props: &LinksProps) -> Html {
-    let (links, marks, seating) = (&props.links, &props.marks, &props.seating);
+    let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
     let (selected_index, ids, highlights) = (props.selected_index, &props.ids, &props.highlights);
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
     let lines = links.iter().enumerate().filter_map(|(index, &(a, b, is_mutual))| {
-        let mark = mark_of(marks, index);
+        let mark = mark_of(link_marks, index);
         let (from, to) = ends(a, b)?;
         // Only dead nodes still know the link.
-        let is_abandoned = *props.dead.get(a)? && (!is_mutual || *props.dead.get(b)?);
+        let is_abandoned = *props.is_dead_by_node.get(a)? && (!is_mutual || *props.is_dead_by_node.get(b)?);
         let touches_selected = selected_index == Some(a) || selected_index == Some(b);
         let is_highlighted = highlights.has_link(*ids.get(a)?, *ids.get(b)?);
         let class = classes!(
@@ -259,8 +262,9 @@ fn Links(props: &LinksProps) -> Html {
         );
         Some(html! { <line key={a << 16 | b} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> })
     });
-    let shows_latency = marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCIES_MAX;
-    let symbols = marks.iter().filter_map(|mark| {
+    let shows_latency =
+        link_marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCY_LABELS_MAX;
+    let symbols = link_marks.iter().filter_map(|mark| {
         let &(a, b, _) = links.get(mark.link)?;
         let (from, to) =
             ends(a, b).filter(|&(from, to)| seating.wall_between(from, to).is_none())?;
@@ -277,7 +281,7 @@ fn Links(props: &LinksProps) -> Html {
 }
 
 /// The most links that show their latency; if there are more, pointing at one shows it.
-const LATENCIES_MAX: usize = 40;
+const LATENCY_LABELS_MAX: usize = 40;
 
 /// Returns the symbols for each direction of a link, near its end: a bar if it is cut, two if it is held, and its latency if that differs
 /// from the others'.
@@ -321,14 +325,15 @@ fn link_symbols(
 }
 
 #[derive(PartialEq, Properties)]
-struct DiscProps {
+struct SvgNodeProps {
     dispatch: Callback<Action>,
     node: Rc<NodeView>,
     /// The number of others that suspect it, and the number that think it is dead.
-    doubts: [u32; 2],
+    doubt_counts: [u32; 2],
     side: Option<u32>,
-    /// The colours of all nodes, and the index of this one.
-    colours: Rc<Vec<usize>>,
+    /// The colour of each node in the room.
+    colour_indexes: Rc<Vec<usize>>,
+    /// The index of this node.
     index: usize,
     seat: Seat,
     radius: f64,
@@ -340,20 +345,24 @@ struct DiscProps {
     /// A text beside its name.
     note: Option<Rc<str>>,
     /// It leaves its element id to the other picture.
-    is_passive: bool,
+    omits_element_ids: bool,
 }
 
 /// A node: a disc, a ring for what it knows, its name. The picture handles the clicks.
 #[component]
-fn Disc(props: &DiscProps) -> Html {
+fn SvgNode(props: &SvgNodeProps) -> Html {
     let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
-    let (id, is_selected, doubts) = (node.id, props.is_selected, props.doubts);
-    let node_count = props.colours.len();
+    let (id, is_selected, doubt_counts) = (node.id, props.is_selected, props.doubt_counts);
+    let node_count = props.colour_indexes.len();
     let onkeydown = select_by_key(&props.dispatch, id);
     let class = classes!(
         "node",
         status_word(node.status),
-        props.colours.get(props.index).copied().map(colour_class),
+        props
+            .colour_indexes
+            .get(props.index)
+            .copied()
+            .map(colour_class),
         is_selected.then_some("selected"),
         props.is_highlighted.then_some("lit"),
         side.map(side_class),
@@ -363,8 +372,9 @@ fn Disc(props: &DiscProps) -> Html {
         .shade
         .words()
         .map_or(String::new(), |words| format!("; {words}"));
-    let has_ring = props.shade == Shade::Person;
-    let content = match (props.shade, node.status) {
+    let has_knowledge_ring = props.shade == Shade::Person;
+    let centre_symbol = match (props.shade, node.status) {
+        // In a larger room the initials would only distract from who has heard.
         (Shade::Heard(_), Status::Up) if node_count > UNFOLLOWED_MAX => Html::default(),
         (
             Shade::Answer(Some(Verdict {
@@ -373,7 +383,7 @@ fn Disc(props: &DiscProps) -> Html {
             })),
             Status::Up,
         ) => disc_text(figure.to_string(), radius),
-        _ => status_symbol(node, radius),
+        _ => initial_or_status_symbol(node, radius),
     };
     html! {
         <g
@@ -381,18 +391,18 @@ fn Disc(props: &DiscProps) -> Html {
             transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
             role="button"
             tabindex={if props.is_tab_stop { "0" } else { "-1" }}
-            id={(!props.is_passive).then(|| format!("disc-{}", id.0))}
+            id={(!props.omits_element_ids).then(|| format!("disc-{}", id.0))}
             aria-pressed={is_selected.to_string()}
             {onkeydown}
             data-point={Pointed::Node(id).to_string()}
         >
-            <title>{ node_label(node) + &shade_text + &doubt_clause(doubts) }</title>
-            if has_ring { <circle class="ground" r={px(radius * RIM + ring_width(radius))} /> }
+            <title>{ node_description(node) + &shade_text + &doubt_clause(doubt_counts) }</title>
+            if has_knowledge_ring { <circle class="ground" r={px(radius * RIM + ring_width(radius))} /> }
             <circle class="halo" r={px(radius * HALO)} />
             <circle class="disc" r={px(radius)} />
-            if has_ring { { knowledge_ring(node, &props.colours, radius) } }
-            { doubt_arcs(doubts, node_count, radius) }
-            { content }
+            if has_knowledge_ring { { knowledge_ring(node, &props.colour_indexes, radius) } }
+            { doubt_arcs(doubt_counts, node_count, radius) }
+            { centre_symbol }
             { name_text(node, props.note.as_deref(), props.name_placement, seat.outward, radius) }
             if let Some(side) = side.filter(|_| radius >= SIDE_BADGE_RADIUS_MIN_PX) {
                 <g
@@ -409,7 +419,7 @@ fn Disc(props: &DiscProps) -> Html {
                     <text dy="0.35em">{ "!" }</text>
                 </g>
             }
-            if node.waiting > 0 && (has_ring || radius >= WAITING_BADGE_RADIUS_MIN_PX) {
+            if node.waiting > 0 && (has_knowledge_ring || radius >= WAITING_BADGE_RADIUS_MIN_PX) {
                 <g
                     class="waiting"
                     transform={format!("translate({} {})", px(radius * BADGE_OFFSET), px(-radius * BADGE_OFFSET))}
@@ -423,27 +433,31 @@ fn Disc(props: &DiscProps) -> Html {
 }
 
 /// Returns the number of others that doubt a node, as a clause that follows its label.
-fn doubt_clause([suspecting, thinking_dead]: [u32; 2]) -> String {
-    match (suspecting, thinking_dead) {
+fn doubt_clause([suspecter_count, thinks_dead_count]: [u32; 2]) -> String {
+    match (suspecter_count, thinks_dead_count) {
         (0, 0) => String::new(),
-        (suspecting, 0) => format!("; suspected by {suspecting}"),
-        (0, thinking_dead) => format!("; thought dead by {thinking_dead}"),
-        (suspecting, thinking_dead) => {
-            format!("; suspected by {suspecting}, thought dead by {thinking_dead}")
+        (suspecter_count, 0) => format!("; suspected by {suspecter_count}"),
+        (0, thinks_dead_count) => format!("; thought dead by {thinks_dead_count}"),
+        (suspecter_count, thinks_dead_count) => {
+            format!("; suspected by {suspecter_count}, thought dead by {thinks_dead_count}")
         }
     }
 }
 
 /// Others' opinions of a node: an arc for the share of them that think it is dead, followed by one for those that suspect it.
-fn doubt_arcs([suspecting, thinking_dead]: [u32; 2], node_count: usize, radius: f64) -> Html {
-    if suspecting + thinking_dead == 0 {
+fn doubt_arcs(
+    [suspecter_count, thinks_dead_count]: [u32; 2],
+    node_count: usize,
+    radius: f64,
+) -> Html {
+    if suspecter_count + thinks_dead_count == 0 {
         return Html::default();
     }
     // Outside the ring for what it knows.
     let arc_radius = radius * RIM + 6.0;
     let share = |count: u32| f64::from(count) / (node_count as f64 - 1.0).max(1.0);
-    let dead_share = share(thinking_dead).min(1.0);
-    let doubting_share = (dead_share + share(suspecting)).min(1.0);
+    let dead_share = share(thinks_dead_count).min(1.0);
+    let doubting_share = (dead_share + share(suspecter_count)).min(1.0);
     html! {
         <>
             if doubting_share > dead_share {
@@ -462,7 +476,7 @@ fn ring_width(radius: f64) -> f64 {
 }
 
 /// A node's knowledge: in small rooms a segment in the colour of each origin, in large ones an arc for the share.
-fn knowledge_ring(node: &NodeView, colours: &[usize], radius: f64) -> Html {
+fn knowledge_ring(node: &NodeView, colour_indexes: &[usize], radius: f64) -> Html {
     let (ring_radius, line_width) = (radius * RIM, ring_width(radius));
     if node.segments.is_empty() {
         let share = f64::from(node.knows) / f64::from(node.of.max(1));
@@ -481,14 +495,14 @@ fn knowledge_ring(node: &NodeView, colours: &[usize], radius: f64) -> Html {
     let segments =
         node.segments
             .iter()
-            .zip(colours)
+            .zip(colour_indexes)
             .enumerate()
             .map(|(index, (knowledge, colour))| {
                 let (from, to) = (
                     index as f64 / segment_count + gap,
                     (index + 1) as f64 / segment_count - gap,
                 );
-                let (state, line_width) = match knowledge {
+                let (state_class, line_width) = match knowledge {
                     Knowledge::Nothing => ("unknown", line_width),
                     Knowledge::Older => ("older", line_width / 2.0),
                     Knowledge::Newest => ("newest", line_width),
@@ -496,7 +510,7 @@ fn knowledge_ring(node: &NodeView, colours: &[usize], radius: f64) -> Html {
                 html! {
                     <path
                         key={index}
-                        class={classes!("ring-part", state, colour_class(*colour))}
+                        class={classes!("ring-part", state_class, colour_class(*colour))}
                         d={arc_path(ring_radius, from, to)}
                         stroke-width={px(line_width)}
                     />
@@ -518,7 +532,7 @@ fn disc_text(text: String, radius: f64) -> Html {
 }
 
 /// The initial of a node that is up, a snowflake if it is frozen, a cross if it is dead.
-fn status_symbol(node: &NodeView, radius: f64) -> Html {
+fn initial_or_status_symbol(node: &NodeView, radius: f64) -> Html {
     let symbol = |path: String, line_width: f64| {
         html! { <path class="sign" d={path} stroke-width={px(line_width.max(1.2))} /> }
     };
@@ -558,11 +572,12 @@ fn name_text(
     let note = note.map(|note| html! { <tspan class="beside">{ format!(" {note}") }</tspan> });
     match name_placement {
         NamePlacement::Hidden => Html::default(),
-        NamePlacement::Horizontal { x, y } => html! {
+        NamePlacement::AtOffset { x, y } => html! {
             <text class="name" x={px(x)} y={px(y)}>{ short_name(node) }{ for note }</text>
         },
         NamePlacement::Radial => {
             let offset = radius * 1.8 + 2.0;
+            // On the left half the text is turned around, so that it is not upside down.
             let (angle, x, anchor) = if outward_degrees.abs() > 90.0 {
                 (outward_degrees - 180.0, -offset, "end")
             } else {
@@ -591,8 +606,9 @@ fn name_text(
 }
 
 /// Returns the path of an arc around the centre, from one fraction of a turn to another, clockwise from the top.
-fn arc_path(radius: f64, from: f64, to: f64) -> String {
-    if to - from >= 0.9999 {
+fn arc_path(radius: f64, from_turn: f64, to_turn: f64) -> String {
+    // An SVG arc cannot end where it begins, so a full circle takes two.
+    if to_turn - from_turn >= 0.9999 {
         return format!(
             "M0 {0}A{1} {1} 0 1 1 0 {1}A{1} {1} 0 1 1 0 {0}",
             px(-radius),
@@ -600,8 +616,8 @@ fn arc_path(radius: f64, from: f64, to: f64) -> String {
         );
     }
     let point_at = |share: f64| on_circle(share, radius);
-    let ((x1, y1), (x2, y2)) = (point_at(from), point_at(to));
-    let large_arc_flag = u8::from(to - from > 0.5);
+    let ((x1, y1), (x2, y2)) = (point_at(from_turn), point_at(to_turn));
+    let large_arc_flag = u8::from(to_turn - from_turn > 0.5);
     format!(
         "M{} {}A{r} {r} 0 {large_arc_flag} 1 {} {}",
         px(x1),

@@ -7,19 +7,19 @@ use crate::display::geometry::{Size, Spot, away_from_line, px};
 use crate::display::snapshot::titles::Titles;
 
 /// The height of a label and the size of its letters, in CSS pixels at the default text size.
-const LABEL_HEIGHT_PX: f64 = 20.0;
+const PILL_HEIGHT_PX: f64 = 20.0;
 const FONT_SIZE_PX: f64 = 11.5;
 /// The area of the picture that each label needs, in square CSS pixels at the default text size.
-const AREA_PER_LABEL: f64 = 7_000.0;
+const AREA_PER_PILL_PX2: f64 = 7_000.0;
 
-/// Returns whether a picture has room for these titles.
+/// Returns whether there are titles, and a picture has room for them.
 pub(super) fn titles_fit(titles: &Titles, (width, height): Size, text_scale: f64) -> bool {
     !titles.is_empty()
-        && titles.len() as f64 * AREA_PER_LABEL * text_scale * text_scale <= width * height
+        && titles.len() as f64 * AREA_PER_PILL_PX2 * text_scale * text_scale <= width * height
 }
 
-/// The label of a message.
-pub(super) struct Label<'a> {
+/// The title of a message in a box with round ends.
+pub(super) struct TitlePill<'a> {
     title: &'a str,
     centre: Spot,
     /// Its size relative to the default.
@@ -27,11 +27,12 @@ pub(super) struct Label<'a> {
     width: f64,
 }
 
-impl<'a> Label<'a> {
+impl<'a> TitlePill<'a> {
     pub(super) fn new(title: &'a str, centre: Spot, scale: f64) -> Self {
         // An estimate is enough, because wider letters are squeezed.
         let letter_width = |letter: char| match letter {
             'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' => 0.36,
+            // From U+2000 on come wide scripts and emoji.
             'm' | 'w' | 'M' | 'W' | '\u{2000}'.. => 0.95,
             _ => 0.64,
         };
@@ -40,33 +41,37 @@ impl<'a> Label<'a> {
             title,
             centre,
             scale,
-            width: (text_width * FONT_SIZE_PX + LABEL_HEIGHT_PX * 0.7).max(LABEL_HEIGHT_PX) * scale,
+            width: (text_width * FONT_SIZE_PX + PILL_HEIGHT_PX * 0.7).max(PILL_HEIGHT_PX) * scale,
         }
     }
 
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         (self.centre.x - other.centre.x).abs() * 2.0 < self.width + other.width
             && (self.centre.y - other.centre.y).abs() * 2.0
-                < LABEL_HEIGHT_PX * (self.scale + other.scale)
+                < PILL_HEIGHT_PX * (self.scale + other.scale)
     }
 
     /// Returns whether it covers a part of a disc.
-    pub(super) fn covers(&self, disc: Spot, radius: f64) -> bool {
-        let (Spot { x, y }, half_height) = (self.centre, LABEL_HEIGHT_PX * self.scale / 2.0);
-        let half_length = self.width / 2.0 - half_height;
-        let axis = (Spot::at(x - half_length, y), Spot::at(x + half_length, y));
-        away_from_line(disc, axis) < radius + half_height
+    pub(super) fn covers(&self, disc_centre: Spot, radius: f64) -> bool {
+        let (Spot { x, y }, half_height) = (self.centre, PILL_HEIGHT_PX * self.scale / 2.0);
+        let half_axis_length = self.width / 2.0 - half_height;
+        let axis = (
+            Spot::at(x - half_axis_length, y),
+            Spot::at(x + half_axis_length, y),
+        );
+        away_from_line(disc_centre, axis) < radius + half_height
     }
 
     /// Draws it in a colour, with letters in the colour of the background.
     pub(super) fn draw(&self, context: &Context, colour: &str, background: &str, font: &str) {
-        let (Spot { x, y }, height) = (self.centre, LABEL_HEIGHT_PX * self.scale);
-        let half_length = (self.width - height) / 2.0;
+        let (Spot { x, y }, height) = (self.centre, PILL_HEIGHT_PX * self.scale);
+        let half_axis_length = (self.width - height) / 2.0;
         context.save();
+        // The pill is a thick line with round ends.
         context.set_line_cap("round");
         begin_line(context, colour, height);
-        context.move_to(x - half_length, y);
-        context.line_to(x + half_length, y);
+        context.move_to(x - half_axis_length, y);
+        context.line_to(x + half_axis_length, y);
         context.stroke();
         context.set_font(&format!("600 {}px {font}", px(FONT_SIZE_PX * self.scale)));
         context.set_text_align("center");

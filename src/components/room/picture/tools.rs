@@ -44,33 +44,33 @@ pub(super) fn tools_menu(
     callbacks: &ToolCallbacks,
     chosen_layout: Option<Layout>,
     current_layout: Option<Layout>,
-    tool: Tool,
+    current_tool: Tool,
     viewport: Viewport,
 ) -> Html {
     let current_label = current_layout.map_or("Auto", Layout::label);
-    let automatic = match chosen_layout {
+    let auto_label = match chosen_layout {
         None => format!("Auto: {}", current_label.to_lowercase()).into(),
         Some(_) => "Auto".into(),
     };
     let labels = Layout::ALL.map(|layout| layout.label().into());
-    let options = std::iter::once(automatic).chain(labels).collect();
+    let layout_options = std::iter::once(auto_label).chain(labels).collect();
     let selected_index = chosen_layout.map_or(0, |layout| index_of(Layout::ALL, layout) + 1);
-    let on_choice = dispatch.reform(|index: usize| {
+    let on_layout = dispatch.reform(|index: usize| {
         Action::Layout(index.checked_sub(1).map(|index| Layout::ALL[index]))
     });
-    let buttons = Tool::ALL.map(|option| {
-        let onclick = callbacks.on_tool.reform(move |_: MouseEvent| option);
+    let tool_buttons = Tool::ALL.map(|tool| {
+        let onclick = callbacks.on_tool.reform(move |_: MouseEvent| tool);
         html! {
             <button
-                key={option.label()}
+                key={tool.label()}
                 type="button"
                 class="tool"
-                title={option.help()}
-                aria-pressed={(option == tool).to_string()}
+                title={tool.help()}
+                aria-pressed={(tool == current_tool).to_string()}
                 {onclick}
             >
-                { icon(tool_icon(option)) }
-                { option.label() }
+                { icon(tool_icon(tool)) }
+                { tool.label() }
             </button>
         }
     });
@@ -79,6 +79,7 @@ pub(super) fn tools_menu(
                        icon_path: &'static str,
                        zoom: Zoom,
                        is_enabled: bool| {
+        // `data-stays` keeps the menu open, for several steps in a row.
         let onclick = callbacks.on_zoom.reform(move |_: MouseEvent| zoom);
         html! {
             <button
@@ -96,9 +97,9 @@ pub(super) fn tools_menu(
     };
     let is_unzoomed = viewport == Viewport::default();
     // The button shows that a drawing tool is on: clicks on nodes then have another effect.
-    let is_drawing = tool != Tool::Select;
-    let face = if is_drawing {
-        html! { <>{ icon(tool_icon(tool)) }{ tool.label() }</> }
+    let is_drawing = current_tool != Tool::Select;
+    let button_content = if is_drawing {
+        html! { <>{ icon(tool_icon(current_tool)) }{ current_tool.label() }</> }
     } else {
         html! { { "Picture" } }
     };
@@ -106,10 +107,10 @@ pub(super) fn tools_menu(
         <Popover
             class={classes!("picture-tools", is_drawing.then_some("drawing"))}
             title="Draw cuts, links and sides; change layout and zoom"
-            {face}
+            face={button_content}
         >
-            <div class="tool-list" role="group" aria-label="Tool">{ for buttons }</div>
-            { labelled_select("layout", "field layout-choice", "Layout", options, selected_index, on_choice) }
+            <div class="tool-list" role="group" aria-label="Tool">{ for tool_buttons }</div>
+            { labelled_select("layout", "field layout-choice", "Layout", layout_options, selected_index, on_layout) }
             <div class="tool-row" role="group" aria-label="Zoom">
                 { zoom_button("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, Zoom::Out, !is_unzoomed) }
                 { zoom_button("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, Zoom::Fit, !is_unzoomed) }

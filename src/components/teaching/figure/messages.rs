@@ -14,27 +14,27 @@ use crate::page::lesson::figure::{Figure, MESSAGES, message_class};
 use crate::protocol::PacketMark;
 
 /// The curve of each link, with the indexes of its two people; sorted by those.
-pub(super) type Ways = Vec<((usize, usize), Way)>;
+pub(super) type LinkCurves = Vec<((usize, usize), Way)>;
 
 /// The most messages that have tails and titles.
-const DETAILED_MAX: usize = 60;
+const DETAILED_MESSAGES_MAX: usize = 60;
 /// The length of a message's tail, relative to the font size.
 const TAIL_LENGTH_EM: f64 = 2.2;
 /// The most messages with the same title: the others are plain marks.
 const SAME_TITLE_MAX: usize = 4;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct MessagesProps {
+pub(super) struct FigureMessagesProps {
     pub figure: Rc<Figure>,
     pub placing: Rc<Placing>,
-    pub ways: Rc<Ways>,
+    pub link_curves: Rc<LinkCurves>,
     pub animation: Option<Animation>,
-    pub is_still: bool,
+    pub is_motion_reduced: bool,
 }
 
 /// The messages: a shape for each, and tails and titles while they are few.
 #[component]
-pub(super) fn Messages(props: &MessagesProps) -> Html {
+pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     let redraw = use_force_update();
     use_effect_with(props.animation.clone(), move |animation| {
         let animation = animation.as_ref();
@@ -46,7 +46,7 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
     let animation = props.animation.clone().unwrap_or_default();
     let (frame, titles) = (animation.frame(), animation.titles());
     let messages = titled_messages(figure, &frame.dots, &titles);
-    let is_detailed = messages.len() <= DETAILED_MAX;
+    let is_detailed = messages.len() <= DETAILED_MESSAGES_MAX;
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
     let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
     let mut title_tags = TitleTags::new(figure, placing);
@@ -54,18 +54,18 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
         let track = Track::of(props, dot);
         let position = track.position();
         if is_detailed {
-            let tail_end = track.behind(TAIL_LENGTH_EM * font_size);
+            let tail_end = track.point_behind(TAIL_LENGTH_EM * font_size);
             tails += &segment((tail_end.x, tail_end.y), (position.x, position.y));
             if let Some(title) = title {
-                title_tags.add_if_room(title, dot, &track, radius);
+                title_tags.add_if_fits(title, dot, &track, radius);
             }
         }
         let class = message_class(dot);
-        if let Some(kind) = MESSAGES
+        if let Some(kind_index) = MESSAGES
             .iter()
             .position(|(kind_class, _)| *kind_class == class)
         {
-            append_mark(&mut paths_by_kind[kind], dot, position, radius);
+            append_mark(&mut paths_by_kind[kind_index], dot, position, radius);
         }
     }
     let paths = MESSAGES.iter().zip(paths_by_kind);
@@ -78,7 +78,8 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
     }
 }
 
-/// Returns the messages to draw, each with its title if it has one: first those that the figure keeps, then those in flight.
+/// Returns the messages to draw, each with its book's title if it has one: first those that the figure keeps on display after their
+/// flight, then those in flight.
 fn titled_messages<'a>(
     figure: &'a Figure,
     dots: &'a [Dot],
@@ -105,7 +106,7 @@ fn titled_messages<'a>(
         .collect()
 }
 
-/// The titles of messages that have found room in the picture.
+/// The tags with book titles that fit into the picture.
 struct TitleTags<'a> {
     placing: &'a Placing,
     tags: Vec<Html>,
@@ -120,12 +121,12 @@ impl<'a> TitleTags<'a> {
             placing,
             tags: Vec::new(),
             titles: Vec::new(),
-            occupied: book_tags(figure, placing),
+            occupied: book_tag_boxes(figure, placing),
         }
     }
 
     /// Adds the title of a message with this radius, unless it is there often enough, or would cover a person or another tag.
-    fn add_if_room(&mut self, title: &'a str, dot: &Dot, track: &Track, radius: f64) {
+    fn add_if_fits(&mut self, title: &'a str, dot: &Dot, track: &Track, radius: f64) {
         if self
             .titles
             .iter()
@@ -139,9 +140,10 @@ impl<'a> TitleTags<'a> {
         let size @ (width, height) = tag_size(title, font_size);
         // The title of a lost message stands before its cross.
         let centre = if dot.is_lost {
+            // It moves back by half its extent along the track: its width on a horizontal one, its height on a vertical one.
             let horizontal_share =
-                (track.behind(font_size).x - track.position().x).abs() / font_size;
-            track.behind((height + (width - height) * horizontal_share) / 2.0 + radius * 1.5)
+                (track.point_behind(font_size).x - track.position().x).abs() / font_size;
+            track.point_behind((height + (width - height) * horizontal_share) / 2.0 + radius * 1.5)
         } else {
             track.position()
         };
@@ -165,7 +167,7 @@ impl<'a> TitleTags<'a> {
 }
 
 /// Returns the centres and sizes of the book tags below people.
-fn book_tags(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
+fn book_tag_boxes(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
     let people = figure.people.iter().enumerate();
     let tags = people.filter_map(|(index, person)| {
         let book = person.book.as_ref().filter(|_| placing.has_notes)?;
@@ -180,7 +182,7 @@ fn book_tags(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
 
 /// The curve that a message follows, and how far it has come.
 struct Track {
-    way: Way,
+    curve: Way,
     /// The distance between the curve's ends, in CSS pixels.
     length: f64,
     /// The fraction of the curve at which it leaves its sender.
@@ -191,39 +193,41 @@ struct Track {
 
 impl Track {
     /// Returns the track of a message. A wall stops it.
-    fn of(props: &MessagesProps, dot: &Dot) -> Self {
+    fn of(props: &FigureMessagesProps, dot: &Dot) -> Self {
         /// The progress at which messages that do not move are drawn.
         const STILL_PROGRESS: f64 = 0.4;
         /// The distance from a wall at which a message stops, relative to the font size.
         const WALL_GAP_EM: f64 = 1.3;
         let (placing, ends) = (&props.placing, (dot.from.min(dot.to), dot.from.max(dot.to)));
-        let mut way = placing.straight(dot.from, dot.to);
+        let mut curve = placing.straight(dot.from, dot.to);
         if let Ok(index) = props
-            .ways
+            .link_curves
             .binary_search_by_key(&ends, |(link_ends, _)| *link_ends)
         {
-            let (_, link_way) = props.ways[index];
-            way.via = link_way.via;
+            let (_, link_curve) = props.link_curves[index];
+            curve.via = link_curve.via;
         }
-        let length = distance(way.from, way.to).max(1.0);
-        let (start, end) = placing.open_part(way, (dot.from, dot.to));
-        let flight_progress = if props.is_still && !dot.is_lost {
+        let length = distance(curve.from, curve.to).max(1.0);
+        let (start, end) = placing.open_part(curve, (dot.from, dot.to));
+        let flight_progress = if props.is_motion_reduced && !dot.is_lost {
             STILL_PROGRESS
         } else {
             dot.progress
         };
         let unhindered = start + (end - start) * flight_progress;
-        let wall = placing
+        let wall_progress = placing
             .seating
-            .wall_between(way.from, way.to)
+            .wall_between(curve.from, curve.to)
             .filter(|_| props.figure.has_walls);
-        let progress = match wall.map(|wall| wall - WALL_GAP_EM * placing.font / length) {
+        let progress = match wall_progress
+            .map(|wall_progress| wall_progress - WALL_GAP_EM * placing.font / length)
+        {
             Some(stop) if dot.is_lost => stop,
             Some(stop) => stop.min(unhindered),
             None => unhindered,
         };
         Self {
-            way,
+            curve,
             length,
             start,
             progress,
@@ -231,12 +235,12 @@ impl Track {
     }
 
     fn position(&self) -> Spot {
-        self.way.at(self.progress)
+        self.curve.at(self.progress)
     }
 
     /// Returns the point this far behind the message, but not behind its sender's edge.
-    fn behind(&self, distance_px: f64) -> Spot {
-        self.way
+    fn point_behind(&self, distance_px: f64) -> Spot {
+        self.curve
             .at((self.progress - distance_px / self.length).max(self.start.min(self.progress)))
     }
 }

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::case::CaseDiagram;
-use super::task::{task_text, with_code_spans};
+use super::case_diagram::CaseDiagram;
+use super::task::{task_heading_and_text, with_code_spans};
 use crate::base::english::{capital, counted};
 use crate::components::widgets::controls::{button, labelled_select, send_on_click, small};
 use crate::components::widgets::toolbar::Toolbar;
@@ -13,7 +13,7 @@ use crate::page::writing::bug_hunt::{Answer, Case, Ending, HuntView, Progress};
 
 const DESCRIPTION: &str = "Tries the protocol in many small rooms with faults. A run that fails is made as small as \
     possible, and explained.";
-const PUZZLE_DONE: &str = "The search finds no bug now. You have finished the last step.";
+const LAST_STEP_DONE_TEXT: &str = "The search finds no bug now. You have finished the last step.";
 
 fn bug_action(action: BugAction) -> Action {
     Action::Write(WriteAction::Bugs(action))
@@ -21,8 +21,8 @@ fn bug_action(action: BugAction) -> Action {
 
 /// What the search is for.
 pub(super) enum SearchPurpose<'a> {
-    /// The user has asked for it.
-    Plain,
+    /// The user has pressed Find a bug, outside any task.
+    OnRequest,
     /// The optional step of the built-in exercise.
     Puzzle,
     /// The last step of a challenge, with its task.
@@ -30,14 +30,20 @@ pub(super) enum SearchPurpose<'a> {
 }
 
 /// The search for a bug in the editor's code, in place of the task. The diagram is on the stage.
-pub(super) fn script_hunt(
+pub(super) fn script_search_pane(
     dispatch: &Callback<Action>,
     view: &HuntView,
     purpose: &SearchPurpose<'_>,
 ) -> Html {
-    let task_or_done = |task| if view.has_passed() { PUZZLE_DONE } else { task };
-    let (step, title, text, back_action) = match *purpose {
-        SearchPurpose::Plain => ("", "Find a bug", DESCRIPTION, bug_action(BugAction::Close)),
+    let task_or_done = |task| {
+        if view.has_passed() {
+            LAST_STEP_DONE_TEXT
+        } else {
+            task
+        }
+    };
+    let (step_label, title, text, back_action) = match *purpose {
+        SearchPurpose::OnRequest => ("", "Find a bug", DESCRIPTION, bug_action(BugAction::Close)),
         SearchPurpose::Puzzle => (
             "Step 6, optional",
             PUZZLE_TITLE,
@@ -52,21 +58,21 @@ pub(super) fn script_hunt(
         ),
     };
     let is_failing = view.case.as_ref().is_some_and(|case| case.mended.is_none());
-    // The task names the button above the editor.
-    let is_primary = !view.is_untried();
+    // Until the first search, the button above the editor is the primary one, because the task names that.
+    let is_search_primary = !view.is_untried();
     let can_replay = view.case.is_some() && (is_failing || view.is_stale);
     html! {
         <>
             <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
                 // The result needs the space.
-                { task_text(step, title, if view.case.is_some() { "" } else { text }) }
+                { task_heading_and_text(step_label, title, if view.case.is_some() { "" } else { text }) }
                 { search_result(dispatch, view) }
                 { fault_checkboxes(dispatch, view) }
             </div>
             <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
                 { button(dispatch, "quiet", "Back", back_action) }
                 <span />
-                { search_button(dispatch, view, "Search", is_primary && !can_replay) }
+                { search_button(dispatch, view, "Search", is_search_primary && !can_replay) }
                 if can_replay && view.progress.is_none() {
                     <button
                         type="button"
@@ -84,7 +90,7 @@ pub(super) fn script_hunt(
 }
 
 /// The search for a bug in one of `protocols`, with the diagram beside its sentences.
-pub(crate) fn built_in_hunt(
+pub(crate) fn built_in_search_page(
     dispatch: &Callback<Action>,
     view: &HuntView,
     protocols: Vec<AttrValue>,
@@ -111,7 +117,7 @@ pub(crate) fn built_in_hunt(
                         {dispatch}
                         {case}
                         now={view.now}
-                        current={view.current}
+                        current_sentence={view.current}
                         selected={None}
                         can_select=false
                     />
@@ -129,6 +135,7 @@ fn search_button(
     is_primary: bool,
 ) -> Html {
     let (label, action) = match view.progress {
+        // Once there is an answer, ending the search keeps it.
         Some(_) if view.answer.is_some() => ("Stop", BugAction::Cancel),
         Some(_) => ("Cancel", BugAction::Cancel),
         None => (label, BugAction::Search),

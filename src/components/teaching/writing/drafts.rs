@@ -1,4 +1,4 @@
-//! The menu of exercises, the list of drafts with its menu, and warnings about saving them.
+//! The choice of the assignment, the list of drafts with its menu, and warnings about saving them.
 
 use yew::prelude::*;
 
@@ -15,10 +15,10 @@ fn drafts_action(action: DraftsAction) -> Action {
 }
 
 /// The choice between the exercise, the challenges and free writing. A teacher's exercise is in it while it is open.
-pub(super) fn assignment_menu(dispatch: &Callback<Action>, current: &Assignment) -> Html {
-    let menu = Assignment::menu();
-    let selected_index = menu.iter().position(|entry| entry == current);
-    let labels = menu
+pub(super) fn assignment_select(dispatch: &Callback<Action>, current: &Assignment) -> Html {
+    let assignments = Assignment::menu();
+    let selected_index = assignments.iter().position(|entry| entry == current);
+    let labels = assignments
         .iter()
         .chain(selected_index.is_none().then_some(current))
         .map(|entry| entry.label().into())
@@ -29,14 +29,14 @@ pub(super) fn assignment_menu(dispatch: &Callback<Action>, current: &Assignment)
         "field assignments",
         "What to write",
         labels,
-        selected_index.unwrap_or(menu.len()),
+        selected_index.unwrap_or(assignments.len()),
         on_choice,
     )
 }
 
 /// The list of drafts, and the menu of files and examples.
-pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
-    let on_click = |action| send_on_click(dispatch, drafts_action(action));
+pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
+    let click_handler_for = |action| send_on_click(dispatch, drafts_action(action));
     let on_choice = dispatch.reform(|index| drafts_action(DraftsAction::Choose(index)));
     let names = view.names.iter().cloned().map(AttrValue::from).collect();
     let examples = EXAMPLES.iter().enumerate().map(|(index, (name, _))| {
@@ -59,7 +59,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                 <button
                     type="button"
                     title="Save this draft as a .rhai file"
-                    onclick={on_click(DraftsAction::Download)}
+                    onclick={click_handler_for(DraftsAction::Download)}
                 >
                     { "Download" }
                 </button>
@@ -68,7 +68,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     <button
                         type="button"
                         title="Copy a link to this exercise, without your code"
-                        onclick={on_click(DraftsAction::CopyLink)}
+                        onclick={click_handler_for(DraftsAction::CopyLink)}
                     >
                         { "Copy link" }
                     </button>
@@ -78,7 +78,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
                     class="danger"
                     title="Delete this draft"
                     disabled={!view.is_written}
-                    onclick={on_click(DraftsAction::Delete)}
+                    onclick={click_handler_for(DraftsAction::Delete)}
                 >
                     { "Delete" }
                 </button>
@@ -89,7 +89,7 @@ pub(super) fn drafts_menu(dispatch: &Callback<Action>, view: &DraftsView) -> Htm
     }
 }
 
-/// Returns whether the browser deletes the storage of a site that it has not visited for seven days: Safari, and every browser on an iPad.
+/// Returns whether the browser deletes a site's storage after seven days without a visit, as Safari and every browser on an iPad do.
 fn deletes_unused_storage() -> bool {
     let vendor = web_sys::window()
         .and_then(|window| js_sys::Reflect::get(&window.navigator(), &"vendor".into()).ok());

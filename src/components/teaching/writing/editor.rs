@@ -12,7 +12,8 @@ use crate::page::writing::report::ScrollRequest;
 #[derive(PartialEq, Properties)]
 pub(super) struct EditorProps {
     pub(super) dispatch: Callback<Action>,
-    pub(super) element: NodeRef,
+    /// Gets the editor's element, so that the parent can scroll it.
+    pub(super) editor_ref: NodeRef,
     /// The code that the app last put into the editor. The editor only reports what is typed after that.
     pub(super) loaded_code: String,
     /// The number of times that the app has put code into the editor.
@@ -40,19 +41,21 @@ pub(super) fn scroll_to_lines(editor: &NodeRef, first: usize, last: usize) {
 /// The code editor; a plain text area until its script has loaded, or if it cannot.
 #[component]
 pub(super) fn Editor(props: &EditorProps) -> Html {
-    let element = &props.element;
-    let (editor, code) = (element.clone(), props.code.clone());
+    let editor_ref = &props.editor_ref;
+    let (editor, code) = (editor_ref.clone(), props.code.clone());
+    // A load only triggers this. It writes the current code, so that a new editor also gets what was typed since.
     use_effect_with((props.loaded_code.clone(), props.load_count), move |_| {
         set_attribute(&editor, "text", &code);
     });
-    let editor = element.clone();
+    let editor = editor_ref.clone();
     use_effect_with(props.scroll_request, move |request| {
+        // Number 0 means that there has been no request yet.
         if request.number > 0 {
             scroll_to_lines(&editor, request.first, request.last);
         }
     });
     let edit_action = |text| Action::Write(WriteAction::Edit(text));
-    let (editor, on_edit) = (element.clone(), props.dispatch.reform(edit_action));
+    let (editor, on_edit) = (editor_ref.clone(), props.dispatch.reform(edit_action));
     use_effect_with((), move |()| {
         let listener = editor.cast::<Element>().map(|editor| {
             EventListener::new(&editor, "edit", move |event| {
@@ -67,7 +70,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
     let oninput =
         (props.dispatch).reform(move |event: InputEvent| edit_action(target_value(&event)));
     html! {
-        <code-editor ref={element} marks={props.marks.clone()} label="Your protocol">
+        <code-editor ref={editor_ref} marks={props.marks.clone()} label="Your protocol">
             <textarea aria-label="Your protocol" rows="14" spellcheck="false" value={props.code.clone()} {oninput} />
         </code-editor>
     }

@@ -9,7 +9,7 @@ use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
 use crate::components::inspector::why::answer_section;
 use crate::components::question::{RequestButton, card_answer};
-use crate::components::room::card::menu_below;
+use crate::components::room::card::open_menu_below;
 use crate::components::room::card::table::BooksTable;
 use crate::components::widgets::controls::{small, table_row};
 use crate::components::widgets::handlers::store_on_click;
@@ -26,15 +26,15 @@ use crate::page::action::Action;
 pub(crate) struct NodePanelProps {
     pub(crate) dispatch: Callback<Action>,
     pub(crate) node: Rc<NodeView>,
-    /// Its card, which also has the nodes that it has not heard of.
+    /// Its card, which also has the nodes that it has not heard of; `None` outside the page.
     pub(crate) card: Option<Rc<CardView>>,
     /// The answer to why the node knows something, or does not, if that was asked.
-    pub(crate) answer: Option<Rc<Answer>>,
+    pub(crate) why_answer: Option<Rc<Answer>>,
 }
 
 /// The two contents of the panel.
 #[derive(Clone, Copy, PartialEq)]
-enum Tab {
+enum NodeTab {
     Memory,
     Log,
 }
@@ -43,37 +43,37 @@ enum Tab {
 #[component]
 pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let (dispatch, node) = (&props.dispatch, &props.node);
-    let current_tab = use_state_eq(|| Tab::Memory);
-    let shows_log = *current_tab == Tab::Log;
+    let current_tab = use_state_eq(|| NodeTab::Memory);
+    let shows_log = *current_tab == NodeTab::Log;
     let is_unfolded = use_state_eq(|| false);
     let scroll_area = use_node_ref();
-    let question = props
-        .answer
+    let why_cell = props
+        .why_answer
         .as_ref()
         .map(|answer| (answer.node, answer.origin));
     let (scroll_ref, tab_setter) = (scroll_area.clone(), current_tab.setter());
     // The answer is above the table, which may be long.
-    use_effect_with(question, move |question| {
-        if let Some(area) = scroll_ref.cast::<Element>().filter(|_| question.is_some()) {
-            tab_setter.set(Tab::Memory);
+    use_effect_with(why_cell, move |why_cell| {
+        if let Some(area) = scroll_ref.cast::<Element>().filter(|_| why_cell.is_some()) {
+            tab_setter.set(NodeTab::Memory);
             area.set_scroll_top(0);
         }
     });
     let fallback_card = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
     let (id, card) = (node.id, props.card.clone().unwrap_or_else(fallback_card));
-    let favourite_row = card.table.iter().find(|row| row.person.id == id);
-    let colour = favourite_row
+    let row_of_node = card.table.iter().find(|row| row.person.id == id);
+    let colour = row_of_node
         .and_then(|row| row.person.colour)
         .map(colour_class);
     let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
     let unlisted = card.more_books + card.table.len() - rows.len();
-    let tab_button = |label: &'static str, tab: Tab| {
-        let is_selected = (*current_tab == tab).to_string();
+    let tab_button = |label: &'static str, tab: NodeTab| {
+        let aria_pressed = (*current_tab == tab).to_string();
         html! {
             <button
                 type="button"
                 class="segment"
-                aria-pressed={is_selected}
+                aria-pressed={aria_pressed}
                 onclick={store_on_click(&current_tab, tab)}
             >
                 { label }
@@ -89,19 +89,19 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     <span class="port">{ format!(":{}", node.port) }</span>
                     if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
                 </h2>
-                <div class="views">{ tab_button("Memory", Tab::Memory) }{ tab_button("Log", Tab::Log) }</div>
+                <div class="views">{ tab_button("Memory", NodeTab::Memory) }{ tab_button("Log", NodeTab::Log) }</div>
                 <button
                     type="button"
                     class="quiet wordless"
                     aria-haspopup="menu"
                     aria-label={format!("More for {}", node.name)}
-                    onclick={dispatch.reform(move |event: MouseEvent| menu_below(&event, id))}
+                    onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
                 >
                     { icon(lucide::ELLIPSIS) }
                 </button>
             </Toolbar>
             if let Some(node_answer) = &card.answer {
-                <RequestButton {dispatch} name={Rc::clone(&node.name)} />
+                <RequestButton {dispatch} node_name={Rc::clone(&node.name)} />
                 { card_answer(node_answer, false) }
             }
             <div
@@ -115,15 +115,15 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
                     if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
                 } else {
-                    if !node.variables.is_empty() { { variables_table(node, card.has_books, &is_unfolded) } }
-                    if let Some(why_answer) = &props.answer { { answer_section(dispatch, why_answer) } }
+                    if !node.variables.is_empty() { { foldable_variables(node, card.has_books, &is_unfolded) } }
+                    if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     if card.has_books {
                         <div class="node-table">
                             <div>
                                 <BooksTable
                                     {dispatch}
                                     holder={id}
-                                    name={Rc::clone(&node.name)}
+                                    holder_name={Rc::clone(&node.name)}
                                     {rows}
                                     has_why_buttons=true
                                 />
@@ -137,8 +137,12 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     }
 }
 
-/// The variables of a node's script, with a button that unfolds long values. Those for books are left out unless it `has_books`.
-fn variables_table(node: &NodeView, has_books: bool, is_unfolded: &UseStateHandle<bool>) -> Html {
+/// The variables of a node's script, with a button that unfolds long values. Without `has_books`, those for books are left out.
+fn foldable_variables(
+    node: &NodeView,
+    has_books: bool,
+    is_unfolded: &UseStateHandle<bool>,
+) -> Html {
     // The heading has the port.
     let variables = node
         .variables
@@ -170,9 +174,10 @@ fn variables_table(node: &NodeView, has_books: bool, is_unfolded: &UseStateHandl
     }
 }
 
-/// A line of the log. A click on it, as on anything in the room, marks the code that ran for it.
+/// A line of the log. The page handles clicks on anything with `data-point`, and marks the code that ran for it.
 fn log_line(line: &LogLine) -> Html {
     let pointed = Pointed::Entry(line.number);
+    // The key tells apart the incoming and the outgoing line of one entry.
     html! {
         <li key={line.number * 2 + u64::from(line.is_outgoing)} data-point={pointed.to_string()}>
             <button type="button" class="quiet">{ &line.sentence }</button>

@@ -27,11 +27,11 @@ pub(super) fn with_code_spans(text: &str) -> Html {
 }
 
 /// The heading and the text of a step.
-pub(super) fn task_text(step: &str, title: &str, text: &str) -> Html {
+pub(super) fn task_heading_and_text(step_label: &str, title: &str, text: &str) -> Html {
     html! {
         <>
-            <h2 aria-label={(!step.is_empty()).then(|| format!("{step}: {title}"))}>
-                if !step.is_empty() { <small>{ step }</small> }
+            <h2 aria-label={(!step_label.is_empty()).then(|| format!("{step_label}: {title}"))}>
+                if !step_label.is_empty() { <small>{ step_label }</small> }
                 { title }
             </h2>
             <p class="task-text">{ with_code_spans(text) }</p>
@@ -40,13 +40,13 @@ pub(super) fn task_text(step: &str, title: &str, text: &str) -> Html {
 }
 
 /// The text in place of a step if there is no exercise, and the first mistake in the code.
-pub(super) fn free_writing(dispatch: &Callback<Action>, report: &Report) -> Html {
+pub(super) fn free_writing_pane(dispatch: &Callback<Action>, report: &Report) -> Html {
     const TEXT: &str = "No checks run here. Write any protocol, and press Run it here or Find a bug. The room judges it by `this.books`, \
         unless it names another question, like `const QUESTION = \"set\";`. The Reference has all four.";
     html! {
         <>
             <div class="task-scroll" tabindex="0" role="group" aria-label="Task">
-                { task_text("", FREE_TITLE, TEXT) }
+                { task_heading_and_text("", FREE_TITLE, TEXT) }
             </div>
             if let Some(mistake) = report.rows.first() {
                 <div class="results"><ul class="checks">{ result_item(dispatch, mistake, true) }</ul></div>
@@ -56,22 +56,24 @@ pub(super) fn free_writing(dispatch: &Callback<Action>, report: &Report) -> Html
 }
 
 /// A step with its results and buttons. If the exercise `has_puzzle`, an optional step follows its last.
-pub(super) fn exercise_step(
+pub(super) fn exercise_step_pane(
     dispatch: &Callback<Action>,
     view: &WritingView,
     report: &Report,
     has_puzzle: bool,
 ) -> Html {
-    let on_click = |action| send_on_click(dispatch, Action::Write(action));
+    let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
     // Steps are numbered from 1, and `WriteAction::Step` takes an index.
     let (step_number, step_count) = view.at;
+    let (previous_index, next_index) = (step_number.checked_sub(2), step_number);
     let (title, text) = &view.task;
-    let first_hint = report.rows.iter().position(|row| row.hint.is_some());
+    let first_hint_index = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();
-    let rows = rows.map(|(index, result)| result_item(dispatch, result, Some(index) == first_hint));
-    let next = match (step_number < step_count, view.is_done) {
-        (true, true) => Some(("Next step", WriteAction::Step(step_number))),
-        (true, false) => Some(("Skip this step", WriteAction::Step(step_number))),
+    let rows =
+        rows.map(|(index, result)| result_item(dispatch, result, Some(index) == first_hint_index));
+    let next_button = match (step_number < step_count, view.is_done) {
+        (true, true) => Some(("Next step", WriteAction::Step(next_index))),
+        (true, false) => Some(("Skip this step", WriteAction::Step(next_index))),
         (false, _) if has_puzzle => Some((
             "Optional step",
             WriteAction::Drafts(DraftsAction::Puzzle(true)),
@@ -81,19 +83,19 @@ pub(super) fn exercise_step(
         }
         (false, _) => None,
     };
-    let is_finished = view.is_done && step_number == step_count;
+    let is_last_step_done = view.is_done && step_number == step_count;
     html! {
         <>
             <div key={step_number} class="task-scroll" tabindex="0" role="group" aria-label="Task">
-                { task_text(&format!("Step {step_number} of {step_count}"), title, text) }
+                { task_heading_and_text(&format!("Step {step_number} of {step_count}"), title, text) }
             </div>
             <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
                 <ul class="checks">{ for rows }</ul>
                 <div role="status">
                     if let Some(hint) = &view.hint { { small("unseen", hint.clone()) } }
-                    if is_finished && report.search.is_some() {
+                    if is_last_step_done && report.search.is_some() {
                         { small("finished", "All rooms pass. In the last step, a search tries to break it.") }
-                    } else if is_finished {
+                    } else if is_last_step_done {
                         { small("finished", "All steps pass. Now break it: press Run it here and split the room, or press Find a bug.") }
                     } else if view.is_done {
                         { small("unseen", "This step passes.") }
@@ -103,8 +105,8 @@ pub(super) fn exercise_step(
                 if !view.printed.is_empty() { <pre class="printed">{ view.printed.join("\n") }</pre> }
             </div>
             <Toolbar key="buttons" class="writing-buttons" label="What to do next">
-                if step_number > 1 {
-                    { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(step_number - 2))) }
+                if let Some(index) = previous_index {
+                    { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(index))) }
                 }
                 <span/>
                 if report.rooms > 0 && !view.is_done {
@@ -112,17 +114,17 @@ pub(super) fn exercise_step(
                         type="button"
                         class={view.can_try.then_some("primary")}
                         data-place="next"
-                        onclick={on_click(WriteAction::Try)}
+                        onclick={click_handler_for(WriteAction::Try)}
                     >
                         if view.is_trying { { "Trying…" } } else { { format!("Try {}", counted(report.rooms, "room")) } }
                     </button>
                 }
-                if let Some((label, action)) = next {
+                if let Some((label, action)) = next_button {
                     <button
                         type="button"
                         class={if view.is_done { "primary" } else { "quiet" }}
                         data-place="next"
-                        onclick={on_click(action)}
+                        onclick={click_handler_for(action)}
                     >
                         { label }
                     </button>
@@ -132,7 +134,7 @@ pub(super) fn exercise_step(
     }
 }
 
-/// The result of a check or a room. Of the checks only the first has its hint open, so that there is one thing to think about.
+/// The result of a check or a room. Only the first check that has a hint shows it at once, so that there is one thing to think about.
 fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Html {
     let (class, spoken_result) = match row.passes {
         Some(true) => ("passes", "works: "),
@@ -146,8 +148,8 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
             if let Some(progress) = &row.progress { { " " }<small>{ progress }</small> }
         </>
     };
-    let show_button = row.room.map(|room| {
-        let onclick = send_on_click(dispatch, Action::Write(WriteAction::Show(room)));
+    let show_button = row.room.map(|room_index| {
+        let onclick = send_on_click(dispatch, Action::Write(WriteAction::Show(room_index)));
         html! {
             <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>
                 { "Show me" }
@@ -172,7 +174,7 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
     }
 }
 
-/// Returns as much of a report as a view has, for a panel without a [`PanelContext`](super::PanelContext).
+/// Returns as much of a report as a view has, for a panel without a [`WritingContext`](super::WritingContext).
 pub(super) fn report_from_view(view: &WritingView) -> Report {
     let checks = view.checks.iter().map(|(title, passes)| Row {
         title: title.clone(),

@@ -5,8 +5,10 @@ use wasm_bindgen::JsCast;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 
-use super::{Board, BoardMsg, Gesture, NODE_TARGET_MIN_PX, PaintMode, Pointer};
-use crate::components::room::picture::scene::{Hit, hit_test, nearest_dot};
+use super::{
+    Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PaintMode, PictureMsg, PressedPointer,
+};
+use crate::components::room::picture::scene::{Hit, hit_test, message_near};
 use crate::components::room::picture::tools::Zoom;
 use crate::components::widgets::handlers::{has_modifier, menu_at_pointer};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
@@ -25,31 +27,31 @@ const WHEEL_NOTCH_PX: f64 = 100.0;
 /// The share by which one notch enlarges the picture.
 const ZOOM_PER_NOTCH: f64 = 0.25;
 
-impl Board {
+impl InteractivePicture {
     /// Returns the index of the node at a position, with some tolerance.
     pub(super) fn node_index_at(&self, position: Spot) -> Option<usize> {
-        self.seating.nearest(
+        self.screen_seating.nearest(
             position,
-            (self.seating.disc() * HALO).max(NODE_TARGET_MIN_PX),
+            (self.screen_seating.disc() * HALO).max(NODE_TARGET_RADIUS_MIN_PX),
         )
     }
 
     pub(super) fn on_pointer_down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let position = self.position_of(event);
         self.ignores_next_click = false;
-        self.pointers
+        self.pressed_pointers
             .retain(|pointer| pointer.id != event.pointer_id());
-        self.pointers.push(Pointer {
+        self.pressed_pointers.push(PressedPointer {
             id: event.pointer_id(),
             position,
         });
-        if event.button() != 0 || self.pointers.len() > 1 {
+        if event.button() != 0 || self.pressed_pointers.len() > 1 {
             self.gesture = Gesture::Idle;
             return true;
         }
         let node_index = self.node_index_at(position);
-        let link_from = |from| Gesture::Linking {
-            from,
+        let link_from = |from_index| Gesture::Linking {
+            from_index,
             pointer: position,
             is_pressed: true,
         };
@@ -60,14 +62,14 @@ impl Board {
             (
                 Tool::Link,
                 Gesture::Linking {
-                    from,
+                    from_index,
                     is_pressed: false,
                     ..
                 },
-            ) => link_from(from),
+            ) => link_from(from_index),
             (Tool::Link, _) => node_index.map_or(Gesture::Idle, link_from),
             (Tool::Sides, _) => {
-                let id = node_id_at(ctx, node_index);
+                let id = node_id_of_index(ctx, node_index);
                 let is_painted = id.is_some_and(|id| self.painted.contains(&id));
                 let mode = if is_painted {
                     PaintMode::Remove
@@ -94,13 +96,14 @@ impl Board {
 
     pub(super) fn on_pointer_move(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let position = self.position_of(event);
-        if self.pointers.len() == 2 {
+        if self.pressed_pointers.len() == 2 {
             return self.pinch(ctx, event.pointer_id(), position);
         }
         self.track_pointer(event.pointer_id(), position);
         match self.gesture {
             Gesture::Idle => self.update_hover(ctx, position),
             Gesture::Pressing(from) => {
+                // A picture that is not enlarged has nowhere to move.
                 if distance(from, position) < DRAG_THRESHOLD_PX
                     || self.viewport == Viewport::default()
                 {
@@ -115,10 +118,12 @@ impl Board {
                 true
             }
             Gesture::Linking {
-                from, is_pressed, ..
+                from_index,
+                is_pressed,
+                ..
             } => {
                 self.gesture = Gesture::Linking {
-                    from,
+                    from_index,
                     pointer: position,
                     is_pressed,
                 };
@@ -141,7 +146,7 @@ impl Board {
 
     /// Updates the position of a pressed pointer.
     fn track_pointer(&mut self, id: i32, position: Spot) {
-        for pointer in &mut self.pointers {
+        for pointer in &mut self.pressed_pointers {
             if pointer.id == id {
                 pointer.position = position;
             }
@@ -151,13 +156,13 @@ impl Board {
     /// Zooms and moves with two fingers; the point between them stays where it is.
     fn pinch(&mut self, ctx: &Context<Self>, id: i32, position: Spot) -> bool {
         let size = ctx.props().size;
-        let centre_and_gap = |pointers: &[Pointer]| {
+        let centre_and_gap = |pointers: &[PressedPointer]| {
             let (first, second) = (pointers[0].position, pointers[1].position);
             (first.towards(second, 0.5), distance(first, second))
         };
-        let (old_centre, old_gap) = centre_and_gap(&self.pointers);
+        let (old_centre, old_gap) = centre_and_gap(&self.pressed_pointers);
         self.track_pointer(id, position);
-        let (new_centre, new_gap) = centre_and_gap(&self.pointers);
+        let (new_centre, new_gap) = centre_and_gap(&self.pressed_pointers);
         // In this order: the whole picture cannot be moved before it is enlarged.
         let zoomed = self
             .viewport
@@ -172,7 +177,7 @@ impl Board {
     }
 
     pub(super) fn on_pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
-        self.pointers
+        self.pressed_pointers
             .retain(|pointer| pointer.id != event.pointer_id());
         let position = self.position_of(event);
         let gesture = std::mem::replace(&mut self.gesture, Gesture::Idle);
@@ -180,19 +185,19 @@ impl Board {
         match gesture {
             Gesture::Cutting((from, _)) => self.cut_links(ctx, (from, position)),
             Gesture::Linking {
-                from,
+                from_index,
                 is_pressed: true,
                 ..
             } => match self.node_index_at(position) {
                 // A click, not a drag: the next click is the other end.
-                Some(to) if to == from => {
+                Some(to_index) if to_index == from_index => {
                     self.gesture = Gesture::Linking {
-                        from,
+                        from_index,
                         pointer: position,
                         is_pressed: false,
-                    }
+                    };
                 }
-                Some(to) => self.link_nodes(ctx, from, to),
+                Some(to_index) => self.link_nodes(ctx, from_index, to_index),
                 None => {}
             },
             Gesture::Linking {
@@ -206,22 +211,31 @@ impl Board {
         true
     }
 
-    pub(super) fn on_pointer_leave(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn on_pointer_leave_or_cancel(
+        &mut self,
+        ctx: &Context<Self>,
+        event: &PointerEvent,
+    ) -> bool {
         if event.type_() == "pointercancel" {
-            self.pointers.clear();
+            self.pressed_pointers.clear();
             self.gesture = Gesture::Idle;
         }
         if self.hover.take().is_some() {
-            ctx.props().picture.dispatch.emit(Action::Point(None));
+            ctx.props().picture_props.dispatch.emit(Action::Point(None));
         }
         true
     }
 
     /// Stores what the pointer is on; returns whether that has changed.
     fn update_hover(&mut self, ctx: &Context<Self>, position: Spot) -> bool {
-        let picture = &ctx.props().picture;
-        let frame = picture.moving.frame();
-        let hit = hit_test(&picture.snapshot, &frame.dots, &self.seating, position);
+        let picture_props = &ctx.props().picture_props;
+        let frame = picture_props.moving.frame();
+        let hit = hit_test(
+            &picture_props.snapshot,
+            &frame.dots,
+            &self.screen_seating,
+            position,
+        );
         let is_same = match (self.hover.map(|(old, _)| old), hit) {
             (Some(Hit::Message(old)), Some(Hit::Message(new))) => old.number == new.number,
             (old, new) => old == new,
@@ -230,8 +244,8 @@ impl Board {
             return false;
         }
         self.hover = hit.map(|hit| (hit, position));
-        let pointed = hit.and_then(|hit| hit.to_pointed(&picture.snapshot));
-        picture.dispatch.emit(Action::Point(pointed));
+        let pointed = hit.and_then(|hit| hit.to_pointed(&picture_props.snapshot));
+        picture_props.dispatch.emit(Action::Point(pointed));
         true
     }
 
@@ -239,42 +253,49 @@ impl Board {
         if std::mem::take(&mut self.ignores_next_click) || self.tool != Tool::Select {
             return false;
         }
-        let picture = &ctx.props().picture;
-        let (position, node) = (self.position_of(event), target_node(event));
+        let picture_props = &ctx.props().picture_props;
+        let (position, target_id) = (self.position_of(event), target_node_id(event));
         // Messages start and end within the ring around a disc; there they take precedence.
+        // The classes are those of the parts of that ring.
         let is_on_rim = closest(event, ".halo, .ring-part, .track, .arc").is_some();
-        let frame = picture.moving.frame();
+        let frame = picture_props.moving.frame();
         let action = if self.uses_canvases(ctx) {
-            match hit_test(&picture.snapshot, &frame.dots, &self.seating, position) {
-                Some(Hit::Node(index)) => Some(Action::Select(node_id_at(ctx, Some(index)))),
+            match hit_test(
+                &picture_props.snapshot,
+                &frame.dots,
+                &self.screen_seating,
+                position,
+            ) {
+                Some(Hit::Node(index)) => Some(Action::Select(node_id_of_index(ctx, Some(index)))),
                 Some(Hit::Message(dot)) => Some(Action::Catch(Some(dot.number))),
                 Some(Hit::Link(_)) | None => None,
             }
         } else {
-            let dot = nearest_dot(&frame.dots, &self.seating, position);
-            match (dot.filter(|_| node.is_none() || is_on_rim), node) {
+            let dot = message_near(&frame.dots, &self.screen_seating, position);
+            match (dot.filter(|_| target_id.is_none() || is_on_rim), target_id) {
                 (Some(dot), _) => Some(Action::Catch(Some(dot.number))),
                 (None, Some(id)) => Some(Action::Select(Some(id))),
                 (None, None) => None,
             }
         };
-        self.clicked = match action {
-            Some(Action::Select(node)) if ctx.props().room.is_interactive => {
-                node.filter(|id| self.clicked != Some(*id))
+        // A second click on a node closes its buttons.
+        self.node_with_buttons = match action {
+            Some(Action::Select(target_id)) if ctx.props().room_context.is_interactive => {
+                target_id.filter(|id| self.node_with_buttons != Some(*id))
             }
             _ => None,
         };
         if let Some(action) = action {
-            picture.dispatch.emit(action);
+            picture_props.dispatch.emit(action);
         }
         true
     }
 
     pub(super) fn on_context_menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
-        let nearest_node = || node_id_at(ctx, self.node_index_at(self.position_of(event)));
-        if let Some(node) = target_node(event).or_else(nearest_node) {
+        let nearest_node = || node_id_of_index(ctx, self.node_index_at(self.position_of(event)));
+        if let Some(node) = target_node_id(event).or_else(nearest_node) {
             let action = menu_at_pointer(event, node);
-            ctx.props().picture.dispatch.emit(action);
+            ctx.props().picture_props.dispatch.emit(action);
         }
         false
     }
@@ -295,7 +316,7 @@ impl Board {
                 };
                 self.viewport = self.viewport.moved(dx, dy, size);
             }
-            (Some(direction), _) => self.move_focus(ctx, direction),
+            (Some(direction), _) => self.go_to_neighbour(ctx, direction),
             (None, "+" | "=") => self.zoom(ctx, Zoom::In),
             (None, "-" | "_") => self.zoom(ctx, Zoom::Out),
             (None, "0") => self.zoom(ctx, Zoom::Fit),
@@ -305,41 +326,44 @@ impl Board {
         true
     }
 
-    /// Moves from the focused node to its neighbour in a direction.
-    fn move_focus(&mut self, ctx: &Context<Self>, direction: Direction) {
-        let picture = &ctx.props().picture;
-        let nodes = &picture.snapshot.nodes;
-        let from = Self::selected_index(picture).unwrap_or(0);
+    /// Selects the neighbour of the selected node in a direction, gives it the focus, and pans until it is visible.
+    fn go_to_neighbour(&mut self, ctx: &Context<Self>, direction: Direction) {
+        let picture_props = &ctx.props().picture_props;
+        let nodes = &picture_props.snapshot.nodes;
+        let from_index = Self::selected_index(picture_props).unwrap_or(0);
         let other_end = |&(a, b, _): &(usize, usize, bool)| {
-            if from == a {
+            if from_index == a {
                 Some(b)
             } else {
-                (from == b).then_some(a)
+                (from_index == b).then_some(a)
             }
         };
-        let peers: Vec<usize> = picture
+        let linked_indexes: Vec<usize> = picture_props
             .snapshot
             .links
             .iter()
             .filter_map(other_end)
             .collect();
-        let to = if picture.selected.is_none() {
+        let to_index = if picture_props.selected.is_none() {
             Some(0)
         } else {
-            self.seating.neighbour(from, direction, &peers)
+            self.screen_seating
+                .neighbour(from_index, direction, &linked_indexes)
         };
-        let Some((to, node)) = to.and_then(|to| Some((to, nodes.get(to)?))) else {
+        let Some((to_index, node)) =
+            to_index.and_then(|to_index| Some((to_index, nodes.get(to_index)?)))
+        else {
             return;
         };
-        if let Some(seat) = self.positions.unzoomed.seats.get(to) {
+        if let Some(seat) = self.layout.unzoomed_seating.seats.get(to_index) {
             self.viewport = self.viewport.showing(seat.place, ctx.props().size);
         }
-        picture.dispatch.emit(Action::GoTo(node.id));
+        picture_props.dispatch.emit(Action::GoTo(node.id));
     }
 
     /// Zooms around the pointer.
     pub(super) fn on_wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) -> bool {
-        // Covers both a wheel's large steps and a touchpad's small ones.
+        // The limits cover both a wheel's large steps and a touchpad's tiny ones.
         let notches = (event.delta_y().abs() / WHEEL_NOTCH_PX).clamp(0.02, 1.0);
         let step = notches * ZOOM_PER_NOTCH;
         let factor = if event.delta_y() < 0.0 {
@@ -371,24 +395,24 @@ impl Board {
                 let focused = web_sys::window()
                     .and_then(|window| window.document())
                     .and_then(|document| document.active_element());
-                let is_inside = focused.is_some_and(|focused| container.contains(Some(&focused)));
-                if event.ctrl_key() || is_inside {
+                let has_focus = focused.is_some_and(|focused| container.contains(Some(&focused)));
+                if event.ctrl_key() || has_focus {
                     event.prevent_default();
-                    link.send_message(BoardMsg::Wheel(event.clone()));
+                    link.send_message(PictureMsg::Wheel(event.clone()));
                 }
             },
         ))
     }
 
-    /// Calls `use_area` with the picture as a [`DrawingArea`], which turns strokes into commands.
+    /// Calls `read_area` with the picture as a [`DrawingArea`], which turns strokes into commands.
     pub(super) fn with_drawing_area<T>(
         &self,
         snapshot: &Snapshot,
-        use_area: impl FnOnce(&DrawingArea<'_>) -> T,
+        read_area: impl FnOnce(&DrawingArea<'_>) -> T,
     ) -> T {
         let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-        use_area(&DrawingArea {
-            seating: &self.seating,
+        read_area(&DrawingArea {
+            seating: &self.screen_seating,
             ports: &ports,
             links: &snapshot.links,
             sides: &snapshot.sides,
@@ -396,8 +420,8 @@ impl Board {
     }
 
     /// Sends the commands, or shows the reason why there are none.
-    fn send_commands(&self, ctx: &Context<Self>, commands: Result<Vec<String>, String>) {
-        let dispatch = &ctx.props().picture.dispatch;
+    fn send_commands_or_refusal(&self, ctx: &Context<Self>, commands: Result<Vec<String>, String>) {
+        let dispatch = &ctx.props().picture_props.dispatch;
         match commands {
             Ok(commands) => {
                 for command in commands {
@@ -414,15 +438,16 @@ impl Board {
             return;
         }
         let commands =
-            self.with_drawing_area(&ctx.props().picture.snapshot, |area| area.cut(stroke));
-        self.send_commands(ctx, commands);
+            self.with_drawing_area(&ctx.props().picture_props.snapshot, |area| area.cut(stroke));
+        self.send_commands_or_refusal(ctx, commands);
     }
 
     /// Links the nodes at two indexes.
-    fn link_nodes(&self, ctx: &Context<Self>, from: usize, to: usize) {
-        let command =
-            self.with_drawing_area(&ctx.props().picture.snapshot, |area| area.link(from, to));
-        self.send_commands(ctx, Ok(command.into_iter().collect()));
+    fn link_nodes(&self, ctx: &Context<Self>, from_index: usize, to_index: usize) {
+        let command = self.with_drawing_area(&ctx.props().picture_props.snapshot, |area| {
+            area.link(from_index, to_index)
+        });
+        self.send_commands_or_refusal(ctx, Ok(command.into_iter().collect()));
     }
 
     /// Paints the node at an index, or removes its paint; returns whether that has changed anything.
@@ -432,7 +457,7 @@ impl Board {
         node_index: Option<usize>,
         mode: PaintMode,
     ) -> bool {
-        let Some(id) = node_id_at(ctx, node_index) else {
+        let Some(id) = node_id_of_index(ctx, node_index) else {
             return false;
         };
         match mode {
@@ -442,22 +467,23 @@ impl Board {
     }
 
     /// Splits the room into the painted nodes and the others.
-    pub(super) fn split(&mut self, ctx: &Context<Self>) -> bool {
-        let snapshot = &ctx.props().picture.snapshot;
+    pub(super) fn partition_painted(&mut self, ctx: &Context<Self>) -> bool {
+        let snapshot = &ctx.props().picture_props.snapshot;
         let nodes = snapshot.nodes.iter();
-        let is_painted: Vec<bool> = nodes.map(|node| self.painted.contains(&node.id)).collect();
-        let command = self.with_drawing_area(snapshot, |area| area.partition(&is_painted));
+        let painted_by_index: Vec<bool> =
+            nodes.map(|node| self.painted.contains(&node.id)).collect();
+        let command = self.with_drawing_area(snapshot, |area| area.partition(&painted_by_index));
         if command.is_ok() {
             self.painted.clear();
         }
-        self.send_commands(ctx, command.map(|command| vec![command]));
+        self.send_commands_or_refusal(ctx, command.map(|command| vec![command]));
         true
     }
 }
 
 /// Returns the id of a node, by its index.
-fn node_id_at(ctx: &Context<Board>, index: Option<usize>) -> Option<NodeId> {
-    Some(ctx.props().picture.snapshot.nodes.get(index?)?.id)
+fn node_id_of_index(ctx: &Context<InteractivePicture>, index: Option<usize>) -> Option<NodeId> {
+    Some(ctx.props().picture_props.snapshot.nodes.get(index?)?.id)
 }
 
 /// Returns the nearest matching element around an event's target.
@@ -467,19 +493,19 @@ fn closest(event: &MouseEvent, selector: &str) -> Option<web_sys::Element> {
 }
 
 /// Returns the node whose element an event comes from.
-fn target_node(event: &MouseEvent) -> Option<NodeId> {
+fn target_node_id(event: &MouseEvent) -> Option<NodeId> {
     let id = closest(event, ".node")?.id();
     id.strip_prefix("disc-")?.parse().ok().map(NodeId)
 }
 
-/// Returns a listener that cancels drawing when Escape is pressed anywhere on the page.
-pub(super) fn listen_for_escape(ctx: &Context<Board>) -> EventListener {
+/// Returns a listener that cancels drawing and closes a node's buttons when Escape is pressed anywhere on the page.
+pub(super) fn listen_for_escape(ctx: &Context<InteractivePicture>) -> EventListener {
     let link = ctx.link().clone();
     let window = web_sys::window().expect("a component is on a page");
     EventListener::new(&window, "keydown", move |event| {
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
         if key.as_deref() == Some("Escape") {
-            link.send_message(BoardMsg::Cancel);
+            link.send_message(PictureMsg::Cancel);
         }
     })
 }

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use super::{Board, BoardMsg, Gesture, NODE_TARGET_MIN_PX};
-use crate::components::room::node_actions::{frequent_actions, send_on_single_click};
+use super::{Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg};
+use crate::components::room::node_actions::{frequent_actions, send_on_first_click};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::{NamePlacement, short_name};
-use crate::components::room::picture::scene::node_label;
+use crate::components::room::picture::scene::node_description;
 use crate::components::room::picture::svg_room::group_borders;
 use crate::components::widgets::handlers::select_by_key;
 use crate::components::widgets::shapes::view_box;
@@ -16,23 +16,32 @@ use crate::page::drawing::{Stroke, Tool};
 
 /// The distance between the pointer and its tooltip, in CSS pixels.
 const TOOLTIP_GAP_PX: f64 = 12.0;
+/// The distance between a node's halo and its buttons, in CSS pixels.
+const BUTTONS_GAP_PX: f64 = 2.0;
+/// The smallest radius of the circle around a painted node, in CSS pixels.
+const PAINT_RADIUS_MIN_PX: f64 = 7.0;
 
-impl Board {
-    /// The single element that stands for the focused node in a large room.
-    pub(super) fn focus_proxy(&self, props: &PictureProps, size @ (width, height): Size) -> Html {
+impl InteractivePicture {
+    /// The SVG of a large room: the borders of its groups, and one element for the keyboard. That stands for the selected node, or else
+    /// the first.
+    pub(super) fn large_room_svg(
+        &self,
+        props: &PictureProps,
+        size @ (width, height): Size,
+    ) -> Html {
         let nodes = &props.snapshot.nodes;
         let selected_index = Self::selected_index(props);
         let node = nodes.get(selected_index.unwrap_or(0));
-        let seat = self.seating.seats.get(selected_index.unwrap_or(0));
+        let seat = self.screen_seating.seats.get(selected_index.unwrap_or(0));
         let (Some(node), Some(seat)) = (node, seat) else {
             return Html::default();
         };
-        let radius = self.seating.disc();
+        let radius = self.screen_seating.disc();
         let id = node.id;
         let onkeydown = select_by_key(&props.dispatch, id);
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
-            node_label(node),
+            node_description(node),
             nodes.len()
         );
         html! {
@@ -44,7 +53,7 @@ impl Board {
                 role="group"
                 aria-label={format!("Picture of the room: {} nodes; the cards list the same", nodes.len())}
             >
-                { group_borders(&self.seating) }
+                { group_borders(&self.screen_seating) }
                 <g
                     class={classes!("node", "stand-in", selected_index.is_some().then_some("selected"))}
                     transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}
@@ -56,7 +65,7 @@ impl Board {
                     data-point={Pointed::Node(id).to_string()}
                 >
                     <title>{ label }</title>
-                    <circle class="halo" r={px((radius * HALO).max(NODE_TARGET_MIN_PX))} />
+                    <circle class="halo" r={px((radius * HALO).max(NODE_TARGET_RADIUS_MIN_PX))} />
                 </g>
             </svg>
         }
@@ -64,12 +73,12 @@ impl Board {
 
     /// The names below the discs, on a layer of their own, so that no disc covers one.
     pub(super) fn name_layer(&self, props: &PictureProps, size: Size) -> Html {
-        let offset_y = self.seating.disc() * RIM + NAME_BELOW;
+        let offset_y = self.screen_seating.disc() * RIM + NAME_BELOW;
         let nodes = props
             .snapshot
             .nodes
             .iter()
-            .zip(&self.seating.seats)
+            .zip(&self.screen_seating.seats)
             .zip(self.name_placements.iter());
         let names = nodes
             .filter(|(_, placement)| **placement != NamePlacement::Hidden)
@@ -92,16 +101,16 @@ impl Board {
     /// The frequent actions of the node that was clicked, beside it.
     pub(super) fn action_buttons(&self, props: &PictureProps, (_, height): Size) -> Option<Html> {
         let index = self
-            .clicked
+            .node_with_buttons
             .filter(|id| props.selected == Some(*id))
             .and(Self::selected_index(props))?;
         let (node, position) = (
             &props.snapshot.nodes[index],
-            self.seating.seats.get(index)?.place,
+            self.screen_seating.seats.get(index)?.place,
         );
         let buttons = frequent_actions(node).into_iter().map(|action| {
-            let send_action = send_on_single_click(&props.dispatch, action.action);
-            // The picture would take it for a click on what is below.
+            let send_action = send_on_first_click(&props.dispatch, action.action);
+            // The picture would take a click on the button for one on what is below it.
             let onclick = send_action.reform(|event: MouseEvent| {
                 event.stop_propagation();
                 event
@@ -109,7 +118,7 @@ impl Board {
             html! { <button key={action.place} type="button" class="quiet" {onclick}>{ action.label }</button> }
         });
         // Towards the middle, where there is room.
-        let offset = self.seating.disc() * HALO + 2.0;
+        let offset = self.screen_seating.disc() * HALO + BUTTONS_GAP_PX;
         let vertical_style = if position.y > height / 2.0 {
             format!("bottom: {}px", px(height - position.y + offset))
         } else {
@@ -121,13 +130,13 @@ impl Board {
         })
     }
 
-    /// The stroke in progress: a line and the links it crosses, a new link, or painted nodes.
-    pub(super) fn stroke_in_progress(&self, props: &PictureProps, size: Size) -> Html {
-        let seats = &self.seating.seats;
+    /// What the drawing tools show: a cut and the links it crosses, a new link, and the painted nodes.
+    pub(super) fn tool_overlay(&self, props: &PictureProps, size: Size) -> Html {
+        let seats = &self.screen_seating.seats;
         let line = |class: &'static str, (a, b): Stroke| {
             html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
         };
-        let stroke = match self.gesture {
+        let gesture_lines = match self.gesture {
             Gesture::Cutting(stroke) => {
                 let crossed = self.with_drawing_area(&props.snapshot, |area| area.crossed(stroke));
                 let crossed = crossed.into_iter().filter_map(|index| {
@@ -136,9 +145,15 @@ impl Board {
                 });
                 html! { <>{ for crossed }{ line("knife", stroke) }</> }
             }
-            Gesture::Linking { from, pointer, .. } => match seats.get(from) {
+            Gesture::Linking {
+                from_index,
+                pointer,
+                ..
+            } => match seats.get(from_index) {
                 Some(seat) => {
-                    let target = self.node_index_at(pointer).filter(|index| *index != from);
+                    let target = self
+                        .node_index_at(pointer)
+                        .filter(|index| *index != from_index);
                     let end = target
                         .and_then(|index| seats.get(index))
                         .map_or(pointer, |seat| seat.place);
@@ -150,10 +165,10 @@ impl Board {
                 Html::default()
             }
         };
-        if stroke == Html::default() && self.painted.is_empty() {
+        if gesture_lines == Html::default() && self.painted.is_empty() {
             return Html::default();
         }
-        let paint_radius = (self.seating.disc() * HALO).max(7.0);
+        let paint_radius = (self.screen_seating.disc() * HALO).max(PAINT_RADIUS_MIN_PX);
         let nodes = props.snapshot.nodes.iter().zip(seats);
         let painted = nodes.filter(|(node, _)| self.painted.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
@@ -163,7 +178,9 @@ impl Board {
                 </g>
             }
         });
-        html! { <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ stroke }</svg> }
+        html! {
+            <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ gesture_lines }</svg>
+        }
     }
 
     /// The tooltip of what the pointer is on. It extends towards the middle of the picture.
@@ -192,10 +209,10 @@ impl Board {
     }
 
     /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
-    pub(super) fn sides_controls(&self, ctx: &Context<Self>) -> Html {
+    pub(super) fn partition_controls(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let painted_count = self.painted.len();
-        let node_count = ctx.props().picture.snapshot.nodes.len();
+        let node_count = ctx.props().picture_props.snapshot.nodes.len();
         html! {
             <div class="picture-notes">
                 if self.tool == Tool::Sides {
@@ -205,7 +222,7 @@ impl Board {
                             type="button"
                             class="small"
                             disabled={painted_count == 0 || painted_count == node_count}
-                            onclick={link.callback(|_: MouseEvent| BoardMsg::Split)}
+                            onclick={link.callback(|_: MouseEvent| PictureMsg::Partition)}
                         >
                             { "Split" }
                         </button>
@@ -213,7 +230,7 @@ impl Board {
                             type="button"
                             class="small"
                             disabled={painted_count == 0}
-                            onclick={link.callback(|_: MouseEvent| BoardMsg::ClearPaint)}
+                            onclick={link.callback(|_: MouseEvent| PictureMsg::ClearPaint)}
                         >
                             { "Clear" }
                         </button>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::canvas::{
-    Palette, SpriteSheet, add_circle, begin_line, draw_cross, draw_ring, scaled_context,
+    Palette, SpriteSheet, add_circle, begin_line, draw_cross, draw_ring, reset_canvas,
 };
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
@@ -14,22 +14,22 @@ use crate::display::shade::Shade;
 use crate::display::snapshot::{LinkMark, NodeView, Status};
 
 /// The most links that are drawn; if there are more, only every n-th is.
-pub(super) const LINKS_MAX: usize = 6_000;
+pub(super) const DRAWN_LINKS_MAX: usize = 6_000;
 /// The number of steps in which a disc fills as its node learns more.
 const FILL_LEVELS: usize = 16;
 /// The number of sprites for a disc or a square: one for each level, from empty to full.
 const SPRITES_PER_SHAPE: usize = FILL_LEVELS + 1;
-/// The size of the ring around a disc, relative to the disc.
-const RING_SCALE: f64 = 1.25;
+/// The size of the halo around a disc, relative to the disc.
+const HALO_SCALE: f64 = 1.25;
 /// The smallest and the largest radius of a warning sign, in CSS pixels.
-const SIGN_RADIUS_MIN_PX: f64 = 5.0;
-const SIGN_RADIUS_MAX_PX: f64 = 9.0;
+const WARNING_RADIUS_MIN_PX: f64 = 5.0;
+const WARNING_RADIUS_MAX_PX: f64 = 9.0;
 /// The smallest warning sign with an exclamation mark: its radius in CSS pixels.
 const EXCLAMATION_RADIUS_MIN_PX: f64 = 5.5;
 
 /// Returns n, where every n-th link is drawn.
 pub(super) fn link_stride(link_count: usize) -> usize {
-    link_count / LINKS_MAX + 1
+    link_count / DRAWN_LINKS_MAX + 1
 }
 
 /// The canvas of the links.
@@ -38,7 +38,7 @@ pub(super) struct LinkLayer {
     palette: Palette,
     size: Size,
     /// The scene on the canvas; while its links are unchanged, nothing is redrawn.
-    drawn_scene: Option<PictureScene>,
+    last_drawn: Option<PictureScene>,
 }
 
 /// The style of the links that have a mark.
@@ -52,24 +52,24 @@ struct LinkStyle<'a> {
 impl LinkLayer {
     pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
         Some(Self {
-            context: scaled_context(canvas, size)?,
+            context: reset_canvas(canvas, size)?,
             palette: Palette::of(canvas)?,
             size,
-            drawn_scene: None,
+            last_drawn: None,
         })
     }
 
     /// Redraws the links if anything about them has changed.
     pub(super) fn draw(&mut self, scene: &PictureScene) {
         // Replaced in any case, so that no old snapshot is kept.
-        let previous = self.drawn_scene.replace(scene.clone());
+        let previous = self.last_drawn.replace(scene.clone());
         if previous.is_some_and(|previous| links_look_same(&previous, scene)) {
             return;
         }
         let (width, height) = self.size;
         self.context.clear_rect(0.0, 0.0, width, height);
-        // Between rings they would hide the routes of the news.
-        if !scene.has_rings {
+        // Between the rings of followed news, the plain links would hide its routes.
+        if !scene.has_news_rings {
             self.draw_plain_links(scene);
         }
         self.draw_routes(scene);
@@ -95,8 +95,8 @@ impl LinkLayer {
 
     /// Draws the links with a fault, and those with a role unless the nodes sit in rings.
     fn draw_marked_links(&self, scene: &PictureScene) {
-        let role_style = (!scene.has_rings).then(|| self.role_style());
-        for style in role_style.into_iter().chain(self.fault_styles()) {
+        let in_use_style = (!scene.has_news_rings).then(|| self.in_use_style());
+        for style in in_use_style.into_iter().chain(self.fault_styles()) {
             let marks = scene
                 .snapshot
                 .marks
@@ -135,13 +135,13 @@ impl LinkLayer {
 
     /// Draws the routes that the followed news took.
     fn draw_routes(&self, scene: &PictureScene) {
-        let Some(followed) = &scene.followed else {
+        let Some(followed) = &scene.followed_news else {
             return;
         };
         let (context, seats) = (&self.context, &scene.seating.seats);
         // The more routes there are, the fainter each is.
         context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
-        begin_line(context, &self.palette.people[followed.colour], 1.2);
+        begin_line(context, &self.palette.node_colours[followed.colour], 1.2);
         for (from, to) in followed
             .audience
             .ways()
@@ -153,10 +153,10 @@ impl LinkLayer {
         context.stroke();
     }
 
-    /// Returns the style of the links that the protocol uses, such as those of a mesh.
-    fn role_style(&self) -> LinkStyle<'_> {
+    /// Returns the style of the links that the protocol uses, such as those of a mesh. Spare links are not drawn in a large room.
+    fn in_use_style(&self) -> LinkStyle<'_> {
         LinkStyle {
-            colour: &self.palette.up,
+            colour: &self.palette.healthy,
             dash: &[],
             width: 1.8,
             applies_to: LinkMark::is_of_use,
@@ -228,7 +228,7 @@ fn links_look_same(old: &PictureScene, new: &PictureScene) -> bool {
         && Rc::ptr_eq(&old.seating, &new.seating)
         && old.selected == new.selected
         && old.highlights.links == new.highlights.links
-        && old.followed == new.followed
+        && old.followed_news == new.followed_news
 }
 
 /// Returns whether part of a line may be inside the picture.
@@ -252,27 +252,27 @@ pub(super) struct NodeLayer {
 /// The sprites for one size and colour of disc.
 struct NodeSprites {
     radius: f64,
-    fill: Fill,
-    discs: SpriteSheet,
+    fill: FillMeaning,
+    node_shapes: SpriteSheet,
     /// The warning sign for a node with faults.
     warning_sign: SpriteSheet,
 }
 
 /// What the filled part of a disc stands for.
 #[derive(Clone, Copy, PartialEq)]
-enum Fill {
+enum FillMeaning {
     /// The share of all favourites that the node knows.
     Knowledge,
     /// The followed news, with the index of its colour.
-    Rumor(usize),
+    FollowedNews(usize),
     /// That the node's answer is right.
     RightAnswer,
 }
 
-impl Fill {
+impl FillMeaning {
     fn of(scene: &PictureScene) -> Self {
-        match scene.rumor_colour() {
-            Some(colour) => Self::Rumor(colour),
+        match scene.followed_colour_index() {
+            Some(colour) => Self::FollowedNews(colour),
             None if scene.verdicts.is_empty() => Self::Knowledge,
             None => Self::RightAnswer,
         }
@@ -281,7 +281,7 @@ impl Fill {
     /// Returns the colour of the rim of a disc that is not full.
     fn rim_colour(self, palette: &Palette) -> &str {
         match self {
-            Self::Knowledge | Self::Rumor(_) => &palette.border,
+            Self::Knowledge | Self::FollowedNews(_) => &palette.border,
             Self::RightAnswer => &palette.lost,
         }
     }
@@ -289,8 +289,8 @@ impl Fill {
     fn colour(self, palette: &Palette) -> &str {
         match self {
             Self::Knowledge => &palette.accent,
-            Self::Rumor(colour) => &palette.people[colour],
-            Self::RightAnswer => &palette.up,
+            Self::FollowedNews(colour) => &palette.node_colours[colour],
+            Self::RightAnswer => &palette.healthy,
         }
     }
 }
@@ -299,7 +299,7 @@ impl Fill {
 #[derive(Clone, Copy, PartialEq)]
 struct NodeAppearance {
     /// The index of its sprite.
-    sprite: usize,
+    sprite_index: usize,
     /// Its side of the partition.
     side: Option<u32>,
     /// It has a fault.
@@ -309,12 +309,13 @@ struct NodeAppearance {
 /// Returns the index of a node's sprite. First come the discs of nodes that are up, one for each level; then the squares of frozen nodes;
 /// last the cross of dead ones.
 fn sprite_index(node: &NodeView, shade: Shade) -> usize {
-    // Rounded down, so that a disc is full only if the node knows everything.
+    // Rounded down, so that a disc is full only if the node knows everything; but it is empty only if it knows nothing.
     let knowledge_level = node.knows as usize * FILL_LEVELS / node.of.max(1) as usize;
-    let level = shade.is_filled().map_or(
-        knowledge_level.clamp(usize::from(node.knows > 0), FILL_LEVELS),
-        |is_filled| usize::from(is_filled) * FILL_LEVELS,
-    );
+    let level = match shade.is_filled() {
+        Some(true) => FILL_LEVELS,
+        Some(false) => 0,
+        None => knowledge_level.clamp(usize::from(node.knows > 0), FILL_LEVELS),
+    };
     match node.status {
         Status::Up => level,
         Status::Frozen => SPRITES_PER_SHAPE + level,
@@ -325,7 +326,7 @@ fn sprite_index(node: &NodeView, shade: Shade) -> usize {
 impl NodeLayer {
     pub(super) fn new(canvas: &HtmlCanvasElement, size: Size) -> Option<Self> {
         Some(Self {
-            context: scaled_context(canvas, size)?,
+            context: reset_canvas(canvas, size)?,
             palette: Palette::of(canvas)?,
             size,
             sprites: None,
@@ -339,9 +340,9 @@ impl NodeLayer {
         let selected = scene.selected;
         let nodes = &snapshot.nodes;
         let appearance_of = |(index, node): (usize, &Rc<NodeView>)| NodeAppearance {
-            sprite: sprite_index(
+            sprite_index: sprite_index(
                 node,
-                Shade::of(scene.followed.as_deref(), &scene.verdicts, index),
+                Shade::of(scene.followed_news.as_deref(), &scene.verdicts, index),
             ),
             side: snapshot.sides.get(index).copied(),
             has_fault: !node.health.signs.is_empty(),
@@ -353,7 +354,7 @@ impl NodeLayer {
             .replace((scene.clone(), appearances.clone()));
         let is_up_to_date = previous.is_some_and(|(previous_scene, previous_appearances)| {
             previous_appearances == appearances
-                && Fill::of(&previous_scene) == Fill::of(scene)
+                && FillMeaning::of(&previous_scene) == FillMeaning::of(scene)
                 && Rc::ptr_eq(&previous_scene.seating, seating)
                 && previous_scene.selected == selected
                 && previous_scene.highlights.nodes == highlights.nodes
@@ -362,44 +363,53 @@ impl NodeLayer {
             return;
         }
         let radius = seating.disc();
-        self.update_sprites(radius, Fill::of(scene));
+        self.update_sprites(radius, FillMeaning::of(scene));
         let (width, height) = self.size;
         self.context.clear_rect(0.0, 0.0, width, height);
         if let Some(NodeSprites {
-            discs,
+            node_shapes,
             warning_sign,
             ..
         }) = &self.sprites
         {
-            let placed = || appearances.iter().zip(&seating.seats);
-            for (appearance, Seat { place, .. }) in placed() {
-                discs.draw(&self.context, appearance.sprite, place.x, place.y, 1.0);
+            let appearances_with_seats = || appearances.iter().zip(&seating.seats);
+            for (appearance, Seat { place, .. }) in appearances_with_seats() {
+                node_shapes.draw(
+                    &self.context,
+                    appearance.sprite_index,
+                    place.x,
+                    place.y,
+                    1.0,
+                );
             }
             // After all discs, so that none covers a sign.
-            for (_, Seat { place, .. }) in placed().filter(|(appearance, _)| appearance.has_fault) {
+            for (_, Seat { place, .. }) in
+                appearances_with_seats().filter(|(appearance, _)| appearance.has_fault)
+            {
                 let offset = radius * 0.95;
                 warning_sign.draw(&self.context, 0, place.x - offset, place.y - offset, 1.0);
             }
         }
-        self.draw_rings(scene, &appearances);
+        self.draw_halos(scene, &appearances);
     }
 
-    /// Draws the rings that mark the sides of a partition, highlighted nodes and the selected one.
-    fn draw_rings(&self, scene: &PictureScene, appearances: &[NodeAppearance]) {
+    /// Draws the halos that mark the sides of a partition, highlighted nodes and the selected one.
+    fn draw_halos(&self, scene: &PictureScene, appearances: &[NodeAppearance]) {
         let (nodes, seating, highlights) =
             (&scene.snapshot.nodes, &scene.seating, &scene.highlights);
         let (radius, selected) = (seating.disc(), scene.selected);
         for (appearance, seat) in appearances.iter().zip(&seating.seats) {
             if let Some(side) = appearance.side {
-                let colour = &self.palette.people[side as usize % COLOURS];
-                self.draw_ring(seat.place, radius * RING_SCALE + 1.0, colour, 2.0);
+                // The sides reuse the nodes' colours.
+                let colour = &self.palette.node_colours[side as usize % COLOURS];
+                self.draw_ring(seat.place, radius * HALO_SCALE + 1.0, colour, 2.0);
             }
         }
         for (node, seat) in nodes.iter().zip(&seating.seats) {
             if highlights.has_node(node.id) {
                 self.draw_ring(
                     seat.place,
-                    radius * RING_SCALE + 4.0,
+                    radius * HALO_SCALE + 4.0,
                     &self.palette.text,
                     1.6,
                 );
@@ -407,7 +417,7 @@ impl NodeLayer {
             if selected == Some(node.id) {
                 self.draw_ring(
                     seat.place,
-                    radius * RING_SCALE + 1.5,
+                    radius * HALO_SCALE + 1.5,
                     &self.palette.accent,
                     3.0,
                 );
@@ -426,7 +436,7 @@ impl NodeLayer {
     }
 
     /// Draws the sprites, unless they already have this radius and fill.
-    fn update_sprites(&mut self, radius: f64, fill: Fill) {
+    fn update_sprites(&mut self, radius: f64, fill: FillMeaning) {
         if self
             .sprites
             .as_ref()
@@ -435,9 +445,9 @@ impl NodeLayer {
             return;
         }
         let palette = &self.palette;
-        let (count, sprite_radius) = (2 * SPRITES_PER_SHAPE + 1, radius * RING_SCALE + 1.0);
+        let (count, sprite_radius) = (2 * SPRITES_PER_SHAPE + 1, radius * HALO_SCALE + 1.0);
         let line_width = (radius * 0.5).clamp(1.4, 4.0);
-        let discs = SpriteSheet::new(count, sprite_radius, |context, index| {
+        let node_shapes = SpriteSheet::new(count, sprite_radius, |context, index| {
             let level = index % SPRITES_PER_SHAPE;
             match index / SPRITES_PER_SHAPE {
                 0 => draw_disc(context, palette, fill, radius, level),
@@ -451,16 +461,16 @@ impl NodeLayer {
                 ),
             }
         });
-        let sign_radius = (radius * 0.55).clamp(SIGN_RADIUS_MIN_PX, SIGN_RADIUS_MAX_PX);
+        let sign_radius = (radius * 0.55).clamp(WARNING_RADIUS_MIN_PX, WARNING_RADIUS_MAX_PX);
         let warning_sign = SpriteSheet::new(1, sign_radius + 2.0, |context, _| {
             draw_warning_sign(context, palette, sign_radius);
         });
-        self.sprites = discs
+        self.sprites = node_shapes
             .zip(warning_sign)
-            .map(|(discs, warning_sign)| NodeSprites {
+            .map(|(node_shapes, warning_sign)| NodeSprites {
                 radius,
                 fill,
-                discs,
+                node_shapes,
                 warning_sign,
             });
     }
@@ -470,7 +480,7 @@ impl NodeLayer {
 fn draw_disc(
     context: &CanvasRenderingContext2d,
     palette: &Palette,
-    fill: Fill,
+    fill: FillMeaning,
     radius: f64,
     level: usize,
 ) {
@@ -530,9 +540,19 @@ fn draw_warning_sign(context: &CanvasRenderingContext2d, palette: &Palette, radi
     context.set_fill_style_str(&palette.lost);
     context.fill();
     if radius >= EXCLAMATION_RADIUS_MIN_PX {
-        let mark_width = radius * 0.24;
+        let exclamation_width = radius * 0.24;
         context.set_fill_style_str(&palette.background);
-        context.fill_rect(-mark_width / 2.0, -radius * 0.4, mark_width, radius * 0.65);
-        context.fill_rect(-mark_width / 2.0, radius * 0.42, mark_width, mark_width);
+        context.fill_rect(
+            -exclamation_width / 2.0,
+            -radius * 0.4,
+            exclamation_width,
+            radius * 0.65,
+        );
+        context.fill_rect(
+            -exclamation_width / 2.0,
+            radius * 0.42,
+            exclamation_width,
+            exclamation_width,
+        );
     }
 }

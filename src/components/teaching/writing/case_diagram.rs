@@ -33,9 +33,9 @@ pub(crate) struct CaseDiagramProps {
     /// The time of the cursor.
     pub(crate) now: SimTime,
     /// The index of the sentence that the cursor has reached.
-    pub(crate) current: Option<usize>,
+    pub(crate) current_sentence: Option<usize>,
     pub(crate) selected: Option<NodeId>,
-    /// Its nodes are those of the room, so a click on a name selects one.
+    /// The case's nodes are those of the room, so a click on a name selects one.
     pub(crate) can_select: bool,
 }
 
@@ -72,14 +72,14 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
     let ((width, _), (_, height)) = (use_size(&container), use_size(&scroll_area));
     let lane_height =
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
-    let plan = Plan {
+    let geometry = Plan {
         width: (width - APART_PX).max(1.0),
         lane: lane_height.floor().clamp(LANE_MIN_PX, LANE_MAX_PX),
     };
-    let bottom = plan.height(lanes);
-    let x_of = |time| (lanes.x(time) * plan.across()).clamp(0.0, plan.width);
-    let mut diagram_shapes = plan.shapes(lanes, None);
-    diagram_shapes.extend(plan.times(lanes, bottom + AXIS_BASELINE_PX));
+    let bottom = geometry.height(lanes);
+    let x_of = |time| (lanes.x(time) * geometry.across()).clamp(0.0, geometry.width);
+    let mut diagram_shapes = geometry.shapes(lanes, None);
+    diagram_shapes.extend(geometry.times(lanes, bottom + AXIS_BASELINE_PX));
     let now_x = x_of(props.now);
     diagram_shapes.push(Shape::line("lane-now", (now_x, -6.0), (now_x, bottom)));
     let mut ports = lanes
@@ -89,12 +89,15 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
     if let Some(lane_index) = ports.position(|port| port == Some(case.bug.port))
         && case.mended.is_none()
     {
-        let bug_position = (x_of(case.bug.at), (lane_index as f64 + 0.5) * plan.lane);
+        let bug_position = (x_of(case.bug.at), (lane_index as f64 + 0.5) * geometry.lane);
         diagram_shapes.push(Shape::circle("lane-event", bug_position, 7.0));
     }
     let times: Vec<SimTime> = case.sentences().map(|(_, time)| time).collect();
-    let number_xs = spread(times.iter().map(|time| x_of(*time)).collect(), plan.width);
-    let numbers = times
+    let number_xs = spread(
+        times.iter().map(|time| x_of(*time)).collect(),
+        geometry.width,
+    );
+    let sentence_markers = times
         .iter()
         .zip(number_xs)
         .enumerate()
@@ -104,7 +107,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                 Action::Write(WriteAction::Bugs(BugAction::Sentence(index))),
             );
             html! {
-                <g class={classes!("order", (Some(index) == props.current).then_some("current"))} {onclick}>
+                <g class={classes!("order", (Some(index) == props.current_sentence).then_some("current"))} {onclick}>
                     <path d={format!("M{} -14L{} -4V{}", px(number_x), px(x_of(*time)), px(bottom))} />
                     <circle cx={px(number_x)} cy="-22" r="9.5" />
                     <text x={px(number_x)} y="-18">{ index + 1 }</text>
@@ -125,7 +128,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
     html! {
         <div class="case-diagram">
             <div class="case-scroll" ref={scroll_area}>
-                { lane_names(props, plan.lane) }
+                { lane_names(props, geometry.lane) }
                 <div ref={container}>
                     if width > 0.0 {
                         <svg
@@ -135,7 +138,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                             aria-label="Space-time diagram of the case. The numbered sentences say the same in words."
                         >
                             <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
-                                <g>{ for numbers }</g>
+                                <g>{ for sentence_markers }</g>
                                 { shapes(&diagram_shapes) }
                             </g>
                         </svg>
