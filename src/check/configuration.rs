@@ -24,6 +24,7 @@ pub use vendor::System;
 
 mod account;
 pub(crate) mod facts;
+pub(crate) mod formation;
 pub(crate) mod keys;
 pub(crate) mod mistakes;
 pub(crate) mod names;

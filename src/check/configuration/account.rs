@@ -119,6 +119,10 @@ impl Configuration {
         if all.is_empty() && self.has(&PIECE) && !self.found.iter().any(is_modelled) {
             all.push(Doubt::all_left_out());
         }
+        all.extend(self.system.facts().filter_map(|fact| match fact.test {
+            Test::Obstacle(_, sentence) if self.has(fact) => Some(Doubt::new(None, sentence)),
+            _ => None,
+        }));
         all
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::names::before;
-use super::{Configuration, Found, Recognised, System};
+use super::{Configuration, Found, Recognised, System, formation};
 use crate::check::amount::Amount;
 use crate::check::document::{Entry, Form};
 
@@ -32,6 +32,8 @@ pub(crate) enum Test {
     Equals(&'static str, &'static str),
     /// It forbids the answer "safe" for that reason, and leaves the defaults in doubt.
     Doubt(fn(&Text<'_>) -> bool, &'static str),
+    /// It forbids the answer "safe" for that reason, and changes no figure.
+    Obstacle(fn(&Text<'_>) -> bool, &'static str),
     /// There is no cluster to model, for that reason.
     NoCluster(fn(&Text<'_>) -> bool, &'static str),
     /// It is the least number, or milliseconds, of the settings with these names.
@@ -40,7 +42,7 @@ pub(crate) enum Test {
     Retired,
 }
 
-use Test::{Doubt, Equals, Holds, NoCluster, Number, Retired};
+use Test::{Doubt, Equals, Holds, NoCluster, Number, Obstacle, Retired};
 
 pub(super) const DOUBTFUL_SYSTEM: Fact = fact("system-is-doubtful", Holds(|text| text.is_doubtful));
 pub(super) const UNKNOWN_SETTING: Fact = fact("has-an-unknown-setting", Holds(has_unknown));
@@ -51,7 +53,7 @@ pub(crate) const DEFAULTS: Fact = fact("has-the-defaults", Holds(has_defaults));
 
 /// The facts of all systems.
 #[rustfmt::skip]
-static COMMON: [Fact; 8] = [
+static COMMON: [Fact; 7] = [
     DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
     fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
@@ -59,13 +61,14 @@ static COMMON: [Fact; 8] = [
         that file too, in place of the reference")),
     fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
         settings that it gives")),
-    fact("no-service-has-a-peer", NoCluster(has_lone_services, "none of its services names a peer, so it forms no \
-        cluster; check the file of a cluster")),
 ];
 
 impl System {
     pub(super) fn facts(&self) -> impl Iterator<Item = &'static Fact> + use<> {
-        COMMON.iter().chain(self.info.facts)
+        COMMON
+            .iter()
+            .chain(&formation::FACTS)
+            .chain(self.info.facts)
     }
 
     /// Returns whether an entry states one of its facts.
@@ -117,7 +120,7 @@ impl<'a> Text<'a> {
         facts.filter_map(|Fact { name, test }| {
             let stated = self.written(&format!("{STATED}{name}"));
             let is_shown = match test {
-                Holds(test) | Doubt(test, _) | NoCluster(test, _) => test(self),
+                Holds(test) | Doubt(test, _) | Obstacle(test, _) | NoCluster(test, _) => test(self),
                 Equals(setting, value) => self.written(setting) == Some(value),
                 Retired => false,
                 Number(settings) => {
@@ -147,6 +150,11 @@ impl<'a> Text<'a> {
 
     pub(crate) fn has_any(&self, parts: &[&str]) -> bool {
         parts.iter().any(|part| self.has(part))
+    }
+
+    /// Returns whether it is the values or a template of a chart.
+    pub(crate) fn is_of_chart(&self) -> bool {
+        self.config.document.is_chart || self.has(".Values")
     }
 
     /// Returns whether the user chose the system by that name.
@@ -208,16 +216,7 @@ fn has_unknown(text: &Text<'_>) -> bool {
 }
 
 pub(crate) fn is_piece(text: &Text<'_>) -> bool {
-    text.config.document.is_chart || text.has(".Values") || text.config.system.vendor.is_piece(text)
-}
-
-/// Returns whether a Compose file names no peer, and no file that could. One with settings about gossip is taken for an excerpt.
-fn has_lone_services(text: &Text<'_>) -> bool {
-    let (info, code) = (&text.config.system.info, text.code().to_lowercase());
-    let is_compose = text.entries().any(|it| it.path == "services") && text.has("image:");
-    let mut marks = info.peers.split(' ').chain(info.files.split(' '));
-    let has_peer = marks.any(|mark| code.contains(mark)) || text.has("env_file");
-    is_compose && !info.peers.is_empty() && !has_peer && text.config.readings.is_empty()
+    text.config.system.vendor.is_piece(text) || formation::is_incomplete(text)
 }
 
 fn has_defaults(text: &Text<'_>) -> bool {

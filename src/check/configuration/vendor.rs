@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 
 use super::Configuration;
 use super::facts::{Fact, Text};
+use super::formation::Network;
 use super::keys::{Key, Quirk, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
@@ -41,8 +42,7 @@ pub(crate) struct Info {
     pub(crate) harmless: &'static str,
     pub(crate) facts: &'static [Fact],
     pub(crate) rules: &'static [Rule],
-    /// The words, in small letters, of which a deployment needs one to give a node a peer. Empty if there are other ways.
-    pub(crate) peers: &'static str,
+    pub(crate) network: Network,
     /// The configuration files that its deployments mount.
     pub(crate) files: &'static str,
     /// Whether its image takes settings from the environment.
@@ -95,9 +95,9 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
         false
     }
 
-    /// Returns whether the text is only a piece of a configuration, for another reason than being the values of a chart.
-    fn is_piece(&self, _: &Text<'_>) -> bool {
-        false
+    /// Returns whether the text is only a piece of a configuration.
+    fn is_piece(&self, text: &Text<'_>) -> bool {
+        text.is_of_chart()
     }
 
     /// Turns the idioms of a program into entries.

@@ -205,6 +205,9 @@ impl SafetyCheck {
         if let assumed @ [_, ..] = &self.assumptions(worst, verdict)[..] {
             whole = format!("assuming {}, {whole}", joined(assumed, "and"));
         }
+        if verdict == Verdict::Safe {
+            whole += ". Whether the nodes start and find each other was not tried";
+        }
         let failing = plans().filter(|plan| self.judge(plan).verdict == Verdict::Unsafe);
         let of_runs = plans().filter_map(|it| self.tried(it.yours));
         let of_rules = plans().flat_map(|it| it.findings.cautions.clone());

@@ -86,6 +86,10 @@ impl Vendor for Akka {
                 configuration-compatibility-check cross-data-center-* quorum-size lease-name acquire-lease-* release-after",
             facts: FACTS,
             rules: &[wrong_package, lacks_lease, lacks_resolver, hasty_resolver],
+            network: Network {
+                announced: &["canonical.hostname netty.tcp.hostname"],
+                ..Network::default()
+            },
             form: Form::Assigned,
             notation: Notation::Hocon,
             bad_value: BadValue::Refused(RELEASE),
@@ -158,7 +162,8 @@ impl Vendor for Akka {
     fn is_piece(&self, text: &Text<'_>) -> bool {
         let has_formation = text.has_any(&["seed-nodes", "bootstrap", "discovery"]);
         let is_stated = text.entries().any(|it| it.name.ends_with(CLUSTER.name));
-        has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
+        text.is_of_chart()
+            || has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
     }
 
     fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {

@@ -1,6 +1,6 @@
 //! Alertmanager: its replicas gossip about silences and about the notifications that were sent.
 
-use super::memberlist::{self, closed_port, late_probe};
+use super::memberlist::{self, late_probe};
 use super::prelude::*;
 
 #[rustfmt::skip]
@@ -20,7 +20,7 @@ const KEYS: &[Row] = &[
 const GROUP_INTERVAL: Fact = fact("group_interval", Number(&["group_interval"]));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    GROUP_INTERVAL, memberlist::UDP_CLOSED,
+    GROUP_INTERVAL,
     fact("does-not-gossip", NoCluster(|text| text.written("cluster.listen-address") == Some(""), "an empty \
         cluster.listen-address turns gossip off; check the command of a cluster")),
     fact("has-no-peer", NoCluster(has_no_peer, "no instance has a peer, so each notifies by itself; add --cluster.peer, or more replicas")),
@@ -42,7 +42,13 @@ impl Vendor for Alertmanager {
             sections: "cluster.",
             harmless: "peer peer-name peers-resolve-timeout listen-address advertise-address tls-config allow-insecure-*",
             facts: FACTS,
-            rules: &[late_probe, closed_port, late_peers],
+            rules: &[late_probe, late_peers],
+            network: Network {
+                port: "9094/udp",
+                announced: &["cluster.advertise-address"],
+                listens: "cluster.listen-address",
+                ..Network::default()
+            },
             form: Form::Flag,
             notation: Notation::LongGoText,
             bad_value: BadValue::Refused(Release {

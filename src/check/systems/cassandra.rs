@@ -27,7 +27,17 @@ impl Vendor for Cassandra {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             harmless: "settle_*",
-            peers: "seed",
+            network: Network {
+                peers: "seed",
+                port: "7000",
+                announced: &[
+                    "broadcast_address listen_address cassandra_broadcast_address cassandra_listen_address",
+                    "listen_address",
+                    "broadcast_rpc_address rpc_address",
+                ],
+                required: &["seed_provider", "partitioner", "commitlog_sync"],
+                ..Network::default()
+            },
             files: "cassandra.yaml",
             reads_environment: true,
             lacks_flags: true,

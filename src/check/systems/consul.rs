@@ -1,6 +1,6 @@
 //! Consul: an agent gossips in a LAN pool, and a server also in a WAN pool.
 
-use super::memberlist::{self, UDP_CLOSED, closed_port, late_probe};
+use super::memberlist::{self, late_probe};
 use super::prelude::*;
 
 #[rustfmt::skip]
@@ -50,9 +50,15 @@ impl Vendor for Consul {
             measured_against: Some("Serf, not Consul"),
             sections: "gossip_lan. gossip_wan.",
             harmless: "probe_interval probe_timeout suspicion_mult gossip_interval gossip_nodes retransmit_mult",
-            facts: &[CLIENT, SERVER, DEV, UDP_CLOSED],
-            rules: &[late_probe, closed_port, forgets, server_is_forgotten],
-            peers: "join",
+            facts: &[CLIENT, SERVER, DEV],
+            rules: &[late_probe, forgets, server_is_forgotten],
+            network: Network {
+                peers: "join",
+                port: "8301/udp",
+                announced: &["advertise_addr advertise"],
+                listens: "bind_addr bind",
+                required: &["join bootstrap"],
+            },
             files: "consul/config consul.d config-dir config-file",
             reads_environment: true,
             lacks_flags: true,

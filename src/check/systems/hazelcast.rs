@@ -43,6 +43,11 @@ impl Vendor for Hazelcast {
             facts: FACTS,
             rules: &[one_heartbeat],
             files: "hazelcast.xml hazelcast.yaml",
+            network: Network {
+                port: "5701",
+                announced: &["public-address hz_network_publicaddress"],
+                ..Network::default()
+            },
             reads_environment: true,
             bad_value: BadValue::Refused(Release {
                 program: "Hazelcast 5",

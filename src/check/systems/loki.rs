@@ -84,6 +84,11 @@ impl Vendor for Loki {
                 instance_availability_zone role service port appProtocol",
             facts: FACTS,
             rules: &[misspelt, without_label, late_heartbeat],
+            network: Network {
+                port: "7946",
+                announced: &["memberlist.advertise_addr"],
+                ..Network::default()
+            },
             files: "config.file",
             ..Info::default()
         }
@@ -127,9 +132,18 @@ impl Vendor for Loki {
         vec![values.keep(times("ring-timeout", 5e3), "ring-heartbeat", 0.25, 1e3)]
     }
 
+    /// Values that have the whole file, with its own section memberlist, replace the file of their chart.
     fn is_piece(&self, text: &Text<'_>) -> bool {
+        let is_file = |it: &Entry| it.name == "config" && it.value.contains('\n');
+        let has_section = text
+            .entries()
+            .any(|it| it.path == "memberlist.join_members");
+        let is_filled = text.has_any(&["emberlistConfig", ".Values.memberlist"]);
+        let is_whole = text.entries().any(is_file) && has_section && !is_filled;
         let mut sections = text.entries().filter(|it| it.is_section);
-        sections.any(|it| text.config.system.info.is_called(&it.path)) && !text.has("image:")
+        let is_values =
+            sections.any(|it| text.config.system.info.is_called(&it.path)) && !text.has("image:");
+        (text.is_of_chart() || is_values) && !is_whole
     }
 
     fn profile(&self, config: &Configuration) -> &'static str {
@@ -209,13 +223,13 @@ fn ring_is_elsewhere(text: &Text<'_>) -> bool {
     stores.any(|store| !text.has("memberlist") || is_decisive(store))
 }
 
-/// Returns whether a whole file joins again and again, but nobody.
+/// Returns whether a whole file joins again and again but nobody, or says nothing about gossip.
 fn has_no_peer(text: &Text<'_>) -> bool {
     let system = text.config.system;
     let mut outside = text.others().filter(|it| system.in_section(it).is_none());
     let is_whole = outside.any(|it| !it.name.starts_with("heartbeat_")) && !is_piece(text);
     let has_peer = text.has_any(&["join_members", "memberlist.join"]);
-    is_whole && !has_peer && text.found("rejoin_interval").is_some()
+    is_whole && !has_peer && (text.found("rejoin_interval").is_some() || !text.has("memberlist"))
 }
 
 /// Returns whether the ring of another component than the ingesters can time out between two heartbeats.

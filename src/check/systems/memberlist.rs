@@ -40,7 +40,6 @@ const REUNION: f64 = 30.0;
 
 const JOINS: Fact = fact("joins-periodically", Holds(joins_periodically));
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
-pub(super) const UDP_CLOSED: Fact = fact("port-is-tcp-only", Holds(publishes_no_udp));
 
 #[derive(Debug)]
 pub(super) struct Memberlist;
@@ -191,17 +190,6 @@ pub(super) fn reconnecting(values: &Values<'_>) -> Result<Setup, String> {
 /// Returns the ladder of the time between two probes.
 pub(super) fn probes(values: &Values<'_>) -> Ladder {
     values.keep(times("probe-interval", 100.0), "probe-timeout", 0.6, 10.0)
-}
-
-fn publishes_no_udp(text: &Text<'_>) -> bool {
-    text.has_any(&["docker run", "podman run"]) && !text.has_any(&["--net", "--link", "/udp"])
-}
-
-pub(super) fn closed_port(config: &Configuration) -> Option<Mistake> {
-    let sentence = "the container publishes no UDP port, so nodes on other hosts cannot probe it; publish the port of gossip for TCP and \
-        for UDP, or use the host's network";
-    let mistake = caution(sentence, "prometheus/alertmanager#2384");
-    config.has(&UDP_CLOSED).then_some(mistake)
 }
 
 /// Finds a timeout of a probe that leaves no time for indirect ones.

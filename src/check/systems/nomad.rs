@@ -46,6 +46,10 @@ impl Vendor for Nomad {
             facts: FACTS,
             rules: &[misplaced],
             files: "nomad.d nomad/config -config",
+            network: Network {
+                announced: &["advertise.rpc", "advertise.serf"],
+                ..Network::default()
+            },
             lacks_flags: true,
             form: Form::Assigned,
             bad_value: BadValue::Refused(RELEASE),

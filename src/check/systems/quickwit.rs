@@ -44,7 +44,13 @@ impl Vendor for Quickwit {
             keys: KEYS,
             facts: FACTS,
             rules: &[unknown_key],
-            peers: "peer_seeds",
+            network: Network {
+                peers: "peer_seeds",
+                port: "7280/udp",
+                announced: &["advertise_address qw_advertise_address"],
+                listens: "listen_address qw_listen_address",
+                ..Network::default()
+            },
             files: "quickwit.yaml node.yaml",
             reads_environment: true,
             lacks_flags: true,

@@ -44,6 +44,10 @@ impl Vendor for Redis {
             facts: FACTS,
             rules: &[long_scripts],
             files: "redis.conf valkey.conf redis-cluster.conf",
+            network: Network {
+                announced: &["cluster-announce-ip"],
+                ..Network::default()
+            },
             reads_environment: true,
             form: Form::Spaced,
             bad_value: BadValue::Refused(Release {

@@ -28,7 +28,16 @@ impl Vendor for Scylla {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             rules: &[has_no_effect],
-            peers: "seed",
+            network: Network {
+                peers: "seed",
+                port: "7000",
+                announced: &[
+                    "broadcast_address listen_address",
+                    "broadcast_rpc_address rpc_address",
+                ],
+                required: &["seed"],
+                ..Network::default()
+            },
             files: "scylla.yaml",
             bad_value: BadValue::Skipped(Release {
                 program: "ScyllaDB 2026.2",

@@ -30,9 +30,13 @@ impl Vendor for Serf {
                 \"profile\": \"lan\", \"profile\": \"wan\", \"profile\": \"local\", \"profile\":\"lan\", \"profile\":\"wan\", \
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
-            facts: &[memberlist::UDP_CLOSED],
-            rules: &[memberlist::closed_port],
-            peers: "join discover",
+            network: Network {
+                peers: "join discover",
+                port: "7946/udp",
+                announced: &["advertise"],
+                listens: "bind",
+                ..Network::default()
+            },
             files: "config-dir config-file",
             form: Form::Json,
             bad_value: BadValue::Refused(Release {
