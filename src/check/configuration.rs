@@ -24,7 +24,8 @@ pub use vendor::System;
 
 mod account;
 pub(crate) mod facts;
-pub(crate) mod formation;
+mod formation;
+
 pub(crate) mod keys;
 pub(crate) mod mistakes;
 pub(crate) mod names;
@@ -137,7 +138,12 @@ impl Configuration {
             config.found.extend(last.cloned());
         }
         sort::sort_by_key(&mut config.found, |found| found.line);
-        config.facts = Text::new(&config, recognised).facts().collect();
+        config.facts = Text {
+            config: &config,
+            recognised,
+        }
+        .facts()
+        .collect();
         config
     }
 

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::names::before;
+use super::vendor::Info;
 use super::{Configuration, Found, Recognised, System, formation};
 use crate::check::amount::Amount;
 use crate::check::document::{Entry, Form};
@@ -28,8 +29,7 @@ pub(crate) const fn fact(name: &'static str, test: Test) -> Fact {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Test {
     Holds(fn(&Text<'_>) -> bool),
-    /// It holds if a setting with that name has that value.
-    Equals(&'static str, &'static str),
+
     /// It forbids the answer "safe" for that reason, and leaves the defaults in doubt.
     Doubt(fn(&Text<'_>) -> bool, &'static str),
     /// It forbids the answer "safe" for that reason, and changes no figure.
@@ -42,9 +42,9 @@ pub(crate) enum Test {
     Retired,
 }
 
-use Test::{Doubt, Equals, Holds, NoCluster, Number, Obstacle, Retired};
+use Test::{Doubt, Holds, NoCluster, Number, Obstacle, Retired};
 
-pub(super) const DOUBTFUL_SYSTEM: Fact = fact("system-is-doubtful", Holds(|text| text.is_doubtful));
+pub(super) const DOUBTFUL_SYSTEM: Fact = fact("system-is-doubtful", Holds(is_doubtful));
 pub(super) const UNKNOWN_SETTING: Fact = fact("has-an-unknown-setting", Holds(has_unknown));
 /// What the text leaves out may be set elsewhere.
 pub(crate) const PIECE: Fact = fact("is-a-piece", Holds(is_piece));
@@ -99,21 +99,10 @@ impl Configuration {
 /// A configuration whose facts are sought.
 pub(crate) struct Text<'a> {
     pub(crate) config: &'a Configuration,
-    /// The name of the system, if the user chose it.
-    chosen: Option<&'a str>,
-    is_doubtful: bool,
+    pub(super) recognised: Recognised<'a>,
 }
 
-impl<'a> Text<'a> {
-    pub(super) fn new(config: &'a Configuration, recognised: Recognised<'a>) -> Self {
-        let is_confirmed = recognised.chosen.is_some() && !config.readings.is_empty();
-        Self {
-            config,
-            chosen: recognised.chosen,
-            is_doubtful: recognised.is_doubtful && !is_confirmed,
-        }
-    }
-
+impl Text<'_> {
     /// Returns the facts that the text shows or states, each with its number if it has one.
     pub(super) fn facts(&self) -> impl Iterator<Item = (&'static str, Option<f64>)> {
         let facts = self.config.system.facts();
@@ -121,7 +110,7 @@ impl<'a> Text<'a> {
             let stated = self.written(&format!("{STATED}{name}"));
             let is_shown = match test {
                 Holds(test) | Doubt(test, _) | Obstacle(test, _) | NoCluster(test, _) => test(self),
-                Equals(setting, value) => self.written(setting) == Some(value),
+
                 Retired => false,
                 Number(settings) => {
                     let all = settings.iter().flat_map(|it| self.all(it));
@@ -135,7 +124,11 @@ impl<'a> Text<'a> {
         })
     }
 
-    pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = &Entry> {
+    pub(crate) fn info(&self) -> &'static Info {
+        &self.config.system.info
+    }
+
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.config.document.entries.iter()
     }
 
@@ -148,8 +141,9 @@ impl<'a> Text<'a> {
         self.code().contains(part)
     }
 
-    pub(crate) fn has_any(&self, parts: &[&str]) -> bool {
-        parts.iter().any(|part| self.has(part))
+    /// Returns whether it has one of some words, which are separated by spaces.
+    pub(crate) fn has_one_of(&self, words: &str) -> bool {
+        words.split(' ').any(|word| self.has(word))
     }
 
     /// Returns whether it is the values or a template of a chart.
@@ -159,12 +153,13 @@ impl<'a> Text<'a> {
 
     /// Returns whether the user chose the system by that name.
     pub(crate) fn is_chosen_as(&self, name: &str) -> bool {
-        self.chosen.is_some_and(|it| it.eq_ignore_ascii_case(name))
+        let chosen = self.recognised.chosen;
+        chosen.is_some_and(|it| it.eq_ignore_ascii_case(name))
     }
 
     /// Returns whether only the system's name is in the text, and none of its settings.
     pub(crate) fn is_only_named(&self) -> bool {
-        self.chosen.is_none() && self.config.readings.is_empty()
+        self.recognised.chosen.is_none() && self.config.readings.is_empty()
     }
 
     /// Returns the settings whose path ends with that name.
@@ -173,10 +168,11 @@ impl<'a> Text<'a> {
         entries.filter(move |it| !it.is_section && before(&it.path, name).is_some())
     }
 
-    /// Returns the last value of a setting with that name, whatever its section.
+    /// Returns the last value of a setting with that name, whatever its section and its spelling.
     pub(crate) fn written(&self, name: &str) -> Option<&str> {
-        let mut entries = self.entries();
-        Some(&entries.rfind(|it| it.name == name && !it.is_section)?.value)
+        let is_whole = |rest: &str| rest.is_empty() || rest.ends_with('.');
+        let is_it = |it: &&Entry| before(&it.path, name).is_some_and(is_whole);
+        Some(&self.all(name).filter(is_it).last()?.value)
     }
 
     /// Returns the settings that are not about gossip. They tell a whole file from a fragment, which may leave out the cluster's switch.
@@ -211,6 +207,11 @@ impl<'a> Text<'a> {
 pub(crate) const FROM_ZERO: &str = "the settings do not start from the library's defaults, so those that are left out \
     are zero; start from the default constructor";
 
+fn is_doubtful(text: &Text<'_>) -> bool {
+    let is_confirmed = text.recognised.chosen.is_some() && !text.config.readings.is_empty();
+    text.recognised.is_doubtful && !is_confirmed
+}
+
 fn has_unknown(text: &Text<'_>) -> bool {
     text.config.unknown.iter().any(|it| it.near.is_none())
 }
@@ -236,7 +237,7 @@ fn uses_another_file(text: &Text<'_>) -> bool {
     let mut files = system.info.files.split_whitespace().peekable();
     let has_volume = files.peek().is_some() && text.has("configMap:");
     let is_mounted = has_volume || files.any(|it| text.has(it));
-    let has_variables = text.has_any(&["env_file:", "configMapRef:"]);
+    let has_variables = text.has_one_of("env_file: configMapRef:");
     let has_environment = system.info.reads_environment && has_variables;
     let is_deployment = text.has("image:") || entries().any(|it| it.form == Form::Flag);
     let has_file = text.has("kind: ConfigMap")

@@ -101,8 +101,7 @@ pub(crate) enum Quirk {
     /// It takes a time or `off`, whatever its default is.
     TimeOrOff,
     ZeroIsDefault,
-    /// Only its first dot ends a section.
-    Dotted,
+
     /// The range outside which the system refuses it, like `5..16`.
     Bounds(&'static str),
     /// A profile, and the default in it.
@@ -115,28 +114,30 @@ pub(crate) enum Quirk {
 #[derive(Debug)]
 pub(crate) struct Row {
     pub(crate) role: Role,
-    names: &'static str,
-    usual: &'static str,
-    meaning: &'static str,
+    pub(crate) section: &'static str,
+    /// Its names, separated by commas.
+    pub(crate) names: &'static str,
+    pub(crate) usual: &'static str,
+    /// The name of a concept, or words.
+    pub(crate) meaning: &'static str,
     pub(crate) quirks: &'static [Quirk],
 }
 
-/// Returns a row. Its `names` are separated by commas; its `meaning` is the name of a concept, or words.
-pub(crate) const fn row(
-    role: Role,
-    names: &'static str,
-    usual: &'static str,
-    meaning: &'static str,
-    quirks: &'static [Quirk],
-) -> Row {
-    Row {
-        role,
-        names,
-        usual,
-        meaning,
-        quirks,
-    }
+/// Lists [rows](Row) as `Role "names" = "default", "meaning", quirks;`. A heading like `["server."]` is the section of those below it.
+macro_rules! keys {
+    ($role:ident $($rest:tt)*) => { keys!([""] $role $($rest)*) };
+    ($([$section:literal] $($role:ident $(($range:literal))? $names:literal = $usual:literal, $meaning:literal $(, $quirk:expr)*;)*)*) => {
+        &[$($(Row {
+            role: $role $(($range))?,
+            section: $section,
+            names: concat!($section, $names),
+            usual: $usual,
+            meaning: $meaning,
+            quirks: &[$($quirk),*],
+        },)*)*]
+    };
 }
+pub(crate) use keys;
 
 /// Returns the ends of a range like `5..16` or `1s..`, times in milliseconds.
 pub(super) fn ends(range: &str) -> Option<[f64; 2]> {

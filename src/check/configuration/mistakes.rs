@@ -123,14 +123,7 @@ impl Configuration {
         all.filter(|it| it.severity >= Severity::Failure)
     }
 
-    /// Returns those that do harm only in some deployments.
-    pub(crate) fn cautions(&self) -> Vec<Warning> {
-        let all = self.mistakes().into_iter();
-        let cautions = all.filter(|it| it.severity == Severity::Caution);
-        cautions.map(|it| it.warning).collect()
-    }
-
-    pub(super) fn mistakes(&self) -> Vec<Mistake> {
+    pub(crate) fn mistakes(&self) -> Vec<Mistake> {
         let found = self.keys().filter_map(|key| self.value_of(key));
         let of_rules = self.system.info.rules.iter().map(|rule| rule(self));
         let all = found.map(|it| self.bad_value(it)).chain(of_rules).flatten();
@@ -150,14 +143,19 @@ impl Configuration {
         self.has(&PIECE) && self.found_as(name).is_none()
     }
 
-    /// Returns a setting in effect; `None` if the system has none, or if it is in doubt.
-    pub(crate) fn effective(&self, name: &str) -> Option<Effective> {
-        let (key, amount) = (self.setting(name)?, self.amount(name));
-        Some(Effective {
-            name: self.value_of(key).map_or(key.names[0], |found| found.name),
-            number: amount.number().filter(|_| self.is_certain(name))?,
-            amount,
-        })
+    /// Returns settings in effect; `None` if the system lacks one, or if one is in doubt.
+    pub(crate) fn effective<const N: usize>(&self, names: [&str; N]) -> Option<[Effective; N]> {
+        let effective = |name| {
+            let (key, amount) = (self.setting(name)?, self.amount(name));
+            Some(Effective {
+                name: self.value_of(key).map_or(key.names[0], |found| found.name),
+                number: amount.number().filter(|_| self.is_certain(name))?,
+                amount,
+            })
+        };
+        Vec::from_iter(names.into_iter().map_while(effective))
+            .try_into()
+            .ok()
     }
 
     /// Returns whether a time has a unit or a fraction where the system takes a whole number.

@@ -36,10 +36,11 @@ pub(crate) struct Name {
 }
 
 impl Name {
-    /// Returns a name whose sections end at its last dot, or at its first one if it `is_dotted`.
-    pub(super) fn new(key: &'static Key, whole: &'static str, is_dotted: bool) -> Self {
-        let dot = whole.find('.').filter(|_| is_dotted).or(whole.rfind('.'));
-        let leaf = &whole[dot.map_or(0, |dot| dot + 1)..];
+    /// Returns a name in the `section` of its row. The section of any other name ends at its first dot.
+    pub(super) fn new(key: &'static Key, whole: &'static str, section: &str) -> Self {
+        let inside = whole.strip_prefix(section).filter(|_| !section.is_empty());
+        let leaf = inside.or(whole.split_once('.').map(|(_, leaf)| leaf));
+        let leaf = leaf.unwrap_or(whole);
         Self { key, whole, leaf }
     }
 

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::keys::Quirk;
+use super::names::Name;
 use super::values::{Gap, Notation};
 use super::{Configuration, Key};
 use crate::check::amount::{Amount, write_time};
@@ -28,36 +29,37 @@ pub(crate) struct Paste {
     pub(crate) amount: Amount,
     pub(crate) place: Place,
     /// The changes to the text: one for each place that has the setting.
-    edits: Vec<Edit>,
+    changes: Vec<Change>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Edit {
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Change {
     line: usize,
     /// The text that is replaced; empty for new lines above that one, or at the end if there is none.
-    old: String,
+    pub(crate) old: String,
     /// Which one of several such texts in the line it is, from 0; `None` if there is no other.
-    nth: Option<usize>,
+    pub(crate) nth: Option<usize>,
     new: String,
-}
-
-pub(crate) struct Change {
     shown: String,
     place: Place,
-    edit: Edit,
 }
 
 impl Change {
-    fn new(place: Place, line: usize, new: String) -> Self {
-        let (shown, mut edit) = (new.clone(), Edit::default());
-        (edit.line, edit.new) = (line, new);
-        Self { shown, place, edit }
+    fn new(place: Place, line: usize, old: &str, new: String) -> Self {
+        Self {
+            line,
+            old: old.to_owned(),
+            nth: None,
+            shown: new.clone(),
+            new,
+            place,
+        }
     }
 
     pub(crate) fn above(line: usize, new: String) -> Self {
         match line {
-            2..usize::MAX => Self::new(Place::Below(line - 1), line, new),
-            _ => Self::new(Place::End, line, new),
+            2..usize::MAX => Self::new(Place::Below(line - 1), line, "", new),
+            _ => Self::new(Place::End, line, "", new),
         }
     }
 
@@ -67,9 +69,7 @@ impl Change {
 
     /// Returns a change that replaces the whole `text` of a line.
     fn instead(line: usize, text: &str, new: String) -> Self {
-        let mut change = Self::new(Place::Instead(line), line, new);
-        change.edit.old = text.to_owned();
-        change
+        Self::new(Place::Instead(line), line, text, new)
     }
 
     /// Returns a change that replaces a `part` of the `text` of a line.
@@ -77,8 +77,8 @@ impl Change {
         let old = text.get(part.clone()).unwrap_or_default();
         let places = || text.match_indices(old).map(|(at, _)| at);
         let nth = places().take_while(|at| *at < part.start).count();
-        let mut change = Self::new(Place::Within(line), line, new);
-        (change.edit.old, change.edit.nth) = (old.to_owned(), places().nth(1).map(|_| nth));
+        let mut change = Self::new(Place::Within(line), line, old, new);
+        change.nth = places().nth(1).map(|_| nth);
         change
     }
 
@@ -90,15 +90,15 @@ impl Change {
 }
 
 impl Paste {
-    /// Returns the text that it replaces within a line, and its number from 0 if the line has that text more than once.
-    pub(crate) fn replaced(&self) -> Option<(&str, Option<usize>)> {
-        let edit = self.edits.last()?;
-        matches!(self.place, Place::Within(_)).then_some((&*edit.old, edit.nth))
+    /// Returns its change, if that replaces a part of a line.
+    pub(crate) fn replaced(&self) -> Option<&Change> {
+        let last = self.changes.last();
+        last.filter(|it| matches!(it.place, Place::Within(_)))
     }
 
     /// Returns what to do with it, without a capital. The replaced text follows, if there is one, and then the text to paste.
     pub(crate) fn instruction(&self) -> String {
-        let which = match self.replaced().and_then(|(_, nth)| nth) {
+        let which = match self.replaced().and_then(|it| it.nth) {
             None => String::new(),
             Some(nth @ 0..2) => [" the first", " the second"][nth].to_owned(),
             Some(nth) => format!(" occurrence {} of", nth + 1),
@@ -141,19 +141,17 @@ impl Configuration {
         let spelling = self.system.vendor.spelling(self, key);
         let whole = self.value_of(key).map(|found| found.name).or(spelling);
         let whole = whole.unwrap_or(key.names[0]);
-        let name = self.system.names().find(|name| name.whole == whole);
-        let name = name.expect("BUG: a spelling is in the table");
-        let last = changes.pop();
-        let Change { shown, place, edit } =
-            last.unwrap_or_else(|| self.addition(&lines, name, &value));
-        let others = changes.into_iter().map(|it| it.edit);
+        let name = Name::new(key, whole, self.system.row(key).section);
+        let last = changes
+            .pop()
+            .unwrap_or_else(|| self.addition(&lines, name, &value));
         Paste {
             name: whole.to_owned(),
             value,
-            line: shown,
+            line: last.shown.clone(),
             amount,
-            place,
-            edits: others.chain([edit]).collect(),
+            place: last.place,
+            changes: changes.into_iter().chain([last]).collect(),
         }
     }
 
@@ -161,9 +159,9 @@ impl Configuration {
     #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn pasted(&self, text: &str, paste: &Paste) -> String {
         let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
-        for edit in &paste.edits {
-            let Edit { old, nth, new, .. } = edit;
-            match lines.get_mut(edit.line - 1) {
+        for change in &paste.changes {
+            let Change { old, nth, new, .. } = change;
+            match lines.get_mut(change.line - 1) {
                 Some(line) if old.is_empty() => *line = format!("{new}\n{line}"),
                 Some(line) => {
                     if let Some((at, _)) = line.match_indices(&**old).nth(nth.unwrap_or(0)) {

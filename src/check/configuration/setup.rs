@@ -45,9 +45,9 @@ impl<'a> Values<'a> {
         Self { changes, ..self }
     }
 
-    pub(crate) fn defaults(self) -> Self {
-        let is_default = true;
-        Self { is_default, ..self }
+    pub(crate) fn defaults(mut self) -> Self {
+        self.is_default = true;
+        self
     }
 
     /// Returns the system's model with these values, or one sentence if there is none.
@@ -136,7 +136,7 @@ impl<'a> Values<'a> {
         for key in &self.config.system.keys {
             let concept = key.concept.filter(|it| !skipped.contains(&it.name));
             let (name, option) = (key.names[0], concept.map_or("", |it| it.option));
-            if ["", "round", "profile"].contains(&option) {
+            if option.is_empty() {
                 continue;
             }
             let (rounds, either) = (option.strip_suffix(" in rounds"), option.split_once(" or "));

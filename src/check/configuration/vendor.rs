@@ -6,8 +6,8 @@ use std::sync::OnceLock;
 
 use super::Configuration;
 use super::facts::{Fact, Text};
-use super::formation::Network;
-use super::keys::{Key, Quirk, Row};
+
+use super::keys::{Key, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
 use super::paste::{Change, Program};
@@ -42,7 +42,16 @@ pub(crate) struct Info {
     pub(crate) harmless: &'static str,
     pub(crate) facts: &'static [Fact],
     pub(crate) rules: &'static [Rule],
-    pub(crate) network: Network,
+    /// The words, in small letters, of which a deployment needs one to give a node a peer. Empty if there are other ways.
+    pub(crate) peers: &'static str,
+    /// The usual port of gossip, like `7000` or `7946/udp`.
+    pub(crate) port: &'static str,
+    /// The addresses that a node gives to others, that of gossip first. Each is a list of settings, of which the first that is set counts.
+    pub(crate) announced: &'static [&'static str],
+    /// The settings with the address on which it listens, where a wildcard is right.
+    pub(crate) listens: &'static str,
+    /// Lists of words. A whole file has one word of each.
+    pub(crate) required: &'static [&'static str],
     /// The configuration files that its deployments mount.
     pub(crate) files: &'static str,
     /// Whether its image takes settings from the environment.
@@ -87,8 +96,10 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
     /// Returns its model with these values, or one sentence if there is none.
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String>;
 
-    /// Returns the ways to make it more patient, or faster if it `is_too_slow`, the better ways first.
-    fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder>;
+    /// Returns the ways to make it more patient, or faster if it is too slow, the better ways first.
+    fn ladders(&self, _: &Values<'_>, _is_too_slow: bool) -> Vec<Ladder> {
+        Vec::new()
+    }
 
     /// Returns whether an entry only looks as if it stood in one of its [sections](Info::sections).
     fn is_outside(&self, _: &Entry) -> bool {
@@ -183,8 +194,8 @@ impl System {
     /// Returns its settings, once for each of their names.
     pub(crate) fn names(&'static self) -> impl Iterator<Item = Name> {
         let of_key = |key: &'static Key| {
-            let (names, is_dotted) = (key.names.iter(), self.row(key).has(Quirk::Dotted));
-            names.map(move |whole| Name::new(key, whole, is_dotted))
+            let section = self.row(key).section;
+            key.names.iter().map(move |it| Name::new(key, it, section))
         };
         let all = || self.keys.iter().flat_map(of_key).collect();
         self.names.get_or_init(all).iter().copied()

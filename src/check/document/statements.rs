@@ -4,20 +4,11 @@ use super::comments::Comments;
 use super::words::{Words, is_in_number, is_variable_name};
 use super::{Document, Entry, Form, Origin, programs, tail};
 
-/// What ends a section.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum End {
-    Brace,
-    /// A line with at most that indentation.
-    Indent(usize),
-    /// The next heading in brackets.
-    Heading,
-}
-
 /// A section that has begun.
 struct Section {
     entry: Entry,
-    end: End,
+    /// A line with at most that indentation ends it; without one, a brace does.
+    indent: Option<usize>,
 }
 
 struct Reader<'a> {
@@ -68,21 +59,11 @@ impl Reader<'_> {
         if text.is_empty() {
             return;
         }
-        let has_ended =
-            |open: &Section| matches!(open.end, End::Indent(indent) if indent >= self.indent);
+        let has_ended = |open: &Section| open.indent >= Some(self.indent);
         while self.sections.last().is_some_and(has_ended) {
             self.sections.pop();
         }
         self.has_constants = text == "const (" || self.has_constants && text != ")";
-        // `[server]`, in TOML and INI files.
-        let heading = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
-        if let Some(name) = heading
-            && name.starts_with(char::is_alphabetic)
-            && self.braces == 0
-        {
-            self.sections.clear();
-            return self.open(name, Form::Assigned, End::Heading, false);
-        }
         if text.starts_with('<') {
             return self.properties(text);
         }
@@ -136,10 +117,10 @@ impl Reader<'_> {
         let first = head.split([' ', '(']).next().unwrap_or_default();
         let is_condition = self.is_code && ["if", "else", "switch", "match"].contains(&first);
         self.braces += 1;
-        self.open(name, form, End::Brace, is_condition);
+        self.open(name, form, None, is_condition);
     }
 
-    fn open(&mut self, name: &str, form: Form, end: End, is_condition: bool) {
+    fn open(&mut self, name: &str, form: Form, indent: Option<usize>, is_condition: bool) {
         let form = if self.is_code { Form::Code } else { form };
         let mut entry = self.inside(name, "", form);
         entry.is_section = true;
@@ -149,14 +130,14 @@ impl Reader<'_> {
         }
         self.into.add(entry.clone());
         if !self.into.is_full() {
-            self.sections.push(Section { entry, end });
+            self.sections.push(Section { entry, indent });
         }
     }
 
     fn close(&mut self) {
         if self.braces > 0 {
             self.braces -= 1;
-            let last = self.sections.iter().rposition(|it| it.end == End::Brace);
+            let last = self.sections.iter().rposition(|it| it.indent.is_none());
             self.sections.truncate(last.unwrap_or(0));
         }
     }
@@ -213,7 +194,7 @@ impl Reader<'_> {
             Some((_, _, Form::Spaced)) if self.is_code => {}
             Some((name, value, _)) if self.is_code => self.add(name, value, Form::Code),
             Some((name, "" | "|" | "|-" | ">" | ">-", Form::Yaml)) => {
-                self.open(name, Form::Yaml, End::Indent(self.indent), false);
+                self.open(name, Form::Yaml, Some(self.indent), false);
             }
             // Commands and environment variables are read as words.
             Some((name, _, Form::Assigned))

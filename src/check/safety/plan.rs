@@ -8,8 +8,9 @@ use crate::check::amount::Amount;
 use crate::check::answer::{Advice, Evidence};
 use crate::check::configuration::facts::PIECE;
 use crate::check::configuration::keys::Role;
+use crate::check::configuration::mistakes::Severity;
 use crate::check::configuration::setup::{Changes, Setup, Values};
-use crate::check::configuration::{Configuration, Doubt, Key, System, Warning};
+use crate::check::configuration::{Configuration, Doubt, Key, Paste, System, Warning};
 
 use crate::check::systems::SYSTEMS;
 
@@ -64,13 +65,13 @@ pub(super) struct Variant {
     pub(super) runs: Vec<Fault>,
     /// The value of the varied setting.
     value: String,
-    /// The changes that lead from the user's values to it, beside the fixes. Their reason comes from the runs.
+    /// The changes that lead from the user's values to it, beside the fixes.
     #[serde(skip)]
-    pub(super) changes: Vec<Advice>,
+    pub(super) changes: Vec<Paste>,
 }
 
 impl Variant {
-    fn new(setup: Setup, value: &str, changes: Vec<Advice>) -> Self {
+    fn new(setup: Setup, value: &str, changes: Vec<Paste>) -> Self {
         Self {
             runs: setup.model.runs(setup.given),
             setup,
@@ -172,9 +173,11 @@ impl<'a> Planner<'a> {
 
     fn findings(&self) -> Findings {
         let (config, doubts) = (self.config, self.config.doubts());
+        let mistakes = config.mistakes().into_iter();
+        let cautions = mistakes.filter(|it| it.severity == Severity::Caution);
         Findings {
             failures: config.failures().map(|it| it.warning).collect(),
-            cautions: config.cautions(),
+            cautions: cautions.map(|it| it.warning).collect(),
             is_piece: config.has(&PIECE),
             times_in_doubt: self.are_times_in_doubt(&doubts),
             split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
@@ -208,7 +211,7 @@ impl<'a> Planner<'a> {
             let is_cure = cures.any(|cure| config.setting(cure.name) == Some(key));
             let is_kept =
                 is_cure || config.amount(name) == usual || matches!(usual, Amount::Word(_));
-            (!is_kept).then(|| Advice::new(config.paste(name, usual), ""))
+            (!is_kept).then(|| config.paste(name, usual))
         };
         let changes = modelled(config).filter_map(change).collect();
         Some(Variant::new(setup, self.default_value(), changes))
@@ -220,7 +223,7 @@ impl<'a> Planner<'a> {
         for (name, amount) in changes {
             let paste = self.config.paste(name, amount.clone());
             all.push((name, paste.amount.clone()));
-            advice.push(Advice::new(paste, ""));
+            advice.push(paste);
         }
         let values = self.values.with(&all);
         let changed = self.varied.and_then(|key| values.changed(key.names[0]));

@@ -294,7 +294,7 @@ impl SafetyCheck {
         let mut all = plan.findings.fixes.clone();
         let point = self.advised(plan).filter(|_| !plan.findings.times_in_doubt);
         if let Some((point, tried)) = point.zip(self.tried(point)) {
-            for Advice { paste, .. } in &self.variants[point].changes {
+            for paste in &self.variants[point].changes {
                 all.retain(|fix| fix.paste.name != paste.name);
                 all.push(Advice::new(paste.clone(), &tried.effect()));
             }

@@ -58,14 +58,6 @@ fn first_outcome(safety: &SafetyCheck) -> SafetyOutcome {
     serde_json::from_str(&safety.make(0)).expect("an outcome")
 }
 
-fn survives(safety: &SafetyCheck) -> f64 {
-    safety.figures(0).longest_pause.expect("a longest pause")
-}
-
-fn notices(safety: &SafetyCheck) -> f64 {
-    safety.figures(0).get("first_detection_s").middle
-}
-
 #[test]
 fn the_defaults_of_every_system_are_safe_unless_a_split_stays() {
     for system in SYSTEMS.iter() {
@@ -81,42 +73,37 @@ fn the_defaults_of_every_system_are_safe_unless_a_split_stays() {
 }
 
 #[test]
-fn deadlines_follow_from_the_rules_of_each_system() {
-    let phi = "hazelcast.heartbeat.failuredetector.type = phi-accrual";
-    for (system, text, nodes, pause, crash) in [
-        ("Nomad", "", 20, 10.0, 16.0..19.0),
+#[rustfmt::skip]
+fn figures_follow_from_the_rules_of_each_system() {
+    let (phi, foca) = ("hazelcast.heartbeat.failuredetector.type = phi-accrual", "suspect_to_down_after = 4s");
+    let (about, any) = (|seconds: f64| seconds - 0.02..seconds + 0.02, || 0.0..f64::MAX);
+    // The longest pause, and the times until the first node and all nodes notice a crash.
+    for (system, text, given, ranges) in [
+        ("Nomad", "", among(20, 2.0), [about(10.0), 16.0..19.0, any()]),
         // 50 heartbeats a second stretch the TTL to 100 s.
-        ("Nomad", "", 5_000, 10.0, 75.0..100.0),
-        ("ScyllaDB", "", 20, 20.0, 22.0..22.3),
-        ("Hazelcast", "", 20, 55.0, 59.0..61.0),
-        ("Hazelcast", phi, 20, 60.58, 64.5..66.5),
-        ("Loki", "", 20, 53.37, 57.0..58.5),
+        ("Nomad", "", among(5_000, 2.0), [about(10.0), 75.0..100.0, any()]),
+        ("ScyllaDB", "", among(20, 2.0), [about(20.0), 22.0..22.3, any()]),
+        // Over TCP, 99 of 100 messages need at most one repetition, after 200 ms.
+        ("ScyllaDB", "", lossy(6, 50_000), [about(19.8), any(), any()]),
+        ("Hazelcast", "", among(20, 2.0), [about(55.0), 59.0..61.0, any()]),
+        ("Hazelcast", phi, among(20, 2.0), [about(60.58), 64.5..66.5, any()]),
+        ("Loki", "", among(20, 2.0), [about(53.37), 57.0..58.5, any()]),
         // Unreachable after 3 s and 5.2 deviations, and downed 20 s later.
-        ("Akka", RESOLVER, 20, 21.52, 23.5..24.5),
-        ("Redis", "", 6, 15.0, 20.0..24.0),
+        ("Akka", RESOLVER, among(20, 2.0), [about(21.52), 23.5..24.5, any()]),
+        ("Redis", "", among(6, 2.0), [about(15.0), 20.0..24.0, any()]),
+        // Eighteen mean gaps.
+        ("Cassandra", "", among(20, 2.0), [any(), 20.0..22.0, 23.5..26.0]),
+        // A pause is not survived if the objection does not spread.
+        ("Consul", "gossip_lan { retransmit_mult = 0 }", among(8, 3.0), [0.0..3.0, 5.0..f64::MAX, any()]),
+        // Its suspicion does not grow with the room.
+        ("foca (LAN)", foca, among(5, 1.0), [4.4..5.1, any(), any()]),
+        ("foca (LAN)", foca, among(60, 1.0), [4.4..5.1, any(), any()]),
     ] {
-        let safety = checked(text, system, among(nodes, 2.0));
-        let (longest, first) = (survives(&safety), notices(&safety));
-        assert!((longest - pause).abs() < 0.02, "{system}: {longest}");
-        assert!(crash.contains(&first), "{system}: {first}");
+        let figures = begun(asked(text, system, given)).figures(0);
+        let [first, all] = ["first_detection_s", "all_detected_s"].map(|name| figures.get(name).middle);
+        let times = [figures.longest_pause.expect(system), first, all];
+        assert!(ranges.iter().zip(times).all(|(range, it)| range.contains(&it)), "{system} {text}: {times:?}");
     }
-}
-
-#[test]
-fn cassandra_convicts_after_eighteen_mean_gaps() {
-    let figures = checked("", "Cassandra", among(20, 2.0)).figures(0);
-    let [first, all] = ["first_detection_s", "all_detected_s"].map(|name| figures.get(name).middle);
-    assert!((20.0..22.0).contains(&first), "{first}");
-    assert!((23.5..26.0).contains(&all), "{all}");
-}
-
-#[test]
-fn over_tcp_a_lost_packet_is_a_delay() {
-    let with = |loss| checked("", "ScyllaDB", lossy(6, loss));
-    // 99 of 100 messages need at most one repetition, after 200 ms.
-    assert!((survives(&with(50_000)) - 19.8).abs() < 1e-6);
-    assert_eq!(with(50_000).report().verdict, Safe);
-    assert_eq!(with(900_000).report().verdict, Unsafe);
 }
 
 #[test]
@@ -193,18 +180,15 @@ fn rare_false_deaths_are_counted_in_calm_runs() {
     assert!((rate.low..rate.high).contains(&1.8), "{rate:?}");
     assert!(rate.high < 3.0, "{rate:?}");
     assert_eq!(safety.report().verdict, Unsafe);
-    for (system, loss, is_safe) in [("Cassandra", 50_000, true), ("Quickwit", 700_000, false)] {
-        let figures = begun(asked("", system, lossy(3, loss))).figures(0);
-        assert_eq!(figures.is_safe(), is_safe, "{system}: {figures:?}");
+    for (system, loss, verdict) in [
+        ("Cassandra", 50_000, Safe),
+        ("Quickwit", 700_000, Unsafe),
+        ("ScyllaDB", 50_000, Safe),
+        ("ScyllaDB", 900_000, Unsafe),
+    ] {
+        let answer = begun(asked("", system, lossy(3, loss))).report();
+        assert_eq!(answer.verdict, verdict, "{system}");
     }
-}
-
-#[test]
-fn a_pause_is_not_survived_if_the_objection_does_not_spread() {
-    let text = "gossip_lan { retransmit_mult = 0 }";
-    let safety = checked(text, "Consul", among(8, 3.0));
-    let (longest, first) = (survives(&safety), notices(&safety));
-    assert!(longest < 3.0 && first > 5.0, "{longest} {first}");
 }
 
 #[test]
@@ -226,15 +210,6 @@ fn a_large_room_holds_many_trials_and_a_larger_one_is_extrapolated() {
         let said = answer.pools.remove(0).extrapolated.unwrap_or_default();
         assert_eq!(said.is_empty(), expected.is_none(), "{system}: {said}");
         assert!(said.contains(expected.unwrap_or("")), "{system}: {said}");
-    }
-}
-
-#[test]
-fn the_suspicion_of_foca_does_not_grow_with_the_room() {
-    let text = "suspect_to_down_after = 4s";
-    for nodes in [5, 60] {
-        let longest = survives(&begun(asked(text, "foca (LAN)", among(nodes, 1.0))));
-        assert!((4.4..5.1).contains(&longest), "{nodes}: {longest}");
     }
 }
 
@@ -281,22 +256,15 @@ fn a_setting_that_is_listed_as_modelled_changes_the_model() {
 }
 
 #[test]
-fn a_value_that_no_setting_can_have_is_never_safe() {
+fn an_impossible_value_is_never_safe_and_an_extreme_one_is_refused_or_simulated() {
     for (system, name) in modelled_settings() {
-        for value in ["18446744073709551616", "0,2s", "${TIME}"] {
-            let text = format!("{name} = \"{value}\"");
-            let answer = asked(&text, system, among(3, 2.0)).report();
+        let with = |value| asked(&format!("{name} = {value}"), system, among(3, 2.0));
+        for value in ["\"18446744073709551616\"", "\"0,2s\"", "\"${TIME}\""] {
+            let answer = with(value).report();
             let is_forbidden = answer.verdict != Running || !answer.doubts.is_empty();
             assert!(is_forbidden, "{system}: {name} {value}");
         }
-    }
-}
-
-#[test]
-fn an_extreme_value_is_refused_or_simulated() {
-    for (system, name) in modelled_settings() {
-        for value in "0 1ms 100 2400h 1000000000".split(' ') {
-            let safety = asked(&format!("{name} = {value}"), system, among(3, 2.0));
+        for safety in "0 1ms 100 2400h 1000000000".split(' ').map(with) {
             // The commands of a run are checked when it begins.
             for point in 0..safety.points.len() {
                 safety.begin(safety.runs_before(point + 1) - 1);

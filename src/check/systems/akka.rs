@@ -2,36 +2,39 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "cluster.failure-detector.heartbeat-interval", "1s", "heartbeat-interval", &[Bounds("1ms..")]),
-    row(Modelled, "cluster.failure-detector.threshold", "8", "phi-threshold", &[Fraction]),
-    row(Modelled, "cluster.failure-detector.acceptable-heartbeat-pause", "3s", "acceptable-pause", &[]),
-    row(Unmodelled("100.."), "cluster.failure-detector.max-sample-size", "1000", "phi-window", &[Bounds("1..")]),
-    row(Modelled, "cluster.failure-detector.min-std-deviation", "100ms", "min-std", &[Bounds("1ms..")]),
-    row(Unmodelled("1s.."), "cluster.failure-detector.expected-response-after", "1s", "first-response", &[]),
-    row(Modelled, "cluster.failure-detector.monitored-by-nr-of-members", "9", "the nodes that watch a node", &[Bounds("1..")]),
-    row(Unmodelled(""), "cluster.failure-detector.implementation-class", "PhiAccrualFailureDetector",
-        "the failure detector", &[Choices("PhiAccrualFailureDetector DeadlineFailureDetector")]),
-    row(Unmodelled(""), "cluster.multi-data-center.failure-detector.acceptable-heartbeat-pause", "10s",
-        "the same between data centres", &[]),
-    row(Modelled, "cluster.unreachable-nodes-reaper-interval", "1s", "the time between two looks at the detector", &[]),
-    row(Unmodelled("..1s"), "cluster.leader-actions-interval", "1s", "the time between two actions of the leader", &[]),
-    row(Unmodelled("..1s"), "cluster.gossip-interval", "1s", "the time between two rounds of gossip about members", &[]),
-    row(Unmodelled("2s.."), "cluster.gossip-time-to-live", "2s", "older gossip is ignored", &[]),
-    row(Harmless, "cluster.gossip-different-view-probability", "0.8",
-        "how often a node prefers partners that know other things", &[Fraction]),
-    row(Harmless, "cluster.prune-gossip-tombstones-after", "24h", "how long removed members are remembered", &[]),
-    row(Modelled, "cluster.downing-provider-class", "\"\"", "who removes members that cannot be reached", &[]),
-    row(Modelled, "cluster.split-brain-resolver.stable-after", "20s", "stable-after", &[]),
-    row(Modelled, "cluster.split-brain-resolver.active-strategy", "keep-majority",
-        "which side of a split survives", &[Choices("keep-majority static-quorum keep-oldest down-all lease-majority")]),
-    row(Unmodelled("4s.."), "cluster.split-brain-resolver.down-all-when-unstable", "on",
-        "whether all nodes are downed when the cluster does not calm down", &[TimeOrOff]),
-    row(Modelled, "cluster.split-brain-resolver.keep-oldest.down-if-alone", "on", "whether a lone oldest node is downed", &[]),
-    row(Judged, "cluster.split-brain-resolver.lease-majority.lease-implementation", "\"\"", "the lease of the resolver", &[]),
-    row(Modelled, "cluster.auto-down-unreachable-after", "off", "when each side of a split removes the other", &[TimeOrOff]),
-];
+const KEYS: &[Row] = keys! {
+    ["cluster.failure-detector."]
+    Modelled "heartbeat-interval" = "1s", "heartbeat-interval", Bounds("1ms..");
+    Modelled "threshold" = "8", "phi-threshold", Fraction;
+    Modelled "acceptable-heartbeat-pause" = "3s", "acceptable-pause";
+    Unmodelled("100..") "max-sample-size" = "1000", "phi-window", Bounds("1..");
+    Modelled "min-std-deviation" = "100ms", "min-std", Bounds("1ms..");
+    Unmodelled("1s..") "expected-response-after" = "1s", "first-response";
+    Modelled "monitored-by-nr-of-members" = "9", "the nodes that watch a node", Bounds("1..");
+    Unmodelled("") "implementation-class" = "PhiAccrualFailureDetector", "the failure detector",
+        Choices("PhiAccrualFailureDetector DeadlineFailureDetector");
+    ["cluster.multi-data-center.failure-detector."]
+    Unmodelled("") "acceptable-heartbeat-pause" = "10s", "the same between data centres";
+    ["cluster."]
+    Modelled "unreachable-nodes-reaper-interval" = "1s", "the time between two looks at the detector";
+    Unmodelled("..1s") "leader-actions-interval" = "1s", "the time between two actions of the leader";
+    Unmodelled("..1s") "gossip-interval" = "1s", "the time between two rounds of gossip about members";
+    Unmodelled("2s..") "gossip-time-to-live" = "2s", "older gossip is ignored";
+    Harmless "gossip-different-view-probability" = "0.8", "how often a node prefers partners that know other things", Fraction;
+    Harmless "prune-gossip-tombstones-after" = "24h", "how long removed members are remembered";
+    Modelled "downing-provider-class" = "\"\"", "who removes members that cannot be reached";
+    ["cluster.split-brain-resolver."]
+    Modelled "stable-after" = "20s", "stable-after";
+    Modelled "active-strategy" = "keep-majority", "which side of a split survives",
+        Choices("keep-majority static-quorum keep-oldest down-all lease-majority");
+    Unmodelled("4s..") "down-all-when-unstable" = "on", "whether all nodes are downed when the cluster does not calm down", TimeOrOff;
+    ["cluster.split-brain-resolver.keep-oldest."]
+    Modelled "down-if-alone" = "on", "whether a lone oldest node is downed";
+    ["cluster.split-brain-resolver.lease-majority."]
+    Judged "lease-implementation" = "\"\"", "the lease of the resolver";
+    ["cluster."]
+    Modelled "auto-down-unreachable-after" = "off", "when each side of a split removes the other", TimeOrOff;
+};
 
 /// The setting that names the downing provider, and the provider that comes with the library.
 const PROVIDER: &str = "downing-provider-class";
@@ -86,10 +89,7 @@ impl Vendor for Akka {
                 configuration-compatibility-check cross-data-center-* quorum-size lease-name acquire-lease-* release-after",
             facts: FACTS,
             rules: &[wrong_package, lacks_lease, lacks_resolver, hasty_resolver],
-            network: Network {
-                announced: &["canonical.hostname netty.tcp.hostname"],
-                ..Network::default()
-            },
+            announced: &["canonical.hostname netty.tcp.hostname"],
             form: Form::Assigned,
             notation: Notation::Hocon,
             bad_value: BadValue::Refused(RELEASE),
@@ -160,7 +160,7 @@ impl Vendor for Akka {
 
     /// The file that says how the cluster forms is the place where a resolver is missed.
     fn is_piece(&self, text: &Text<'_>) -> bool {
-        let has_formation = text.has_any(&["seed-nodes", "bootstrap", "discovery"]);
+        let has_formation = text.has_one_of("seed-nodes bootstrap discovery");
         let is_stated = text.entries().any(|it| it.name.ends_with(CLUSTER.name));
         text.is_of_chart()
             || has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
@@ -262,7 +262,7 @@ fn has_wrong_package(text: &Text<'_>) -> bool {
 }
 
 fn lacks_cluster(text: &Text<'_>) -> bool {
-    text.is_only_named() && !text.has_any(&["cluster", "seed-nodes"])
+    text.is_only_named() && !text.has_one_of("cluster seed-nodes")
 }
 
 fn lacks_cluster_provider(text: &Text<'_>) -> bool {
@@ -316,10 +316,7 @@ fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
 }
 
 fn hasty_resolver(config: &Configuration) -> Option<Mistake> {
-    let (stable, pause) = (
-        config.effective("stable-after")?,
-        config.effective("acceptable-pause")?,
-    );
+    let [stable, pause] = config.effective(["stable-after", "acceptable-pause"])?;
     let [calm, forgiven] = [stable.number, pause.number].map(write_time);
     let sentence = format!(
         "stable-after {calm} is too short for acceptable-heartbeat-pause {forgiven}: the resolver decides before all nodes have noticed a \

@@ -3,19 +3,19 @@
 use super::memberlist::{self, late_probe};
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "cluster.probe-interval", "1s", "probe-interval", &[]),
-    row(Modelled, "cluster.probe-timeout", "500ms", "probe-timeout", &[]),
-    row(Modelled, "cluster.gossip-interval", "200ms", "gossip-interval", &[]),
-    row(Modelled, "cluster.pushpull-interval", "60s", "push-pull", &[]),
-    row(Modelled, "cluster.reconnect-interval", "10s", "reconnect-interval", &[]),
-    row(Harmless, "cluster.reconnect-timeout", "6h", "forget-timeout", &[]),
-    row(Judged, "cluster.peer-timeout", "15s", "how much longer each further peer waits before it notifies", &[]),
-    row(Harmless, "cluster.settle-timeout", "60s", "the longest wait for a stable membership", &[]),
-    row(Unmodelled("1s.."), "cluster.tcp-timeout", "10s", "the timeout of TCP connections", &[]),
-    row(Harmless, "cluster.label", "\"\"", "keeps clusters apart", &[]),
-];
+const KEYS: &[Row] = keys! {
+    ["cluster."]
+    Modelled "probe-interval" = "1s", "probe-interval";
+    Modelled "probe-timeout" = "500ms", "probe-timeout";
+    Modelled "gossip-interval" = "200ms", "gossip-interval";
+    Modelled "pushpull-interval" = "60s", "push-pull";
+    Modelled "reconnect-interval" = "10s", "reconnect-interval";
+    Harmless "reconnect-timeout" = "6h", "forget-timeout";
+    Judged "peer-timeout" = "15s", "how much longer each further peer waits before it notifies";
+    Harmless "settle-timeout" = "60s", "the longest wait for a stable membership";
+    Unmodelled("1s..") "tcp-timeout" = "10s", "the timeout of TCP connections";
+    Harmless "label" = "\"\"", "keeps clusters apart";
+};
 
 const GROUP_INTERVAL: Fact = fact("group_interval", Number(&["group_interval"]));
 #[rustfmt::skip]
@@ -43,12 +43,9 @@ impl Vendor for Alertmanager {
             harmless: "peer peer-name peers-resolve-timeout listen-address advertise-address tls-config allow-insecure-*",
             facts: FACTS,
             rules: &[late_probe, late_peers],
-            network: Network {
-                port: "9094/udp",
-                announced: &["cluster.advertise-address"],
-                listens: "cluster.listen-address",
-                ..Network::default()
-            },
+            port: "9094/udp",
+            announced: &["cluster.advertise-address"],
+            listens: "cluster.listen-address",
             form: Form::Flag,
             notation: Notation::LongGoText,
             bad_value: BadValue::Refused(Release {
@@ -97,7 +94,7 @@ fn has_no_peer(text: &Text<'_>) -> bool {
 
 fn late_peers(config: &Configuration) -> Option<Mistake> {
     const SOURCE: &str = "prometheus/alertmanager#3283";
-    let wait = config.effective("peer-timeout")?;
+    let [wait] = config.effective(["peer-timeout"])?;
     let usual = config.default_amount(wait.name);
     let (third, factor) = (2.0 * wait.number, wait.number / usual.number()?);
     let waits = write_time(third);

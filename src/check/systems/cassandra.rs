@@ -3,15 +3,15 @@
 use super::prelude::*;
 use crate::check::models::Gossiped;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "gossip_interval", "1s", "heartbeat-interval", &[Fixed]),
-    row(Modelled, "phi_convict_threshold", "8", "phi-threshold", &[Bounds("5..16"), Fraction]),
-    row(Unmodelled("2s.."), "cassandra.fd_initial_value_ms", "2000ms", "first-response", &[Bare, Lazy]),
-    row(Modelled, "cassandra.fd_max_interval_ms", "2000ms", "longer intervals are not learnt", &[Bare, Lazy]),
-    row(Unmodelled(""), "cassandra.max_local_pause_in_ms", "5000ms", "the own pauses that are forgiven", &[Bare, Lazy]),
-    row(Harmless, "cassandra.ring_delay_ms", "30000ms", "the wait before a node joins", &[Bare, Lazy]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "gossip_interval" = "1s", "heartbeat-interval", Fixed;
+    Modelled "phi_convict_threshold" = "8", "phi-threshold", Bounds("5..16"), Fraction;
+    ["cassandra."]
+    Unmodelled("2s..") "fd_initial_value_ms" = "2000ms", "first-response", Bare, Lazy;
+    Modelled "fd_max_interval_ms" = "2000ms", "longer intervals are not learnt", Bare, Lazy;
+    Unmodelled("") "max_local_pause_in_ms" = "5000ms", "the own pauses that are forgiven", Bare, Lazy;
+    Harmless "ring_delay_ms" = "30000ms", "the wait before a node joins", Bare, Lazy;
+};
 
 #[derive(Debug)]
 pub(super) struct Cassandra;
@@ -27,17 +27,14 @@ impl Vendor for Cassandra {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             harmless: "settle_*",
-            network: Network {
-                peers: "seed",
-                port: "7000",
-                announced: &[
-                    "broadcast_address listen_address cassandra_broadcast_address cassandra_listen_address",
-                    "listen_address",
-                    "broadcast_rpc_address rpc_address",
-                ],
-                required: &["seed_provider", "partitioner", "commitlog_sync"],
-                ..Network::default()
-            },
+            peers: "seed",
+            port: "7000",
+            announced: &[
+                "broadcast_address listen_address cassandra_broadcast_address cassandra_listen_address",
+                "listen_address",
+                "broadcast_rpc_address rpc_address",
+            ],
+            required: &["seed_provider", "partitioner", "commitlog_sync"],
             files: "cassandra.yaml",
             reads_environment: true,
             lacks_flags: true,

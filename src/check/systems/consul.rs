@@ -3,37 +3,41 @@
 use super::memberlist::{self, late_probe};
 use super::prelude::*;
 
-#[rustfmt::skip]
-const LAN: &[Row] = &[
-    row(Modelled, "gossip_lan.probe_interval", "1s", "probe-interval", &[]),
-    row(Modelled, "gossip_lan.probe_timeout", "500ms", "probe-timeout", &[]),
-    row(Modelled, "gossip_lan.suspicion_mult", "4", "suspicion-mult", &[]),
-    row(Modelled, "gossip_lan.gossip_interval", "200ms", "gossip-interval", &[]),
-    row(Modelled, "gossip_lan.gossip_nodes", "3", "fanout", &[]),
-    row(Modelled, "gossip_lan.retransmit_mult", "4", "retransmit-mult", &[]),
-    row(Modelled, "reconnect_timeout", "72h", "forget-timeout", &[ZeroIsDefault]),
-    row(Judged, "advertise_reconnect_timeout", "0s", "how long the others remember this client when it is lost", &[]),
-    row(Harmless, "retry_interval", "30s", "the time between the first attempts to join", &[]),
-];
+const LAN: &[Row] = keys! {
+    ["gossip_lan."]
+    Modelled "probe_interval" = "1s", "probe-interval";
+    Modelled "probe_timeout" = "500ms", "probe-timeout";
+    Modelled "suspicion_mult" = "4", "suspicion-mult";
+    Modelled "gossip_interval" = "200ms", "gossip-interval";
+    Modelled "gossip_nodes" = "3", "fanout";
+    Modelled "retransmit_mult" = "4", "retransmit-mult";
+    [""]
+    Modelled "reconnect_timeout" = "72h", "forget-timeout", ZeroIsDefault;
+    Judged "advertise_reconnect_timeout" = "0s", "how long the others remember this client when it is lost";
+    Harmless "retry_interval" = "30s", "the time between the first attempts to join";
+};
 
-#[rustfmt::skip]
-const WAN: &[Row] = &[
-    row(Modelled, "gossip_wan.probe_interval", "5s", "probe-interval", &[]),
-    row(Modelled, "gossip_wan.probe_timeout", "3s", "probe-timeout", &[]),
-    row(Modelled, "gossip_wan.suspicion_mult", "6", "suspicion-mult", &[]),
-    row(Modelled, "gossip_wan.gossip_interval", "500ms", "gossip-interval", &[]),
-    row(Modelled, "gossip_wan.gossip_nodes", "3", "fanout", &[]),
-    row(Modelled, "gossip_wan.retransmit_mult", "4", "retransmit-mult", &[]),
-    row(Modelled, "reconnect_timeout_wan", "72h", "forget-timeout", &[ZeroIsDefault]),
-];
+const WAN: &[Row] = keys! {
+    ["gossip_wan."]
+    Modelled "probe_interval" = "5s", "probe-interval";
+    Modelled "probe_timeout" = "3s", "probe-timeout";
+    Modelled "suspicion_mult" = "6", "suspicion-mult";
+    Modelled "gossip_interval" = "500ms", "gossip-interval";
+    Modelled "gossip_nodes" = "3", "fanout";
+    Modelled "retransmit_mult" = "4", "retransmit-mult";
+    [""]
+    Modelled "reconnect_timeout_wan" = "72h", "forget-timeout", ZeroIsDefault;
+};
 
 const RELEASE: Release = Release {
     program: "Consul 1.17",
     source: "github.com/hashicorp/consul/blob/main/agent/config/builder.go",
 };
 
-const CLIENT: Fact = fact("is-a-client", Equals("server", "false"));
-const SERVER: Fact = fact("is-a-server", Equals("server", "true"));
+#[rustfmt::skip]
+const CLIENT: Fact = fact("is-a-client", Holds(|it| it.written("server") == Some("false")));
+#[rustfmt::skip]
+const SERVER: Fact = fact("is-a-server", Holds(|it| it.written("server") == Some("true")));
 #[rustfmt::skip]
 const DEV: Fact = fact("is-in-dev-mode", NoCluster(|text| text.is_on("dev"), "-dev shortens all times of gossip for a \
     single node; check the command without it"));
@@ -52,13 +56,11 @@ impl Vendor for Consul {
             harmless: "probe_interval probe_timeout suspicion_mult gossip_interval gossip_nodes retransmit_mult",
             facts: &[CLIENT, SERVER, DEV],
             rules: &[late_probe, forgets, server_is_forgotten],
-            network: Network {
-                peers: "join",
-                port: "8301/udp",
-                announced: &["advertise_addr advertise"],
-                listens: "bind_addr bind",
-                required: &["join bootstrap"],
-            },
+            peers: "join",
+            port: "8301/udp",
+            announced: &["advertise_addr advertise"],
+            listens: "bind_addr bind",
+            required: &["join bootstrap"],
             files: "consul/config consul.d config-dir config-file",
             reads_environment: true,
             lacks_flags: true,
@@ -112,7 +114,7 @@ impl Vendor for Consul {
 fn forgets(config: &Configuration) -> Option<Mistake> {
     const MANUAL: &str =
         "developer.hashicorp.com/consul/docs/reference/agent/configuration-file/general";
-    let memory = config.effective("forget-timeout")?;
+    let [memory] = config.effective(["forget-timeout"])?;
     let name = config.found_as(memory.name)?.name;
     if memory.number < 8.0 * 3.6e6 {
         let sentence = format!(
@@ -126,7 +128,7 @@ fn forgets(config: &Configuration) -> Option<Mistake> {
 }
 
 fn server_is_forgotten(config: &Configuration) -> Option<Mistake> {
-    let is_set = config.effective("advertise_reconnect_timeout")?.number > 0.0;
+    let [memory] = config.effective(["advertise_reconnect_timeout"])?;
     let cause = "advertise_reconnect_timeout is only for clients, and this is a server";
-    (is_set && config.has(&SERVER)).then(|| RELEASE.refuses(cause))
+    (memory.number > 0.0 && config.has(&SERVER)).then(|| RELEASE.refuses(cause))
 }

@@ -3,22 +3,21 @@
 use super::memberlist::late_probe;
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "probe_period", "1500ms", "probe-interval", &[In("lan", "1s"), In("wan", "5s")]),
-    row(Modelled, "probe_rtt", "500ms", "probe-timeout", &[In("wan", "3s")]),
-    row(Modelled, "num_indirect_probes", "3", "indirect-probes", &[]),
-    row(Modelled, "suspect_to_down_after", "3s", "suspicion-time", &[In("lan", "4s"), In("wan", "30s")]),
-    row(Modelled, "periodic_announce_to_down_members", "0s", "reconnect-time", &[TimeOrOff, In("lan", "65s"), In("wan", "125s")]),
-    row(Modelled, "max_transmissions", "10", "the copies that are sent of each piece of news", &[]),
-    row(Modelled, "remove_down_after", "24h", "how long dead nodes are remembered", &[]),
-    row(Modelled, "periodic_gossip", "0s",
-        "the time between two rounds of gossip beside the probes", &[TimeOrOff, In("lan", "200ms"), In("wan", "500ms")]),
-    row(Modelled, "periodic_announce", "0s", "exchanges of full lists", &[TimeOrOff, In("lan", "30s"), In("wan", "60s")]),
-    row(Unmodelled(""), "notify_down_members", "false",
-        "whether a dead node is told that it counts as dead", &[In("lan", "true"), In("wan", "true")]),
-    row(Unmodelled("1024.."), "max_packet_size", "1400", "the bytes of a packet", &[]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "probe_period" = "1500ms", "probe-interval", In("lan", "1s"), In("wan", "5s");
+    Modelled "probe_rtt" = "500ms", "probe-timeout", In("wan", "3s");
+    Modelled "num_indirect_probes" = "3", "indirect-probes";
+    Modelled "suspect_to_down_after" = "3s", "suspicion-time", In("lan", "4s"), In("wan", "30s");
+    Modelled "periodic_announce_to_down_members" = "0s", "reconnect-time", TimeOrOff, In("lan", "65s"), In("wan", "125s");
+    Modelled "max_transmissions" = "10", "the copies that are sent of each piece of news";
+    Modelled "remove_down_after" = "24h", "how long dead nodes are remembered";
+    Modelled "periodic_gossip" = "0s", "the time between two rounds of gossip beside the probes",
+        TimeOrOff, In("lan", "200ms"), In("wan", "500ms");
+    Modelled "periodic_announce" = "0s", "exchanges of full lists", TimeOrOff, In("lan", "30s"), In("wan", "60s");
+    Unmodelled("") "notify_down_members" = "false", "whether a dead node is told that it counts as dead",
+        In("lan", "true"), In("wan", "true");
+    Unmodelled("1024..") "max_packet_size" = "1400", "the bytes of a packet";
+};
 
 const SUSPICION: &str = "suspicion-time";
 /// The size that the program gives its constructor, and whether it gives one that is not known.

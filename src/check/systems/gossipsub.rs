@@ -2,107 +2,103 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const GO: &[Row] = &[
-    row(Modelled, "D, GossipSubD", "6", "D", &[]),
-    row(Modelled, "Dlo, GossipSubDlo", "5", "D_low", &[]),
-    row(Modelled, "Dhi, GossipSubDhi", "12", "D_high", &[]),
-    row(Judged, "Dscore, GossipSubDscore", "4", "D_score", &[]),
-    row(Modelled, "Dout, GossipSubDout", "2", "D_out", &[]),
-    row(Modelled, "Dlazy, GossipSubDlazy", "6", "D_lazy", &[]),
-    row(Modelled, "GossipFactor, GossipSubGossipFactor", "0.25", "gossip-factor", &[Fraction]),
-    row(Modelled, "HeartbeatInterval, GossipSubHeartbeatInterval", "1s", "mesh-heartbeat", &[]),
-    row(Modelled, "HistoryLength, GossipSubHistoryLength", "5", "history-length", &[]),
-    row(Modelled, "HistoryGossip, GossipSubHistoryGossip", "3", "history-gossip", &[]),
-    row(Harmless, "FanoutTTL, GossipSubFanoutTTL", "60s", "fanout-ttl", &[]),
-    row(Unmodelled("30s.."), "WithSeenMessagesTTL", "120s", "seen-ttl", &[]),
-    row(Modelled, "PruneBackoff, GossipSubPruneBackoff", "60s", "prune-backoff", &[]),
-    row(Harmless, "UnsubscribeBackoff, GossipSubUnsubscribeBackoff", "10s", "unsubscribe-backoff", &[]),
-    row(Modelled, "WithFloodPublish", "false", "flood-publish", &[]),
-    row(Modelled, "IDontWantMessageThreshold, GossipSubIDontWantMessageThreshold", "1024", "idontwant-size", &[]),
-    row(Harmless, "WithMaxMessageSize", "1048576", "the bytes of a message", &[]),
-    row(Harmless, "HeartbeatInitialDelay, GossipSubHeartbeatInitialDelay", "100ms", "first-heartbeat", &[]),
-    row(Harmless, "IWantFollowupTime, GossipSubIWantFollowupTime", "3s", "iwant-followup", &[]),
-    row(Harmless, "MaxIHaveLength, GossipSubMaxIHaveLength", "5000", "the ids of an announcement", &[]),
-    row(Harmless, "MaxIHaveMessages, GossipSubMaxIHaveMessages", "10", "the announcements that are read in a heartbeat", &[]),
-    row(Harmless, "GossipRetransmission, GossipSubGossipRetransmission", "3", "the answers for each peer and id", &[]),
-    row(Harmless, "OpportunisticGraftTicks, GossipSubOpportunisticGraftTicks", "60", "graft-ticks", &[]),
-];
+const GO: &[Row] = keys! {
+    Modelled "D, GossipSubD" = "6", "D";
+    Modelled "Dlo, GossipSubDlo" = "5", "D_low";
+    Modelled "Dhi, GossipSubDhi" = "12", "D_high";
+    Judged "Dscore, GossipSubDscore" = "4", "D_score";
+    Modelled "Dout, GossipSubDout" = "2", "D_out";
+    Modelled "Dlazy, GossipSubDlazy" = "6", "D_lazy";
+    Modelled "GossipFactor, GossipSubGossipFactor" = "0.25", "gossip-factor", Fraction;
+    Modelled "HeartbeatInterval, GossipSubHeartbeatInterval" = "1s", "mesh-heartbeat";
+    Modelled "HistoryLength, GossipSubHistoryLength" = "5", "history-length";
+    Modelled "HistoryGossip, GossipSubHistoryGossip" = "3", "history-gossip";
+    Harmless "FanoutTTL, GossipSubFanoutTTL" = "60s", "fanout-ttl";
+    Unmodelled("30s..") "WithSeenMessagesTTL" = "120s", "seen-ttl";
+    Modelled "PruneBackoff, GossipSubPruneBackoff" = "60s", "prune-backoff";
+    Harmless "UnsubscribeBackoff, GossipSubUnsubscribeBackoff" = "10s", "unsubscribe-backoff";
+    Modelled "WithFloodPublish" = "false", "flood-publish";
+    Modelled "IDontWantMessageThreshold, GossipSubIDontWantMessageThreshold" = "1024", "idontwant-size";
+    Harmless "WithMaxMessageSize" = "1048576", "the bytes of a message";
+    Harmless "HeartbeatInitialDelay, GossipSubHeartbeatInitialDelay" = "100ms", "first-heartbeat";
+    Harmless "IWantFollowupTime, GossipSubIWantFollowupTime" = "3s", "iwant-followup";
+    Harmless "MaxIHaveLength, GossipSubMaxIHaveLength" = "5000", "the ids of an announcement";
+    Harmless "MaxIHaveMessages, GossipSubMaxIHaveMessages" = "10", "the announcements that are read in a heartbeat";
+    Harmless "GossipRetransmission, GossipSubGossipRetransmission" = "3", "the answers for each peer and id";
+    Harmless "OpportunisticGraftTicks, GossipSubOpportunisticGraftTicks" = "60", "graft-ticks";
+};
 
-#[rustfmt::skip]
-const RUST: &[Row] = &[
-    row(Modelled, "mesh_n", "6", "D", &[]),
-    row(Modelled, "mesh_n_low", "5", "D_low", &[]),
-    row(Modelled, "mesh_n_high", "12", "D_high", &[]),
-    row(Harmless, "retain_scores", "4", "D_score", &[]),
-    row(Modelled, "mesh_outbound_min", "2", "D_out", &[]),
-    row(Modelled, "gossip_lazy", "6", "D_lazy", &[]),
-    row(Modelled, "gossip_factor", "0.25", "gossip-factor", &[Fraction]),
-    row(Modelled, "heartbeat_interval", "1s", "mesh-heartbeat", &[]),
-    row(Modelled, "history_length", "5", "history-length", &[]),
-    row(Modelled, "history_gossip", "3", "history-gossip", &[]),
-    row(Harmless, "fanout_ttl", "60s", "fanout-ttl", &[]),
-    row(Unmodelled("30s.."), "duplicate_cache_time", "60s", "seen-ttl", &[]),
-    row(Modelled, "prune_backoff", "60s", "prune-backoff", &[]),
-    row(Harmless, "unsubscribe_backoff", "10s", "unsubscribe-backoff", &[]),
-    row(Modelled, "flood_publish", "true", "flood-publish", &[]),
-    row(Modelled, "idontwant_message_size_threshold", "1000", "idontwant-size", &[]),
-    row(Harmless, "max_transmit_size", "65536", "the bytes of a message", &[]),
-    row(Harmless, "heartbeat_initial_delay", "5s", "first-heartbeat", &[]),
-    row(Harmless, "iwant_followup_time", "3s", "iwant-followup", &[]),
-    row(Harmless, "max_ihave_length, max_control_messages_sent", "5000", "the ids of an announcement", &[]),
-    row(Harmless, "max_ihave_messages, max_ihave_messages_heartbeat", "10", "the announcements that are read in a heartbeat", &[]),
-    row(Harmless, "gossip_retransimission", "3", "the answers for each peer and id", &[]),
-    row(Harmless, "opportunistic_graft_ticks", "60", "graft-ticks", &[]),
-];
+const RUST: &[Row] = keys! {
+    Modelled "mesh_n" = "6", "D";
+    Modelled "mesh_n_low" = "5", "D_low";
+    Modelled "mesh_n_high" = "12", "D_high";
+    Harmless "retain_scores" = "4", "D_score";
+    Modelled "mesh_outbound_min" = "2", "D_out";
+    Modelled "gossip_lazy" = "6", "D_lazy";
+    Modelled "gossip_factor" = "0.25", "gossip-factor", Fraction;
+    Modelled "heartbeat_interval" = "1s", "mesh-heartbeat";
+    Modelled "history_length" = "5", "history-length";
+    Modelled "history_gossip" = "3", "history-gossip";
+    Harmless "fanout_ttl" = "60s", "fanout-ttl";
+    Unmodelled("30s..") "duplicate_cache_time" = "60s", "seen-ttl";
+    Modelled "prune_backoff" = "60s", "prune-backoff";
+    Harmless "unsubscribe_backoff" = "10s", "unsubscribe-backoff";
+    Modelled "flood_publish" = "true", "flood-publish";
+    Modelled "idontwant_message_size_threshold" = "1000", "idontwant-size";
+    Harmless "max_transmit_size" = "65536", "the bytes of a message";
+    Harmless "heartbeat_initial_delay" = "5s", "first-heartbeat";
+    Harmless "iwant_followup_time" = "3s", "iwant-followup";
+    Harmless "max_ihave_length, max_control_messages_sent" = "5000", "the ids of an announcement";
+    Harmless "max_ihave_messages, max_ihave_messages_heartbeat" = "10", "the announcements that are read in a heartbeat";
+    Harmless "gossip_retransimission" = "3", "the answers for each peer and id";
+    Harmless "opportunistic_graft_ticks" = "60", "graft-ticks";
+};
 
-#[rustfmt::skip]
-const JS: &[Row] = &[
-    row(Modelled, "D", "6", "D", &[]),
-    row(Modelled, "Dlo", "4", "D_low", &[]),
-    row(Modelled, "Dhi", "12", "D_high", &[]),
-    row(Harmless, "Dscore", "4", "D_score", &[]),
-    row(Modelled, "Dout", "2", "D_out", &[]),
-    row(Modelled, "Dlazy", "6", "D_lazy", &[]),
-    row(Modelled, "gossipFactor", "0.25", "gossip-factor", &[Fraction]),
-    row(Modelled, "heartbeatInterval", "1000ms", "mesh-heartbeat", &[Bare]),
-    row(Modelled, "mcacheLength", "5", "history-length", &[]),
-    row(Modelled, "mcacheGossip", "3", "history-gossip", &[]),
-    row(Harmless, "fanoutTTL", "60000ms", "fanout-ttl", &[Bare]),
-    row(Unmodelled("30s.."), "seenTTL", "120000ms", "seen-ttl", &[Bare]),
-    row(Modelled, "pruneBackoff", "60000ms", "prune-backoff", &[Bare]),
-    row(Harmless, "unsubcribeBackoff", "10000ms", "unsubscribe-backoff", &[Bare]),
-    row(Modelled, "floodPublish", "true", "flood-publish", &[]),
-    row(Modelled, "idontwantMinDataSize", "512", "idontwant-size", &[]),
-    row(Harmless, "gossipsubIWantFollowupMs", "3000ms", "iwant-followup", &[Bare]),
-    row(Harmless, "opportunisticGraftTicks", "60", "graft-ticks", &[]),
-];
+const JS: &[Row] = keys! {
+    Modelled "D" = "6", "D";
+    Modelled "Dlo" = "4", "D_low";
+    Modelled "Dhi" = "12", "D_high";
+    Harmless "Dscore" = "4", "D_score";
+    Modelled "Dout" = "2", "D_out";
+    Modelled "Dlazy" = "6", "D_lazy";
+    Modelled "gossipFactor" = "0.25", "gossip-factor", Fraction;
+    Modelled "heartbeatInterval" = "1000ms", "mesh-heartbeat", Bare;
+    Modelled "mcacheLength" = "5", "history-length";
+    Modelled "mcacheGossip" = "3", "history-gossip";
+    Harmless "fanoutTTL" = "60000ms", "fanout-ttl", Bare;
+    Unmodelled("30s..") "seenTTL" = "120000ms", "seen-ttl", Bare;
+    Modelled "pruneBackoff" = "60000ms", "prune-backoff", Bare;
+    Harmless "unsubcribeBackoff" = "10000ms", "unsubscribe-backoff", Bare;
+    Modelled "floodPublish" = "true", "flood-publish";
+    Modelled "idontwantMinDataSize" = "512", "idontwant-size";
+    Harmless "gossipsubIWantFollowupMs" = "3000ms", "iwant-followup", Bare;
+    Harmless "opportunisticGraftTicks" = "60", "graft-ticks";
+};
 
-#[rustfmt::skip]
-const ETHEREUM: &[Row] = &[
-    row(Modelled, "D, network.gossipsubD", "8", "D", &[]),
-    row(Modelled, "D_low, network.gossipsubDLow", "6", "D_low", &[]),
-    row(Modelled, "D_high, network.gossipsubDHigh", "12", "D_high", &[]),
-    row(Modelled, "D_lazy", "6", "D_lazy", &[]),
-    row(Modelled, "heartbeat_interval", "0.7s", "mesh-heartbeat", &[Bare, Fraction]),
-    row(Modelled, "mcache_len", "6", "history-length", &[]),
-    row(Modelled, "mcache_gossip", "3", "history-gossip", &[]),
-    row(Harmless, "fanout_ttl", "60s", "fanout-ttl", &[Bare, Fraction]),
-    row(Unmodelled("30s.."), "seen_ttl", "768s", "seen-ttl", &[Bare, Fraction]),
-];
+const ETHEREUM: &[Row] = keys! {
+    Modelled "D, network.gossipsubD" = "8", "D";
+    Modelled "D_low, network.gossipsubDLow" = "6", "D_low";
+    Modelled "D_high, network.gossipsubDHigh" = "12", "D_high";
+    Modelled "D_lazy" = "6", "D_lazy";
+    Modelled "heartbeat_interval" = "0.7s", "mesh-heartbeat", Bare, Fraction;
+    Modelled "mcache_len" = "6", "history-length";
+    Modelled "mcache_gossip" = "3", "history-gossip";
+    Harmless "fanout_ttl" = "60s", "fanout-ttl", Bare, Fraction;
+    Unmodelled("30s..") "seen_ttl" = "768s", "seen-ttl", Bare, Fraction;
+};
 
-#[rustfmt::skip]
-const LOTUS: &[Row] = &[
-    row(Modelled, "D", "8", "D", &[Fixed]),
-    row(Modelled, "Dlo", "6", "D_low", &[Fixed]),
-    row(Modelled, "Dhi", "12", "D_high", &[Fixed]),
-    row(Modelled, "Dout", "3", "D_out", &[Fixed]),
-    row(Modelled, "Dlazy", "12", "D_lazy", &[Fixed]),
-    row(Modelled, "HistoryLength", "10", "history-length", &[Fixed]),
-    row(Modelled, "GossipFactor", "0.1", "gossip-factor", &[Fixed]),
-    row(Unmodelled(""), "Pubsub.Bootstrapper", "false", "whether the node keeps no mesh and only introduces others", &[]),
-    row(Harmless, "Pubsub.DirectPeers", "[]", "peers that always get every message", &[]),
-];
+const LOTUS: &[Row] = keys! {
+    Modelled "D" = "8", "D", Fixed;
+    Modelled "Dlo" = "6", "D_low", Fixed;
+    Modelled "Dhi" = "12", "D_high", Fixed;
+    Modelled "Dout" = "3", "D_out", Fixed;
+    Modelled "Dlazy" = "12", "D_lazy", Fixed;
+    Modelled "HistoryLength" = "10", "history-length", Fixed;
+    Modelled "GossipFactor" = "0.1", "gossip-factor", Fixed;
+    ["Pubsub."]
+    Unmodelled("") "Bootstrapper" = "false", "whether the node keeps no mesh and only introduces others";
+    Harmless "DirectPeers" = "[]", "peers that always get every message";
+};
 
 const IN_GO: Release = Release {
     program: "go-libp2p-pubsub since 0.14.3",
@@ -202,10 +198,6 @@ impl Vendor for Gossipsub {
         Setup::of_news(values, room)
     }
 
-    fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
-        Vec::new()
-    }
-
     fn statement(&self, program: &Program<'_>) -> Option<Change> {
         const CONSTRUCTOR: &[&str] = &["DefaultGossipSubParams()"];
         let (leaf, value) = (program.name.leaf, &program.value);
@@ -227,32 +219,25 @@ fn checks_mesh(config: &Configuration) -> bool {
     config.system.info.notation == Notation::Go && !config.has(&UNCHECKED)
 }
 
-/// Returns two settings and a sentence about them, if the first is more than the second.
-fn exceeds(
-    config: &Configuration,
-    one: &str,
-    other: &str,
-) -> Option<(Effective, Effective, String)> {
-    let (one, other) = (config.effective(one)?, config.effective(other)?);
-    let cause = format!("{one} is more than {other}");
-    (one.number > other.number).then_some((one, other, cause))
-}
-
 fn scores(config: &Configuration) -> Option<Mistake> {
-    let (scored, high, cause) = exceeds(config, "D_score", "D_high")?;
-    let fix = Amount::Number(high.number);
-    checks_mesh(config).then(|| IN_GO.refuses(&cause).fixed_by(scored.name, fix))
+    let [scored, high] = config.effective(["D_score", "D_high"])?;
+    let mistake = IN_GO.refuses(&format!("{scored} is more than {high}"));
+    let is_refused = scored.number > high.number && checks_mesh(config);
+    is_refused.then(|| mistake.fixed_by(scored.name, Amount::Number(high.number)))
 }
 
 fn mesh(config: &Configuration) -> Option<Mistake> {
-    let (name, value, cause) = match (
-        exceeds(config, "D_low", "D"),
-        exceeds(config, "D", "D_high"),
-    ) {
-        (Some((low, wanted, cause)), _) => (low.name, wanted.number, cause),
-        (_, Some((wanted, high, cause))) => (high.name, (1.5 * wanted.number).ceil(), cause),
+    let disordered = |names| {
+        config
+            .effective(names)
+            .filter(|[one, next]| one.number > next.number)
+    };
+    let (name, value, [one, next]) = match [["D_low", "D"], ["D", "D_high"]].map(disordered) {
+        [Some([low, wanted]), _] => (low.name, wanted.number, [low, wanted]),
+        [_, Some([wanted, high])] => (high.name, (1.5 * wanted.number).ceil(), [wanted, high]),
         _ => return None,
     };
+    let cause = format!("{one} is more than {next}");
     let unsettled = format!("{cause}: the mesh never settles");
     let refusal = checks_mesh(config).then(|| IN_GO.refuses(&cause));
     let mistake = refusal.unwrap_or(failure(unsettled, "libp2p/rust-libp2p#6183"));
@@ -260,11 +245,7 @@ fn mesh(config: &Configuration) -> Option<Mistake> {
 }
 
 fn outbound(config: &Configuration) -> Option<Mistake> {
-    let (outbound, wanted, low) = (
-        config.effective("D_out")?,
-        config.effective("D")?,
-        config.effective("D_low")?,
-    );
+    let [outbound, wanted, low] = config.effective(["D_out", "D", "D_low"])?;
     let (bound, limit) = match (wanted.number / 2.0).floor() {
         half if half <= low.number => (half, format!("{}/2, which is {half}", wanted.name)),
         _ => (low.number, low.to_string()),
@@ -274,8 +255,8 @@ fn outbound(config: &Configuration) -> Option<Mistake> {
         let sentence = format!("{outbound} is more than {limit}: {effect}");
         return Some(caution(sentence, IN_RUST.source));
     }
-    let is_bootstrapper =
-        outbound.number + wanted.number + config.effective("D_high")?.number == 0.0;
+    let [high] = config.effective(["D_high"])?;
+    let is_bootstrapper = outbound.number + wanted.number + high.number == 0.0;
     let (name, value) = match bound {
         _ if outbound.number < bound || is_bootstrapper || !checks_mesh(config) => return None,
         1.0.. => (outbound.name, Amount::Number(bound - 1.0)),
@@ -289,14 +270,16 @@ fn outbound(config: &Configuration) -> Option<Mistake> {
 fn history(config: &Configuration) -> Option<Mistake> {
     const SPECIFICATION: &str =
         "github.com/libp2p/specs/blob/master/pubsub/gossipsub/gossipsub-v1.0.md";
-    let (announced, kept, cause) = exceeds(config, "history-gossip", "history-length")?;
+    let [announced, kept] = config.effective(["history-gossip", "history-length"])?;
+    let cause = format!("{announced} is more than {kept}");
     let effect = "nodes announce messages that can no longer be fetched";
     let mistake = match config.system.info.notation {
         Notation::Go => IN_GO.refuses(&cause),
         Notation::Rust => IN_RUST.refuses(&cause),
         _ => failure(format!("{cause}: {effect}"), SPECIFICATION),
     };
-    Some(mistake.fixed_by(kept.name, Amount::Number(announced.number + 2.0)))
+    let enough = Amount::Number(announced.number + 2.0);
+    (announced.number > kept.number).then(|| mistake.fixed_by(kept.name, enough))
 }
 
 fn sets_only_variables(text: &Text<'_>) -> bool {

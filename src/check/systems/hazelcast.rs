@@ -2,22 +2,19 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "hazelcast.heartbeat.interval.seconds", "5s", "heartbeat-interval", &[Dotted, Bare]),
-    row(Modelled, "hazelcast.max.no.heartbeat.seconds", "60s", "failure-timeout", &[Dotted, Bare]),
-    row(Modelled, "hazelcast.heartbeat.failuredetector.type", "deadline",
-        "the failure detector", &[Dotted, Choices("deadline phi-accrual")]),
-    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.threshold", "10", "the threshold of the detector phi-accrual", &[Dotted]),
-    row(Unmodelled("100.."), "hazelcast.heartbeat.phiaccrual.failuredetector.sample.size", "200", "phi-window", &[Dotted]),
-    row(Modelled, "hazelcast.heartbeat.phiaccrual.failuredetector.min.std.dev.millis", "100ms", "min-std", &[Dotted, Bare, Lazy]),
-    row(Modelled, "hazelcast.merge.first.run.delay.seconds", "300s", "the wait before a split cluster is merged", &[Dotted, Bare]),
-    row(Modelled, "hazelcast.merge.next.run.delay.seconds", "120s", "merge-interval", &[Dotted, Bare]),
-    row(Unmodelled("30s.."), "hazelcast.mastership.claim.timeout.seconds", "120s",
-        "the silence that excludes a member when the master changes", &[Dotted, Bare]),
-    row(Unmodelled(""), "hazelcast.icmp.enabled, failure-detector.icmp.enabled", "false",
-        "whether hosts are also pinged, with limits of their own", &[Dotted]),
-];
+const KEYS: &[Row] = keys! {
+    ["hazelcast."]
+    Modelled "heartbeat.interval.seconds" = "5s", "heartbeat-interval", Bare;
+    Modelled "max.no.heartbeat.seconds" = "60s", "failure-timeout", Bare;
+    Modelled "heartbeat.failuredetector.type" = "deadline", "the failure detector", Choices("deadline phi-accrual");
+    Modelled "heartbeat.phiaccrual.failuredetector.threshold" = "10", "the threshold of the detector phi-accrual";
+    Unmodelled("100..") "heartbeat.phiaccrual.failuredetector.sample.size" = "200", "phi-window";
+    Modelled "heartbeat.phiaccrual.failuredetector.min.std.dev.millis" = "100ms", "min-std", Bare, Lazy;
+    Modelled "merge.first.run.delay.seconds" = "300s", "the wait before a split cluster is merged", Bare;
+    Modelled "merge.next.run.delay.seconds" = "120s", "merge-interval", Bare;
+    Unmodelled("30s..") "mastership.claim.timeout.seconds" = "120s", "the silence that excludes a member when the master changes", Bare;
+    Unmodelled("") "icmp.enabled, failure-detector.icmp.enabled" = "false", "whether hosts are also pinged, with limits of their own";
+};
 
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
@@ -43,11 +40,8 @@ impl Vendor for Hazelcast {
             facts: FACTS,
             rules: &[one_heartbeat],
             files: "hazelcast.xml hazelcast.yaml",
-            network: Network {
-                port: "5701",
-                announced: &["public-address hz_network_publicaddress"],
-                ..Network::default()
-            },
+            port: "5701",
+            announced: &["public-address hz_network_publicaddress"],
             reads_environment: true,
             bad_value: BadValue::Refused(Release {
                 program: "Hazelcast 5",
@@ -119,8 +113,7 @@ fn has_no_peer(text: &Text<'_>) -> bool {
 }
 
 fn one_heartbeat(config: &Configuration) -> Option<Mistake> {
-    let interval = config.effective("heartbeat-interval")?;
-    let timeout = config.effective("failure-timeout")?;
+    let [interval, timeout] = config.effective(["heartbeat-interval", "failure-timeout"])?;
     let sentence = format!("with {timeout} and {interval}, one late heartbeat removes a member");
     let mistake = failure(sentence, "apereo/cas#1818")
         .fixed_by(timeout.name, Amount::Time(4.0 * interval.number));

@@ -2,22 +2,21 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "active_view_capacity", "5", "active-view", &[]),
-    row(Modelled, "passive_view_capacity", "30", "passive-view", &[]),
-    row(Unmodelled(""), "active_random_walk_length", "6", "the hops after which a newcomer becomes a neighbour", &[]),
-    row(Harmless, "passive_random_walk_length", "3", "the hops after which a newcomer becomes a spare", &[]),
-    row(Harmless, "shuffle_interval", "60s", "the time between two shuffles", &[]),
-    row(Harmless, "shuffle_random_walk_length", "6", "the hops of a shuffle", &[]),
-    row(Harmless, "shuffle_active_view_count", "3", "the neighbours in a shuffle", &[]),
-    row(Harmless, "shuffle_passive_view_count", "4", "the spares in a shuffle", &[]),
-    row(Unmodelled("30s.."), "message_cache_retention", "30s", "how long a message can be fetched", &[]),
-    row(Unmodelled("90s.."), "message_id_retention", "90s", "seen-ttl", &[]),
-    row(Unmodelled(""), "graft_timeout_1", "80ms", "the wait before an announced message is fetched", &[]),
-    row(Unmodelled(""), "graft_timeout_2", "40ms", "the wait before it is fetched from the next peer", &[]),
-    row(Judged, "max_message_size", "4096", "the bytes of a message", &[]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "active_view_capacity" = "5", "active-view";
+    Modelled "passive_view_capacity" = "30", "passive-view";
+    Unmodelled("") "active_random_walk_length" = "6", "the hops after which a newcomer becomes a neighbour";
+    Harmless "passive_random_walk_length" = "3", "the hops after which a newcomer becomes a spare";
+    Harmless "shuffle_interval" = "60s", "the time between two shuffles";
+    Harmless "shuffle_random_walk_length" = "6", "the hops of a shuffle";
+    Harmless "shuffle_active_view_count" = "3", "the neighbours in a shuffle";
+    Harmless "shuffle_passive_view_count" = "4", "the spares in a shuffle";
+    Unmodelled("30s..") "message_cache_retention" = "30s", "how long a message can be fetched";
+    Unmodelled("90s..") "message_id_retention" = "90s", "seen-ttl";
+    Unmodelled("") "graft_timeout_1" = "80ms", "the wait before an announced message is fetched";
+    Unmodelled("") "graft_timeout_2" = "40ms", "the wait before it is fetched from the next peer";
+    Judged "max_message_size" = "4096", "the bytes of a message";
+};
 
 /// The bytes of a message that are not its content.
 const HEADER: f64 = 39.0;
@@ -44,10 +43,6 @@ impl Vendor for Iroh {
         Setup::of_news(values, Room::new(values.config.system.protocol, 1e3, None))
     }
 
-    fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {
-        Vec::new()
-    }
-
     fn statement(&self, program: &Program<'_>) -> Option<Change> {
         let field = || program.inside(&["HyparviewConfig {"], &program.field());
         program.beside_sibling(|_| true).or_else(field)
@@ -55,7 +50,7 @@ impl Vendor for Iroh {
 }
 
 fn small_messages(config: &Configuration) -> Option<Mistake> {
-    let size = config.effective("max_message_size")?;
+    let [size] = config.effective(["max_message_size"])?;
     let (most, name) = ((size.number - HEADER).max(0.0), size.name);
     let sentence = format!(
         "messages of more than {most} bytes vanish without an error; split them, or raise {name} at all nodes"

@@ -5,32 +5,32 @@ use std::collections::BTreeMap;
 use super::prelude::*;
 use crate::check::configuration::facts::is_piece;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Harmless, "probe_interval", "5s", "probe-interval", &[Fixed]),
-    row(Harmless, "probe_timeout", "2s", "probe-timeout", &[Fixed]),
-    row(Modelled, "memberlist.gossip_interval", "200ms", "gossip-interval", &[In("tempo", "1s"), In("tempo3", "1s")]),
-    row(Modelled, "memberlist.gossip_nodes", "3", "fanout", &[In("tempo", "2"), In("tempo3", "2")]),
-    row(Modelled, "memberlist.retransmit_factor", "4", "retransmit-mult", &[In("tempo", "2"), In("tempo3", "2")]),
-    row(Harmless, "memberlist.gossip_to_dead_nodes_time", "30s", "dead-gossip", &[]),
-    row(Modelled, "memberlist.pull_push_interval", "30s", "push-pull", &[]),
-    row(Modelled, "memberlist.rejoin_interval", "0s", "reconnect-interval", &[]),
-    row(Harmless, "packet_size", "10485760", "byte-budget", &[Fixed]),
-    row(Harmless, "memberlist.left_ingesters_timeout", "5m", "how long instances that left are kept", &[]),
-    row(Unmodelled("1s.."), "memberlist.stream_timeout", "2s", "the timeout of TCP connections", &[]),
-    row(Harmless, "memberlist.dead_node_reclaim_time", "0s", "when the name of a dead node may move to another address", &[]),
-    row(Unmodelled("1024.."), "memberlist.received_messages_queue_size", "1024", "the length of the receive queue", &[]),
-    row(Harmless, "memberlist.cluster_label", "\"\"", "keeps clusters apart", &[]),
-    row(Harmless, "memberlist.cluster_label_verification_disabled", "false", "whether messages of other clusters are accepted", &[]),
-    row(Harmless, "memberlist.obsolete_entries_timeout", "30s", "how long deleted entries are kept", &[]),
-    row(Unmodelled("500ms.."), "memberlist.packet_dial_timeout", "2s", "the longest wait for a connection for gossip", &[]),
-    row(Unmodelled("500ms.."), "memberlist.packet_write_timeout", "5s", "the longest time to send a packet", &[]),
-    row(Unmodelled("3.."), "memberlist.max_concurrent_writes", "3", "the packets that are sent at once", &[]),
-    row(Unmodelled("250ms.."), "memberlist.acquire_writer_timeout", "250ms", "how long a packet may wait to be sent", &[]),
-    row(Unmodelled(""), "memberlist.zone_aware_routing.enabled", "false", "gossip prefers the own zone", &[Dotted]),
-    row(Modelled, "heartbeat_period", "5s", "ring-heartbeat", &[In("mimir", "15s"), In("common.ring", "15s")]),
-    row(Modelled, "heartbeat_timeout", "1m", "ring-timeout", &[In("tempo", "5m")]),
-];
+const KEYS: &[Row] = keys! {
+    Harmless "probe_interval" = "5s", "probe-interval", Fixed;
+    Harmless "probe_timeout" = "2s", "probe-timeout", Fixed;
+    Harmless "packet_size" = "10485760", "byte-budget", Fixed;
+    Modelled "heartbeat_period" = "5s", "ring-heartbeat", In("mimir", "15s"), In("common.ring", "15s");
+    Modelled "heartbeat_timeout" = "1m", "ring-timeout", In("tempo", "5m");
+    ["memberlist."]
+    Modelled "gossip_interval" = "200ms", "gossip-interval", In("tempo", "1s"), In("tempo3", "1s");
+    Modelled "gossip_nodes" = "3", "fanout", In("tempo", "2"), In("tempo3", "2");
+    Modelled "retransmit_factor" = "4", "retransmit-mult", In("tempo", "2"), In("tempo3", "2");
+    Harmless "gossip_to_dead_nodes_time" = "30s", "dead-gossip";
+    Modelled "pull_push_interval" = "30s", "push-pull";
+    Modelled "rejoin_interval" = "0s", "reconnect-interval";
+    Harmless "left_ingesters_timeout" = "5m", "how long instances that left are kept";
+    Unmodelled("1s..") "stream_timeout" = "2s", "the timeout of TCP connections";
+    Harmless "dead_node_reclaim_time" = "0s", "when the name of a dead node may move to another address";
+    Unmodelled("1024..") "received_messages_queue_size" = "1024", "the length of the receive queue";
+    Harmless "cluster_label" = "\"\"", "keeps clusters apart";
+    Harmless "cluster_label_verification_disabled" = "false", "whether messages of other clusters are accepted";
+    Harmless "obsolete_entries_timeout" = "30s", "how long deleted entries are kept";
+    Unmodelled("500ms..") "packet_dial_timeout" = "2s", "the longest wait for a connection for gossip";
+    Unmodelled("500ms..") "packet_write_timeout" = "5s", "the longest time to send a packet";
+    Unmodelled("3..") "max_concurrent_writes" = "3", "the packets that are sent at once";
+    Unmodelled("250ms..") "acquire_writer_timeout" = "250ms", "how long a packet may wait to be sent";
+    Unmodelled("") "zone_aware_routing.enabled" = "false", "gossip prefers the own zone";
+};
 
 /// Words that tell Mimir and Tempo, which have defaults of their own, from Loki.
 #[rustfmt::skip]
@@ -84,11 +84,8 @@ impl Vendor for Loki {
                 instance_availability_zone role service port appProtocol",
             facts: FACTS,
             rules: &[misspelt, without_label, late_heartbeat],
-            network: Network {
-                port: "7946",
-                announced: &["memberlist.advertise_addr"],
-                ..Network::default()
-            },
+            port: "7946",
+            announced: &["memberlist.advertise_addr"],
             files: "config.file",
             ..Info::default()
         }
@@ -138,11 +135,10 @@ impl Vendor for Loki {
         let has_section = text
             .entries()
             .any(|it| it.path == "memberlist.join_members");
-        let is_filled = text.has_any(&["emberlistConfig", ".Values.memberlist"]);
+        let is_filled = text.has_one_of("emberlistConfig .Values.memberlist");
         let is_whole = text.entries().any(is_file) && has_section && !is_filled;
         let mut sections = text.entries().filter(|it| it.is_section);
-        let is_values =
-            sections.any(|it| text.config.system.info.is_called(&it.path)) && !text.has("image:");
+        let is_values = sections.any(|it| text.info().is_called(&it.path)) && !text.has("image:");
         (text.is_of_chart() || is_values) && !is_whole
     }
 
@@ -228,7 +224,7 @@ fn has_no_peer(text: &Text<'_>) -> bool {
     let system = text.config.system;
     let mut outside = text.others().filter(|it| system.in_section(it).is_none());
     let is_whole = outside.any(|it| !it.name.starts_with("heartbeat_")) && !is_piece(text);
-    let has_peer = text.has_any(&["join_members", "memberlist.join"]);
+    let has_peer = text.has_one_of("join_members memberlist.join");
     is_whole && !has_peer && (text.found("rejoin_interval").is_some() || !text.has("memberlist"))
 }
 
@@ -268,10 +264,7 @@ fn without_label(config: &Configuration) -> Option<Mistake> {
 }
 
 fn late_heartbeat(config: &Configuration) -> Option<Mistake> {
-    let (period, timeout) = (
-        config.effective("ring-heartbeat")?,
-        config.effective("ring-timeout")?,
-    );
+    let [period, timeout] = config.effective(["ring-heartbeat", "ring-timeout"])?;
     let effect = "healthy ingesters are left out between two heartbeats";
     let sentence = format!("{period} is not below {timeout}: {effect}");
     let mistake = failure(sentence, "github.com/grafana/dskit/blob/main/ring/model.go");

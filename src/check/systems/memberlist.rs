@@ -3,28 +3,27 @@
 use super::prelude::*;
 use crate::check::document::calls;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "profile", "lan", "profile", &[Choices(PROFILES)]),
-    row(Modelled, "ProbeInterval", "1s", "probe-interval", &[In("wan", "5s")]),
-    row(Modelled, "ProbeTimeout", "500ms", "probe-timeout", &[In("wan", "3s"), In("local", "200ms")]),
-    row(Modelled, "IndirectChecks", "3", "indirect-probes", &[In("local", "1")]),
-    row(Modelled, "SuspicionMult", "4", "suspicion-mult", &[In("wan", "6"), In("local", "3")]),
-    row(Modelled, "SuspicionMaxTimeoutMult", "6", "max-suspicion-mult", &[]),
-    row(Modelled, "AwarenessMaxMultiplier", "8", "awareness", &[]),
-    row(Modelled, "GossipInterval", "200ms", "gossip-interval", &[In("wan", "500ms"), In("local", "100ms")]),
-    row(Modelled, "GossipNodes", "3", "fanout", &[In("wan", "4")]),
-    row(Modelled, "RetransmitMult", "4", "retransmit-mult", &[In("local", "2")]),
-    row(Modelled, "GossipToTheDeadTime", "30s", "dead-gossip", &[In("wan", "60s"), In("local", "15s")]),
-    row(Modelled, "PushPullInterval", "30s", "push-pull", &[In("wan", "60s"), In("local", "15s")]),
-    row(Modelled, "DisableTcpPings", "false", "tcp-fallback", &[]),
-    row(Modelled, "UDPBufferSize", "1400", "byte-budget", &[]),
-    row(Unmodelled("1s.."), "TCPTimeout", "10s", "the timeout of TCP connections", &[In("wan", "30s"), In("local", "1s")]),
-    row(Harmless, "DeadNodeReclaimTime", "0s", "when the name of a dead node may move to another address", &[]),
-    row(Unmodelled("1024.."), "HandoffQueueDepth", "1024", "the length of the receive queue", &[]),
-    row(Harmless, "Label", "\"\"", "keeps clusters apart", &[]),
-    row(Modelled, "Join", "0s", "reconnect-interval", &[]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "profile" = "lan", "profile", Choices(PROFILES);
+    Modelled "ProbeInterval" = "1s", "probe-interval", In("wan", "5s");
+    Modelled "ProbeTimeout" = "500ms", "probe-timeout", In("wan", "3s"), In("local", "200ms");
+    Modelled "IndirectChecks" = "3", "indirect-probes", In("local", "1");
+    Modelled "SuspicionMult" = "4", "suspicion-mult", In("wan", "6"), In("local", "3");
+    Modelled "SuspicionMaxTimeoutMult" = "6", "max-suspicion-mult";
+    Modelled "AwarenessMaxMultiplier" = "8", "awareness";
+    Modelled "GossipInterval" = "200ms", "gossip-interval", In("wan", "500ms"), In("local", "100ms");
+    Modelled "GossipNodes" = "3", "fanout", In("wan", "4");
+    Modelled "RetransmitMult" = "4", "retransmit-mult", In("local", "2");
+    Modelled "GossipToTheDeadTime" = "30s", "dead-gossip", In("wan", "60s"), In("local", "15s");
+    Modelled "PushPullInterval" = "30s", "push-pull", In("wan", "60s"), In("local", "15s");
+    Modelled "DisableTcpPings" = "false", "tcp-fallback";
+    Modelled "UDPBufferSize" = "1400", "byte-budget";
+    Unmodelled("1s..") "TCPTimeout" = "10s", "the timeout of TCP connections", In("wan", "30s"), In("local", "1s");
+    Harmless "DeadNodeReclaimTime" = "0s", "when the name of a dead node may move to another address";
+    Unmodelled("1024..") "HandoffQueueDepth" = "1024", "the length of the receive queue";
+    Harmless "Label" = "\"\"", "keeps clusters apart";
+    Modelled "Join" = "0s", "reconnect-interval";
+};
 
 /// The constructors, and the profiles that they choose.
 const CONSTRUCTORS: [&str; 3] = ["DefaultLANConfig", "DefaultWANConfig", "DefaultLocalConfig"];
@@ -194,10 +193,7 @@ pub(super) fn probes(values: &Values<'_>) -> Ladder {
 
 /// Finds a timeout of a probe that leaves no time for indirect ones.
 pub(super) fn late_probe(config: &Configuration) -> Option<Mistake> {
-    let (interval, timeout) = (
-        config.effective("probe-interval")?,
-        config.effective("probe-timeout")?,
-    );
+    let [interval, timeout] = config.effective(["probe-interval", "probe-timeout"])?;
     let effect = "when a node does not answer, the others have no time left to check it";
     let sentence = format!("{timeout} is not below {interval}: {effect}");
     // A longer interval takes no margin away.

@@ -2,13 +2,13 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "server.min_heartbeat_ttl", "10s", "heartbeat-ttl", &[ZeroIsDefault]),
-    row(Modelled, "server.heartbeat_grace", "10s", "heartbeat-grace", &[ZeroIsDefault]),
-    row(Unmodelled("5m.."), "server.failover_heartbeat_ttl", "5m", "the time that clients have after a change of leader", &[ZeroIsDefault]),
-    row(Modelled, "server.max_heartbeats_per_second", "50", "stretches the heartbeats of clients", &[Fraction, ZeroIsDefault]),
-];
+const KEYS: &[Row] = keys! {
+    ["server."]
+    Modelled "min_heartbeat_ttl" = "10s", "heartbeat-ttl", ZeroIsDefault;
+    Modelled "heartbeat_grace" = "10s", "heartbeat-grace", ZeroIsDefault;
+    Unmodelled("5m..") "failover_heartbeat_ttl" = "5m", "the time that clients have after a change of leader", ZeroIsDefault;
+    Modelled "max_heartbeats_per_second" = "50", "stretches the heartbeats of clients", Fraction, ZeroIsDefault;
+};
 
 const RELEASE: Release = Release {
     program: "Nomad 1.11",
@@ -46,10 +46,7 @@ impl Vendor for Nomad {
             facts: FACTS,
             rules: &[misplaced],
             files: "nomad.d nomad/config -config",
-            network: Network {
-                announced: &["advertise.rpc", "advertise.serf"],
-                ..Network::default()
-            },
+            announced: &["advertise.rpc", "advertise.serf"],
             lacks_flags: true,
             form: Form::Assigned,
             bad_value: BadValue::Refused(RELEASE),

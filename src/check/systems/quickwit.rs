@@ -3,16 +3,15 @@
 use super::prelude::*;
 use crate::check::models::{Gossiped, Smoothing};
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "gossip_interval, gossip_interval_ms", "1000ms", "heartbeat-interval", &[Bare]),
-    row(Modelled, "phi_threshold", "8", "phi-intervals", &[Fraction]),
-    row(Modelled, "sampling_window_size", "1000", "phi-window", &[]),
-    row(Modelled, "max_interval", "10s", "longer intervals are not learnt", &[]),
-    row(Modelled, "initial_interval", "5s", "first-response", &[]),
-    row(Harmless, "dead_node_grace_period", "24h", "how long dead nodes are remembered", &[]),
-    row(Harmless, "marked_for_deletion_grace_period", "5000", "how long deleted entries are kept", &[TimeOrOff]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "gossip_interval, gossip_interval_ms" = "1000ms", "heartbeat-interval", Bare;
+    Modelled "phi_threshold" = "8", "phi-intervals", Fraction;
+    Modelled "sampling_window_size" = "1000", "phi-window";
+    Modelled "max_interval" = "10s", "longer intervals are not learnt";
+    Modelled "initial_interval" = "5s", "first-response";
+    Harmless "dead_node_grace_period" = "24h", "how long dead nodes are remembered";
+    Harmless "marked_for_deletion_grace_period" = "5000", "how long deleted entries are kept", TimeOrOff;
+};
 
 /// The only setting of the library that Quickwit's file has.
 const IN_FILE: &str = "gossip_interval_ms";
@@ -44,13 +43,10 @@ impl Vendor for Quickwit {
             keys: KEYS,
             facts: FACTS,
             rules: &[unknown_key],
-            network: Network {
-                peers: "peer_seeds",
-                port: "7280/udp",
-                announced: &["advertise_address qw_advertise_address"],
-                listens: "listen_address qw_listen_address",
-                ..Network::default()
-            },
+            peers: "peer_seeds",
+            port: "7280/udp",
+            announced: &["advertise_address qw_advertise_address"],
+            listens: "listen_address qw_listen_address",
             files: "quickwit.yaml node.yaml",
             reads_environment: true,
             lacks_flags: true,
@@ -110,7 +106,7 @@ impl Vendor for Quickwit {
 
 fn is_program(text: &Text<'_>) -> bool {
     let has_code = text.entries().any(|it| it.form.is_code());
-    let has_types = text.has_any(&["Duration::", "FailureDetectorConfig"]);
+    let has_types = text.has_one_of("Duration:: FailureDetectorConfig");
     has_code || has_types || text.is_chosen_as("chitchat")
 }
 

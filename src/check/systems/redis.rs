@@ -3,15 +3,13 @@
 use super::prelude::*;
 use crate::check::models::Bus;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "cluster-ping-interval", "0ms", "heartbeat-interval", &[Bare]),
-    row(Modelled, "cluster-node-timeout", "15000ms", "failure-timeout", &[Bare]),
-    row(Harmless, "cluster-replica-validity-factor, cluster-slave-validity-factor", "10",
-        "how stale a replica may be to become a primary", &[]),
-    row(Unmodelled("1048576.."), "cluster-link-sendbuf-limit", "0", "the bytes that wait for a slow peer", &[]),
-    row(Unmodelled(""), "cluster-replica-no-failover, cluster-slave-no-failover", "no", "whether a replica never takes over", &[]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "cluster-ping-interval" = "0ms", "heartbeat-interval", Bare;
+    Modelled "cluster-node-timeout" = "15000ms", "failure-timeout", Bare;
+    Harmless "cluster-replica-validity-factor, cluster-slave-validity-factor" = "10", "how stale a replica may be to become a primary";
+    Unmodelled("1048576..") "cluster-link-sendbuf-limit" = "0", "the bytes that wait for a slow peer";
+    Unmodelled("") "cluster-replica-no-failover, cluster-slave-no-failover" = "no", "whether a replica never takes over";
+};
 
 /// The images and charts that turn the cluster on themselves.
 const CLUSTER_IMAGES: [&str; 2] = ["redis-cluster", "valkey-cluster"];
@@ -44,10 +42,7 @@ impl Vendor for Redis {
             facts: FACTS,
             rules: &[long_scripts],
             files: "redis.conf valkey.conf redis-cluster.conf",
-            network: Network {
-                announced: &["cluster-announce-ip"],
-                ..Network::default()
-            },
+            announced: &["cluster-announce-ip"],
             reads_environment: true,
             form: Form::Spaced,
             bad_value: BadValue::Refused(Release {
@@ -111,10 +106,8 @@ fn lacks_cluster(text: &Text<'_>) -> bool {
 fn long_scripts(config: &Configuration) -> Option<Mistake> {
     let limits = [LUA_LIMIT, BUSY_LIMIT];
     let limit = limits.iter().find(|it| config.has(it))?;
-    let (timeout, longest) = (
-        config.effective("failure-timeout")?,
-        config.number_of(limit)?,
-    );
+    let [timeout] = config.effective(["failure-timeout"])?;
+    let longest = config.number_of(limit)?;
     let (time, name) = (write_time(longest), limit.name);
     let cause = format!("scripts may block a node for {time} ({name})");
     let sentence = format!("{cause}, longer than {timeout}: that leads to failover");

@@ -2,17 +2,16 @@
 
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Harmless, "gossip_interval", "1s", "heartbeat-interval", &[Fixed]),
-    row(Modelled, "failure_detector_timeout_in_ms", "20000ms", "failure-timeout", &[Bare]),
-    row(Ignored, "phi_convict_threshold", "8", "nothing reads it", &[]),
-    row(Ignored, "fd_max_interval_ms", "2000ms", "nothing reads it", &[Bare]),
-    row(Ignored, "fd_initial_value_ms", "2000ms", "nothing reads it", &[Bare]),
-    row(Harmless, "ring_delay_ms", "30000ms", "the wait before a node joins", &[Bare]),
-    row(Harmless, "shadow_round_ms", "300000ms", "the longest first look at the cluster", &[Bare]),
-    row(Unmodelled("600ms.."), "direct_failure_detector_ping_timeout_in_ms", "600ms", "for Raft only", &[Bare]),
-];
+const KEYS: &[Row] = keys! {
+    Harmless "gossip_interval" = "1s", "heartbeat-interval", Fixed;
+    Modelled "failure_detector_timeout_in_ms" = "20000ms", "failure-timeout", Bare;
+    Ignored "phi_convict_threshold" = "8", "nothing reads it";
+    Ignored "fd_max_interval_ms" = "2000ms", "nothing reads it", Bare;
+    Ignored "fd_initial_value_ms" = "2000ms", "nothing reads it", Bare;
+    Harmless "ring_delay_ms" = "30000ms", "the wait before a node joins", Bare;
+    Harmless "shadow_round_ms" = "300000ms", "the longest first look at the cluster", Bare;
+    Unmodelled("600ms..") "direct_failure_detector_ping_timeout_in_ms" = "600ms", "for Raft only", Bare;
+};
 
 #[derive(Debug)]
 pub(super) struct Scylla;
@@ -28,16 +27,13 @@ impl Vendor for Scylla {
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             rules: &[has_no_effect],
-            network: Network {
-                peers: "seed",
-                port: "7000",
-                announced: &[
-                    "broadcast_address listen_address",
-                    "broadcast_rpc_address rpc_address",
-                ],
-                required: &["seed"],
-                ..Network::default()
-            },
+            peers: "seed",
+            port: "7000",
+            announced: &[
+                "broadcast_address listen_address",
+                "broadcast_rpc_address rpc_address",
+            ],
+            required: &["seed"],
             files: "scylla.yaml",
             bad_value: BadValue::Skipped(Release {
                 program: "ScyllaDB 2026.2",

@@ -3,18 +3,17 @@
 use super::memberlist;
 use super::prelude::*;
 
-#[rustfmt::skip]
-const KEYS: &[Row] = &[
-    row(Modelled, "profile", "lan", "profile", &[Choices(memberlist::PROFILES)]),
-    row(Modelled, "reconnect_interval", "30s", "reconnect-interval", &[ZeroIsDefault]),
-    row(Modelled, "reconnect_timeout", "24h", "forget-timeout", &[ZeroIsDefault]),
-    row(Harmless, "tombstone_timeout", "24h", "how long nodes that left are remembered", &[]),
-    row(Harmless, "retry_interval", "30s", "the time between the first attempts to join", &[]),
-    row(Harmless, "broadcast_timeout", "5s", "how long a node that leaves waits for its message to go out", &[]),
-    row(Modelled, "probe_interval", "1s", "probe-interval", &[Fixed, In("wan", "5s")]),
-    row(Modelled, "probe_timeout", "500ms", "probe-timeout", &[Fixed, In("wan", "3s"), In("local", "200ms")]),
-    row(Modelled, "suspicion_mult", "4", "suspicion-mult", &[Fixed, In("wan", "6"), In("local", "3")]),
-];
+const KEYS: &[Row] = keys! {
+    Modelled "profile" = "lan", "profile", Choices(memberlist::PROFILES);
+    Modelled "reconnect_interval" = "30s", "reconnect-interval", ZeroIsDefault;
+    Modelled "reconnect_timeout" = "24h", "forget-timeout", ZeroIsDefault;
+    Harmless "tombstone_timeout" = "24h", "how long nodes that left are remembered";
+    Harmless "retry_interval" = "30s", "the time between the first attempts to join";
+    Harmless "broadcast_timeout" = "5s", "how long a node that leaves waits for its message to go out";
+    Modelled "probe_interval" = "1s", "probe-interval", Fixed, In("wan", "5s");
+    Modelled "probe_timeout" = "500ms", "probe-timeout", Fixed, In("wan", "3s"), In("local", "200ms");
+    Modelled "suspicion_mult" = "4", "suspicion-mult", Fixed, In("wan", "6"), In("local", "3");
+};
 
 #[derive(Debug)]
 pub(super) struct Serf;
@@ -30,13 +29,10 @@ impl Vendor for Serf {
                 \"profile\": \"lan\", \"profile\": \"wan\", \"profile\": \"local\", \"profile\":\"lan\", \"profile\":\"wan\", \
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
-            network: Network {
-                peers: "join discover",
-                port: "7946/udp",
-                announced: &["advertise"],
-                listens: "bind",
-                ..Network::default()
-            },
+            peers: "join discover",
+            port: "7946/udp",
+            announced: &["advertise"],
+            listens: "bind",
             files: "config-dir config-file",
             form: Form::Json,
             bad_value: BadValue::Refused(Release {

@@ -177,7 +177,7 @@ fn advice(
         html! {
             <div class="check-change">
                 <strong>{ capital(&change.paste.instruction()) }</strong>
-                if let Some((old, _)) = change.paste.replaced() { <pre>{ old }</pre><strong>{ "with" }</strong> }
+                if let Some(part) = change.paste.replaced() { <pre>{ &part.old }</pre><strong>{ "with" }</strong> }
                 <pre>{ if line.contains('\n') { line } else { line.trim() } }</pre>
                 <CopyButton {dispatch} label="Copy" text={line.to_owned()} {copied} />
             </div>

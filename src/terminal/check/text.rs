@@ -57,10 +57,8 @@ pub(super) fn report(answer: &Answer, given: Conditions) -> String {
 }
 
 fn change(advice: &Advice) -> String {
-    let old = advice.paste.replaced();
-    let old = old.map_or(String::new(), |(old, _)| {
-        format!("    {}\nwith\n", printable(old))
-    });
+    let old = advice.paste.replaced().map(|it| printable(&it.old));
+    let old = old.map_or(String::new(), |old| format!("    {old}\nwith\n"));
     let lines = advice.line.lines().map(|line| format!("    {line}\n"));
     let (instruction, new) = (advice.paste.instruction(), lines.collect::<String>());
     format!("Advice: {instruction}\n{old}{new}")

@@ -152,8 +152,8 @@ impl Configuration {
         let comma = format!("{quote}, {quote}");
         let gap = if is_listed { &comma } else { " " };
         let (part, new) = (lead.len()..at + anchor.name.len(), words.join(gap) + gap);
-        let edit = Change::around(anchor.line, line, part, [&new, ""]).edit;
-        let (shown, place) = (words.join(" "), super::Place::End);
-        Change { shown, place, edit }
+        let mut change = Change::around(anchor.line, line, part, [&new, ""]);
+        (change.shown, change.place) = (words.join(" "), super::Place::End);
+        change
     }
 }

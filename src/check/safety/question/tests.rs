@@ -94,8 +94,13 @@ fn asking(text: &str) -> Question {
     }
 }
 
+/// Returns the question that a link opens, which has to get the same answer and the same link.
 fn received(question: &Question) -> Question {
-    Question::of_link(&question.link()).unwrap_or_else(|why| panic!("{why}: {question:?}"))
+    let link = question.link();
+    let received = Question::of_link(&link).unwrap_or_else(|why| panic!("{why}: {question:?}"));
+    assert_eq!(answer(&received), answer(question), "{question:?}");
+    assert_eq!(received.link(), link, "{question:?}");
+    received
 }
 
 /// Returns what decides the answer: for each pool the system, the values in effect, the mistakes and the doubts.
@@ -155,9 +160,7 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         let has_secret = MARKS.iter().any(|mark| public.contains(mark));
         assert!(!has_secret, "seed {seed}: {question:?} gives {public}");
 
-        let received = received(&question);
-        assert_eq!(answer(&received), answer(&question), "{question:?}");
-        assert_eq!(received.link(), link, "seed {seed}: {question:?}");
+        received(&question);
         simulated += usize::from(safety.is_ok());
         mistaken += usize::from(config.is_ok_and(|config| !config.warnings().is_empty()));
     }
@@ -175,13 +178,9 @@ fn a_link_keeps_every_known_mistake_and_every_setting() {
         }
     });
     for question in examples().into_iter().map(asking).chain(defaults) {
-        let received = received(&question);
-        assert_eq!(answer(&received), answer(&question), "{question:?}");
-        let config = received.read().expect("it names its system");
-        assert!(
-            config.unknown.is_empty() && config.others.is_empty(),
-            "{config}"
-        );
+        let config = received(&question).read().expect("it names its system");
+        let is_known = config.unknown.is_empty() && config.others.is_empty();
+        assert!(is_known, "{config}");
     }
 }
 
@@ -251,7 +250,7 @@ fn links_that_were_sent_keep_opening() {
         let expected: Question = serde_json::from_str(pair[1]).expect("a question");
         assert_eq!(Question::of_link(link).as_ref(), Ok(&expected));
         assert!(answer(&expected).is_some(), "{expected:?}");
-        assert_eq!(answer(&received(&expected)), answer(&expected));
+        received(&expected);
     }
 }
 
@@ -266,7 +265,10 @@ fn a_link_keeps_the_circumstances() {
     };
     assert_eq!(received(&question).given, question.given);
     question.given.nodes = Conditions::ANY_SIZE;
-    assert_eq!(received(&question).given.nodes, 20);
+    assert_eq!(
+        Question::of_link(&question.link()).map(|it| it.given.nodes),
+        Ok(20)
+    );
     let within = Some(Span::from_secs(5));
     let (opened, time) = Question::of_link_within(&question.link_within(within)).expect("a link");
     assert_eq!((opened.given, time), (question.given, within));

@@ -3,52 +3,43 @@
 use super::*;
 use crate::check::configuration::paste::Place;
 
-/// Gives each setting of a configuration other values; returns what goes wrong.
-pub(super) fn faults(text: &str) -> Vec<String> {
-    let mut faults = Vec::new();
-    let Ok(first) = Configuration::read(text, None) else {
-        return faults;
+/// Gives a setting another value, and checks that nothing else changes.
+fn paste_back(config: &Configuration, name: &str, factor: f64) {
+    let wanted = match config.default_amount(name) {
+        Amount::Time(millis) => Amount::Time(millis.max(1e3) * factor + 0.4),
+        Amount::Number(number) => Amount::Number(number * factor),
+        Amount::Flag(is_on) => Amount::Flag(!is_on),
+        Amount::Word(_) => Amount::Word("wan".to_owned()),
     };
-    for config in first.pools() {
-        let keys = config.keys().filter(|key| key.concept.is_some());
-        let keys = keys.filter(|key| config.system.vendor.spelling(config, key).is_some());
-        let keys = keys.filter(|key| !matches!(config.role(key), Unmodelled(_)));
-        let names = keys.map(|key| key.names[0]);
-        for name in names.filter(|name| config.is_certain(name)) {
-            for factor in [0.37, 3.0] {
-                let wanted = match config.default_amount(name) {
-                    Amount::Time(millis) => Amount::Time(millis.max(1e3) * factor + 0.4),
-                    Amount::Number(number) => Amount::Number(number * factor),
-                    Amount::Flag(is_on) => Amount::Flag(!is_on),
-                    Amount::Word(_) => Amount::Word("wan".to_owned()),
-                };
-                let paste = config.paste(name, wanted);
-                let changed = config.pasted(text, &paste);
-                let again = super::read(&changed, config.system.name);
-                let is_refused = |it: &Mistake| it.warning.sentence.contains("without a unit");
-                let refusals =
-                    |config: &Configuration| config.failures().filter(is_refused).count();
-                let is_other_kept = |it: &Found| {
-                    it.key.names[0] == name || again.amount(it.name) == config.amount(it.name)
-                };
-                if again.amount(name) != paste.amount
-                    || again.doubts().len() > config.doubts().len()
-                    || refusals(&again) > refusals(config)
-                    || name != "profile" && !config.found.iter().all(is_other_kept)
-                {
-                    faults.push(format!("{name}: {:?}\n{changed}", again.doubts()));
-                    break;
-                }
-            }
-        }
-    }
-    faults
+    let paste = config.paste(name, wanted);
+    let changed = config.pasted(&config.document.text, &paste);
+    let again = read(&changed, config.system.name);
+    assert_eq!(again.amount(name), paste.amount, "{name}: {changed}");
+    assert!(again.doubts().len() <= config.doubts().len(), "{changed}");
+    let is_refused = |it: &Mistake| it.warning.sentence.contains("without a unit");
+    let refusals = |config: &Configuration| config.failures().filter(is_refused).count();
+    assert!(refusals(&again) <= refusals(config), "{changed}");
+    let mut others = config.found.iter().filter(|it| it.key.names[0] != name);
+    let are_kept = others.all(|it| again.amount(it.name) == config.amount(it.name));
+    assert!(are_kept || name == "profile", "{changed}");
 }
 
 #[test]
 fn a_pasted_value_is_read_back() {
-    let faults: Vec<String> = examples().into_iter().flat_map(faults).collect();
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    for text in examples() {
+        for config in read(text, "").pools() {
+            let keys = config.keys().filter(|key| key.concept.is_some());
+            let keys = keys.filter(|key| config.system.vendor.spelling(config, key).is_some());
+            let keys = keys.filter(|key| !matches!(config.role(key), Unmodelled(_)));
+            for name in keys
+                .map(|key| key.names[0])
+                .filter(|it| config.is_certain(it))
+            {
+                paste_back(config, name, 0.37);
+                paste_back(config, name, 3.0);
+            }
+        }
+    }
 }
 
 #[test]
@@ -59,7 +50,7 @@ fn pasted_fixes_mend_all_failures() {
     let meshes = (0..81).map(|nth| mesh(nth / 9, nth % 9));
     for mut text in examples().into_iter().map(str::to_owned).chain(meshes) {
         for round in 0.. {
-            let config = Configuration::read(&text, None).expect("an example");
+            let config = read(&text, "");
             let fix = config.pools().find_map(|pool| {
                 let (name, value) = pool.failures().find_map(|it| it.fix)?;
                 Some(pool.paste(name, value))
@@ -100,12 +91,11 @@ fn a_change_within_a_line_names_the_text_that_it_replaces() {
     let lan = format!(r#"{{"gossip_lan": {pool}}}"#);
     let both = format!(r#"{{"gossip_wan": {pool}, "gossip_lan": {pool}}}"#);
     for (text, instruction) in [(lan, "replace"), (both, "replace the second")] {
-        let config = Configuration::read(&text, None).expect("Consul");
+        let config = read(&text, "");
         let paste = config.paste("suspicion-mult", Amount::Number(12.0));
         assert_eq!(paste.instruction(), format!("in line 1, {instruction}"));
-        let (old, _) = paste.replaced().expect("a part");
-        assert_eq!(old, "\"probe_interval\"");
         let changed = config.pasted(&text, &paste);
+        assert_eq!(paste.replaced().expect("a part").old, "\"probe_interval\"");
         let expected = r#""gossip_lan": {"suspicion_mult": 12, "probe_interval": "9s"}"#;
         assert!(changed.contains(expected), "{changed}");
     }
