@@ -236,12 +236,16 @@ impl Configuration {
         let is_open = !is_fixed && !entry.is_empty();
         let in_section = self.system.in_section(entry).filter(|_| is_open);
         let is_harmless = in_section.map(|path| self.system.is_harmless(path));
+        let is_command = entry.form == Form::Spaced && self.system.info.form != Form::Spaced;
+        let is_statement = is_command
+            || matches!(entry.form, Form::Call | Form::Constant)
+            || entry.value.contains('(');
         if !is_harmless.unwrap_or(near.is_none()) {
             let misspelt = near.map(|near| Found::lacking(near, line, Gap::Misspelt));
             self.readings.extend(misspelt);
             let near = near.map(|near| near.leaf);
             self.unknown.push(Unknown { name, line, near });
-        } else if !matches!(entry.form, Form::Call | Form::Constant) && !entry.value.contains('(') {
+        } else if !is_statement {
             self.others.push(name);
         }
     }
@@ -262,6 +266,12 @@ impl Configuration {
 
     pub(crate) fn role(&self, key: &Key) -> keys::Role {
         self.system.row(key).role
+    }
+
+    /// Returns the settings that its model reads.
+    pub(crate) fn modelled(&self) -> impl Iterator<Item = &'static Key> {
+        self.keys()
+            .filter(|key| self.role(key) == keys::Role::Modelled)
     }
 
     fn readings_of(&self, key: &Key) -> impl DoubleEndedIterator<Item = &Found> + Clone {

@@ -13,7 +13,7 @@ mod trees;
 mod words;
 mod yaml;
 
-pub(crate) use programs::calls;
+pub(crate) use programs::{calls, written_names};
 
 /// The most settings in a configuration, counting those that YAML's aliases repeat. Large Helm charts have a few thousand.
 pub(crate) const ENTRIES_MAX: usize = 50_000;
@@ -159,26 +159,29 @@ pub(crate) struct Document {
 #[derive(Clone, Copy)]
 struct Origin {
     /// Its first and its last line. A text with escapes has more lines than it takes.
-    lines: (usize, usize),
+    first: usize,
+    last: usize,
     /// The number of files around it.
     depth: usize,
 }
 
 impl Origin {
     const WHOLE: Self = Self {
-        lines: (1, usize::MAX),
+        first: 1,
+        last: usize::MAX,
         depth: 0,
     };
 
     /// Returns the line in the configuration for one of the text, both from 1.
     fn line(self, inner: usize) -> usize {
-        (self.lines.0 + inner.saturating_sub(1)).min(self.lines.1.max(self.lines.0))
+        (self.first + inner.saturating_sub(1)).min(self.last.max(self.first))
     }
 
     /// Returns the place of a text in these of its lines.
     fn inner(self, first: usize, last: usize) -> Self {
         Self {
-            lines: (self.line(first), self.line(last)),
+            first: self.line(first),
+            last: self.line(last),
             depth: self.depth + 1,
         }
     }

@@ -11,6 +11,7 @@ use super::{Configuration, Found, Key, System, Unknown};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::check::amount::{Amount, write_time};
+use crate::check::document::{Form, written_names};
 
 /// A reason why a configuration cannot be called safe, whatever the model says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,10 +36,6 @@ impl Doubt {
 
     pub(crate) fn is_about(&self, key: &Key) -> bool {
         key.names.iter().any(|it| self.name.as_deref() == Some(it))
-    }
-
-    pub(crate) fn all_left_out() -> Self {
-        Self::left_out("everything about gossip")
     }
 
     /// Returns the doubt about a piece of a configuration that leaves out `what`.
@@ -66,7 +63,10 @@ impl Configuration {
             explained.insert((gap.line, gap.leaf), usize::MAX);
         }
         let is_fact = |text: &str| text.starts_with(STATED) && text.split(' ').count() <= 3;
+        let is_program = self.document.is_code && self.system.vendor.form(self) == Form::Code;
         for (line, text) in (1..).zip(self.document.code.lines()) {
+            let written = is_program.then(|| written_names(text));
+            let text = written.as_deref().unwrap_or(text);
             for name in self.system.mentioned(if is_fact(text) { "" } else { text }) {
                 let left = explained.entry((line, name.leaf)).or_default();
                 if *left == 0 {
@@ -115,15 +115,21 @@ impl Configuration {
         let mistakes = self.mistakes().into_iter();
         let unsettled = mistakes.filter(|it| it.severity == Severity::Unsettled);
         all.extend(unsettled.filter_map(|it| Some(Doubt::left_out(it.fix?.0))));
-        let is_modelled = |found: &Found| self.role(found.key) == Role::Modelled;
-        if all.is_empty() && self.has(&PIECE) && !self.found.iter().any(is_modelled) {
-            all.push(Doubt::all_left_out());
-        }
+        all.extend(self.all_left_out().filter(|_| all.is_empty()));
         all.extend(self.system.facts().filter_map(|fact| match fact.test {
             Test::Obstacle(_, sentence) if self.has(fact) => Some(Doubt::new(None, sentence)),
             _ => None,
         }));
         all
+    }
+
+    /// Returns the doubt about a piece that sets nothing that the model reads.
+    pub(crate) fn all_left_out(&self) -> Option<Doubt> {
+        let is_bare = self.modelled().all(|key| self.value_of(key).is_none());
+        let mut keys = self.modelled();
+        let example = keys.find_map(|key| self.system.vendor.spelling(self, key))?;
+        let what = format!("{example} and everything else about gossip");
+        (is_bare && self.has(&PIECE)).then(|| Doubt::left_out(&what))
     }
 
     /// Returns the doubts that leave all defaults in doubt.
@@ -216,7 +222,9 @@ impl Configuration {
             }
             Gap::Variable => "comes from a variable; put in its value".into(),
             Gap::Conditional => "depends on a condition; keep only the branch that applies".into(),
-            Gap::Misplaced => format!("is in the wrong section; move it to {sections}"),
+            Gap::Misplaced => {
+                format!("is outside {sections}; move it there if it is meant for gossip")
+            }
             Gap::Misspelt => format!("is misspelt; write {leaf}, or remove it"),
             Gap::Unread if key.is_fixed => "is fixed; remove it, or choose another system".into(),
             Gap::Unread => "has no value that can be read; write it plainly, or remove it".into(),

@@ -57,8 +57,8 @@ static COMMON: [Fact; 7] = [
     DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
     fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
-    fact("uses-another-file", Doubt(uses_another_file, "it refers to another configuration file, which can change the settings; paste \
-        that file too, in place of the reference")),
+    fact("uses-another-file", Doubt(uses_another_file, "it mounts or includes another configuration file, which can change the \
+        settings; paste that file too, in place of the reference")),
     fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
         settings that it gives")),
 ];

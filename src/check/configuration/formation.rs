@@ -9,11 +9,13 @@ use crate::check::document::{Entry, Form};
 const SHARED: &str = "--net --link network_mode ipv4_address published:";
 
 #[rustfmt::skip]
-pub(super) const FACTS: [Fact; 4] = [
+pub(super) const FACTS: [Fact; 5] = [
     fact("no-service-has-a-peer", Test::NoCluster(has_lone_services, "none of its services names a peer, so it forms no cluster; check \
         the file of a cluster")),
     fact("port-is-tcp-only", Test::Obstacle(has_closed_port, "the container does not publish the port of gossip, so nodes on other hosts \
         cannot reach it; publish it for TCP and UDP, or name the network that the nodes share")),
+    fact("has-one-replica", Test::Obstacle(|text| text.all("spec.replicas").map(|it| &it.value).eq(["1"]), "it runs one replica, which \
+        has no peer; give it the number of replicas in production")),
     fact("announces-a-wildcard", Test::Obstacle(announces_wildcard, "a node gives others the address 0.0.0.0, so it may not start or not \
         be reached; set the address that it advertises or broadcasts")),
     fact("is-cut-off-by-loopback", Test::Obstacle(is_cut_off, "either the node or all its peers have a loopback address, which other \

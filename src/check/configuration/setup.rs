@@ -233,7 +233,7 @@ impl Setup {
     pub(crate) fn of_news(values: &Values<'_>, mut room: Room) -> Result<Self, String> {
         values.add_options(&mut room, &[])?;
         let setup = Self::new(values, Model::Room(room), "");
-        Ok(setup.noting("Peer scores, large messages, pauses and splits are not modelled."))
+        Ok(setup.noting("At least one node crashes. Peer scores, large messages, pauses and splits are not modelled."))
     }
 
     pub(crate) fn noting(mut self, note: impl Into<String>) -> Self {

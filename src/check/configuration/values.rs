@@ -84,6 +84,7 @@ impl Found {
         match (self.gap(), &self.value, &*self.plain) {
             (Some(gap), ..) => Gap::ALL[gap as usize].2.to_owned(),
             (_, Amount::Time(millis), _) => write_time(*millis),
+            (_, Amount::Flag(_), _) => self.written.clone(),
             (.., NOT_SHARED) => "set".to_owned(),
             (.., EMPTY | LEFT_EMPTY) => "empty".to_owned(),
             (.., plain) => plain.to_owned(),
@@ -105,7 +106,7 @@ impl System {
         use Amount::{Flag, Number, Time, Word};
         let row = self.row(key);
         let word = |word: &str| Ok((word.to_owned(), Word(word.trim_matches('"').to_owned())));
-        let last = written.rsplit('.').next().unwrap_or_default();
+
         let is_variable = is_variable(written, form) && !row.choices().contains(&written);
         let is_text = self.is_text(key);
         // A model has to know a text, and a rule only that there is one.
@@ -121,7 +122,7 @@ impl System {
         }
         let takes_any = row.has(Quirk::TimeOrOff);
         let takes = |number: f64| number.fract() == 0.0 || row.has(Quirk::Fraction);
-        let is_chosen = |choice: &&str| choice.eq_ignore_ascii_case(last);
+        let is_chosen = |choice: &&str| choice.eq_ignore_ascii_case(written);
         let chosen = row.choices().into_iter().find(is_chosen);
         let value = match (Amount::read(written), Amount::read(key.usual)) {
             (_, Word(_)) => return word(chosen.ok_or(Gap::Unreadable)?),

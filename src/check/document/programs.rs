@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::statements::is_of_name;
 use super::{Document, Form, KEPT_MAX};
 
 /// Returns whether a text is a program in Go, Rust, Java, JavaScript or a similar language.
@@ -63,6 +64,23 @@ pub(crate) fn calls(text: &str) -> Vec<(&str, &str)> {
         }
     }
     found
+}
+
+/// Returns the names to which a line of code may give a value. Those in texts, and those that it declares or only reads, are left out.
+pub(crate) fn written_names(line: &str) -> String {
+    let code: String = line.trim().split('"').step_by(2).collect();
+    let declared = code.split_once('=').filter(|_| is_declaration(&code));
+    let (mut rest, mut names) = (declared.map_or(&*code, |(_, value)| value), String::new());
+    let is_lent = code.contains('&') || code.contains("mut()") || code.contains("take()");
+    for word in rest.split(|c| !is_of_name(c)).filter(|it| !it.is_empty()) {
+        rest = rest.split_once(word).unwrap_or_default().1;
+        let next = rest.trim_start_matches([' ', '+', '*', '/']);
+        let gets_value = next.starts_with(['=', ':', ',', '}', '(']) && !next.starts_with("()");
+        if is_lent || gets_value || next.is_empty() || next.starts_with('-') {
+            names.extend([word, " "]);
+        }
+    }
+    names
 }
 
 impl Document {

@@ -16,8 +16,9 @@ struct Collection {
     /// The key whose value comes next, and its line.
     key: Option<(String, usize)>,
     words: Words,
-    /// Its anchor, or 0, and the number of the first entry in it.
-    anchor: (usize, usize),
+    /// Its anchor, or 0.
+    anchor: usize,
+    first_entry: usize,
 }
 
 /// What an alias repeats.
@@ -66,15 +67,15 @@ impl Document {
                         is_list,
                         key: None,
                         words: Words::default(),
-                        anchor: (anchor, self.entries.len()),
+                        anchor,
+                        first_entry: self.entries.len(),
                     });
                 }
                 Event::MappingEnd | Event::SequenceEnd => {
                     let mut closed = open.pop()?;
                     closed.words.finish(self);
-                    let (anchor, first) = closed.anchor;
-                    let entries = Anchor::Entries(closed.path, first..self.entries.len());
-                    anchors.insert(anchor, entries);
+                    let entries = closed.first_entry..self.entries.len();
+                    anchors.insert(closed.anchor, Anchor::Entries(closed.path, entries));
                 }
                 Event::Scalar(value, style, anchor, _) => {
                     let Some(collection) = open.last_mut() else {

@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::check::amount::Amount;
 use crate::check::answer::{Advice, Evidence};
 use crate::check::configuration::facts::PIECE;
-use crate::check::configuration::keys::Role;
+
 use crate::check::configuration::mistakes::Severity;
 use crate::check::configuration::setup::{Changes, Setup, Values};
 use crate::check::configuration::{Configuration, Doubt, Key, Paste, System, Warning};
@@ -50,6 +50,8 @@ pub(super) struct Findings {
     pub(super) cautions: Vec<Warning>,
     /// Whether what the text leaves out may be set elsewhere.
     pub(super) is_piece: bool,
+    /// Whether the only doubt is that it leaves out all that the model reads.
+    pub(super) is_bare: bool,
     /// Whether a doubt can change the times, and whether one can change what follows a split.
     pub(super) times_in_doubt: bool,
     pub(super) split_in_doubt: bool,
@@ -95,15 +97,9 @@ struct Planner<'a> {
     ladder: Vec<Changes>,
 }
 
-/// Returns the settings that the model of a configuration reads.
-fn modelled(config: &Configuration) -> impl Iterator<Item = &'static Key> {
-    let keys = config.keys();
-    keys.filter(|key| config.role(key) == Role::Modelled)
-}
-
 /// Returns why a value that the model needs was not understood. The default would stand in for it, and its figures would mislead.
 fn why_unread(config: &Configuration) -> Option<String> {
-    let mut found = modelled(config).filter_map(|key| config.value_of(key));
+    let mut found = config.modelled().filter_map(|key| config.value_of(key));
     let unread = found.find(|it| !it.is_understood() && it.key.concept.is_some())?;
     let mut doubts = config.doubts().into_iter();
     Some(doubts.find(|it| it.is_about(unread.key))?.sentence)
@@ -162,7 +158,9 @@ impl<'a> Planner<'a> {
         // A default that another file may replace is accepted, unless everything depends on it.
         let first = self.ladder.first().map(|changes| changes[0].0);
         let knob = first.and_then(|it| config.setting(it)).or(self.varied);
-        let set = modelled(config).filter(|key| config.value_of(key).is_some() || is_doubted(key));
+        let set = config
+            .modelled()
+            .filter(|key| config.value_of(key).is_some() || is_doubted(key));
         // A value that is certain is a doubt only if no model reads it.
         let is_beyond_model = keys.any(|key| is_doubted(key) && is_certain(key));
         let [yours, usual] = [self.values, self.values.defaults()].map(|it| it.setup());
@@ -179,6 +177,7 @@ impl<'a> Planner<'a> {
             failures: config.failures().map(|it| it.warning).collect(),
             cautions: cautions.map(|it| it.warning).collect(),
             is_piece: config.has(&PIECE),
+            is_bare: config.all_left_out().is_some_and(|it| doubts == [it]),
             times_in_doubt: self.are_times_in_doubt(&doubts),
             split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
                 [] => !doubts.is_empty(),
@@ -213,7 +212,7 @@ impl<'a> Planner<'a> {
                 is_cure || config.amount(name) == usual || matches!(usual, Amount::Word(_));
             (!is_kept).then(|| config.paste(name, usual))
         };
-        let changes = modelled(config).filter_map(change).collect();
+        let changes = config.modelled().filter_map(change).collect();
         Some(Variant::new(setup, self.default_value(), changes))
     }
 

@@ -98,7 +98,7 @@ impl Tried<'_> {
             (Topic::Split, _) if figures.split_stays => "never heals".to_owned(),
             (Topic::Split, Split::Downs(_)) => "one side is downed".to_owned(),
             (Topic::Split, _) => "heals".to_owned(),
-            (Topic::Delivery, _) if harmed == 0 => "all arrives".to_owned(),
+            (Topic::Delivery, _) if harmed == 0 => "no news is lost".to_owned(),
             (Topic::Delivery, _) => "news is lost".to_owned(),
             (Topic::Delay, _) => time_of(Figure::HeardByAll)?,
             (Topic::Repeats, _) => number(figures.middle(Figure::RepeatsPerNews)?),

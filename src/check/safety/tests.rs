@@ -182,7 +182,7 @@ fn rare_false_deaths_are_counted_in_calm_runs() {
     assert_eq!(safety.report().verdict, Unsafe);
     for (system, loss, verdict) in [
         ("Cassandra", 50_000, Safe),
-        ("Quickwit", 700_000, Unsafe),
+        ("Quickwit", 700_000, Verdict::Unknown),
         ("ScyllaDB", 50_000, Safe),
         ("ScyllaDB", 900_000, Unsafe),
     ] {

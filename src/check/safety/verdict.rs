@@ -82,7 +82,7 @@ impl Tried<'_> {
         let of_split = in_split.iter().filter(|_| !findings.split_in_doubt);
         let certain: Vec<&str> = of_times.chain(of_split).map(String::as_str).collect();
         let failure = in_time.as_ref().or(in_split.as_ref());
-        let is_left_open = failure.is_some() && findings.doubts == [Doubt::all_left_out()];
+        let is_left_open = failure.is_some() && findings.is_bare;
         match (findings.doubts.first(), failure) {
             _ if !certain.is_empty() => Unsafe.because(certain.join(", and ")),
             (Some(doubt), _) if !is_left_open => Unknown.because(&doubt.sentence),

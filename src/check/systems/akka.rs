@@ -11,8 +11,7 @@ const KEYS: &[Row] = keys! {
     Modelled "min-std-deviation" = "100ms", "min-std", Bounds("1ms..");
     Unmodelled("1s..") "expected-response-after" = "1s", "first-response";
     Modelled "monitored-by-nr-of-members" = "9", "the nodes that watch a node", Bounds("1..");
-    Unmodelled("") "implementation-class" = "PhiAccrualFailureDetector", "the failure detector",
-        Choices("PhiAccrualFailureDetector DeadlineFailureDetector");
+    Unmodelled("") "implementation-class" = "PhiAccrualFailureDetector", "the failure detector", Choices(DETECTORS);
     ["cluster.multi-data-center.failure-detector."]
     Unmodelled("") "acceptable-heartbeat-pause" = "10s", "the same between data centres";
     ["cluster."]
@@ -23,6 +22,7 @@ const KEYS: &[Row] = keys! {
     Harmless "gossip-different-view-probability" = "0.8", "how often a node prefers partners that know other things", Fraction;
     Harmless "prune-gossip-tombstones-after" = "24h", "how long removed members are remembered";
     Modelled "downing-provider-class" = "\"\"", "who removes members that cannot be reached";
+    Modelled "auto-down-unreachable-after" = "off", "when each side of a split removes the other", TimeOrOff;
     ["cluster.split-brain-resolver."]
     Modelled "stable-after" = "20s", "stable-after";
     Modelled "active-strategy" = "keep-majority", "which side of a split survives",
@@ -32,13 +32,12 @@ const KEYS: &[Row] = keys! {
     Modelled "down-if-alone" = "on", "whether a lone oldest node is downed";
     ["cluster.split-brain-resolver.lease-majority."]
     Judged "lease-implementation" = "\"\"", "the lease of the resolver";
-    ["cluster."]
-    Modelled "auto-down-unreachable-after" = "off", "when each side of a split removes the other", TimeOrOff;
 };
 
 /// The setting that names the downing provider, and the provider that comes with the library.
 const PROVIDER: &str = "downing-provider-class";
 const RESOLVER: &str = "SplitBrainResolverProvider";
+const DETECTORS: &str = "PhiAccrualFailureDetector DeadlineFailureDetector";
 const AUTO_DOWN: &str = "auto-down-unreachable-after";
 const PEKKO: &str = "org.apache.pekko.";
 /// The least `stable-after` that the manual gives, up to a number of nodes. Above 100 nodes it asks for more than the default.
@@ -59,8 +58,8 @@ const FACTS: &[Fact] = &[
     fact("is-for-dotnet", NoCluster(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, \
         which has defaults of its own and no model here; test it in a real cluster")),
     fact("does-not-gossip", NoCluster(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
-    fact("provider-is-not-cluster", NoCluster(lacks_cluster_provider, "actor.provider is not cluster, so it does not gossip; add \
-        actor.provider = cluster if another file sets it")),
+    fact("provider-is-not-cluster", NoCluster(lacks_cluster_provider, "it does not set actor.provider to cluster, without which it does \
+        not gossip; add that if another file sets it")),
     fact("has-its-own-provider", Doubt(|text| text.config.is(PROVIDER, NOT_SHARED), "only the split brain \
         resolver is modelled, and not this downing provider; test it in a real cluster")),
     fact("has-a-static-quorum", Doubt(|text| text.config.is("active-strategy", "static-quorum"), "static-quorum \
@@ -80,7 +79,7 @@ impl Vendor for Akka {
             marks: "akka {, akka., pekko {, pekko., seed-nodes, downing-provider-class, split-brain-resolver, ~akka, ~pekko, \
                 ~failure-detector, ~cluster.failure-detector",
             foreign: "remote client distributed-data pub-sub metrics multi-data-center sharding singleton kafka http \
-                watch-failure-detector transport-failure-detector",
+                coordination management discovery watch-failure-detector transport-failure-detector",
             keys: KEYS,
             sections: "akka.cluster. pekko.cluster.",
             harmless: "sharding singleton* sharded-* distributed-data pub-sub client metrics typed http bootstrap seed-node* \
@@ -166,10 +165,19 @@ impl Vendor for Akka {
             || has_cluster(text) && !has_formation && !is_stated && text.found(PROVIDER).is_none()
     }
 
+    /// A class counts only in a package of the libraries, or alone as in a link.
     fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {
-        let mut known = [(RESOLVER, RESOLVER), ("NoDowning", EMPTY)].into_iter();
-        let (_, word) = known.find(|(class, _)| written.ends_with(class))?;
-        key.names[0].ends_with(PROVIDER).then_some(word)
+        let inside = written
+            .strip_prefix("akka.")
+            .or(written.strip_prefix(PEKKO));
+        match inside.unwrap_or(written) {
+            _ if !key.names[0].ends_with("-class") => None,
+            "cluster.sbr.SplitBrainResolverProvider" | RESOLVER => Some(RESOLVER),
+            "cluster.NoDowning" => Some(EMPTY),
+            class => DETECTORS
+                .split(' ')
+                .find(|it| class.strip_prefix("remote.") == Some(it)),
+        }
     }
 
     fn path(&self, config: &Configuration, name: Name) -> Vec<&'static str> {

@@ -103,7 +103,11 @@ impl Vendor for Consul {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        memberlist::reconnecting(values)
+        let mut setup = memberlist::reconnecting(values)?;
+        let has_wan = matches!(self, Self::Lan) && values.config.has(&SERVER);
+        let note = "These are the figures of the LAN pool. Servers also gossip in a WAN pool.";
+        setup.notes.extend(has_wan.then(|| note.to_owned()));
+        Ok(setup)
     }
 
     fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder> {

@@ -116,7 +116,10 @@ impl Vendor for Loki {
         let why = "without a rejoin_interval above 0, no instance calls one that it has declared dead (the default configurations in the \
             charts of Loki and Mimir now set it)";
         match values.number("reconnect-interval") {
-            0.0 => setup.never_calls("reconnect-interval", 60.0, why),
+            0.0 => {
+                setup.never_calls("reconnect-interval", 60.0, why);
+                setup = setup.noting("A headless service does not replace rejoining: see github.com/grafana/mimir/issues/16254.");
+            }
             rejoin => setup.split = Split::Heals(Some(rejoin)),
         }
         if values.config.profile() == "tempo" && !values.is_set("ring-timeout") {
@@ -223,7 +226,7 @@ fn ring_is_elsewhere(text: &Text<'_>) -> bool {
 fn has_no_peer(text: &Text<'_>) -> bool {
     let system = text.config.system;
     let mut outside = text.others().filter(|it| system.in_section(it).is_none());
-    let is_whole = outside.any(|it| !it.name.starts_with("heartbeat_")) && !is_piece(text);
+    let is_whole = outside.any(|it| system.ending(&it.name).is_none()) && !is_piece(text);
     let has_peer = text.has_one_of("join_members memberlist.join");
     is_whole && !has_peer && (text.found("rejoin_interval").is_some() || !text.has("memberlist"))
 }
