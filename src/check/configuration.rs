@@ -24,7 +24,6 @@ pub use vendor::System;
 
 mod account;
 pub(crate) mod facts;
-mod formation;
 
 pub(crate) mod keys;
 pub(crate) mod mistakes;

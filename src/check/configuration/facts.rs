@@ -6,10 +6,11 @@
 use std::collections::BTreeSet;
 
 use super::names::before;
-use super::vendor::Info;
-use super::{Configuration, Found, Recognised, System, formation};
+use super::{Configuration, Found, Recognised, System};
 use crate::check::amount::Amount;
 use crate::check::document::{Entry, Form};
+
+mod formation;
 
 /// The beginning of a setting that states a fact, like `fact.is-a-client = true`.
 pub(crate) const STATED: &str = "fact.";
@@ -122,10 +123,6 @@ impl Text<'_> {
             };
             (is_shown || stated == Some("true")).then_some((*name, None))
         })
-    }
-
-    pub(crate) fn info(&self) -> &'static Info {
-        &self.config.system.info
     }
 
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {

@@ -141,7 +141,8 @@ impl Vendor for Loki {
         let is_filled = text.has_one_of("emberlistConfig .Values.memberlist");
         let is_whole = text.entries().any(is_file) && has_section && !is_filled;
         let mut sections = text.entries().filter(|it| it.is_section);
-        let is_values = sections.any(|it| text.info().is_called(&it.path)) && !text.has("image:");
+        let is_values =
+            sections.any(|it| text.config.system.info.is_called(&it.path)) && !text.has("image:");
         (text.is_of_chart() || is_values) && !is_whole
     }
 

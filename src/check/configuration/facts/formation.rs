@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use super::facts::{Fact, Test, Text, fact};
+use super::{Fact, Test, Text, fact};
 use crate::check::document::{Entry, Form};
 
 /// The words that put containers into one network, or publish a port in another way.
@@ -28,7 +28,7 @@ fn is_compose(text: &Text<'_>) -> bool {
 
 /// Returns whether a Compose file names no peer, and no file that could. One with settings about gossip is taken for an excerpt.
 fn has_lone_services(text: &Text<'_>) -> bool {
-    let (info, code) = (text.info(), text.code().to_lowercase());
+    let (info, code) = (&text.config.system.info, text.code().to_lowercase());
     let mut marks = info.peers.split(' ').chain(info.files.split_whitespace());
     let has_peer = marks.any(|mark| code.contains(mark)) || text.has("env_file");
     is_compose(text) && !has_peer && text.config.readings.is_empty()
@@ -38,11 +38,8 @@ fn has_lone_services(text: &Text<'_>) -> bool {
 pub(super) fn is_incomplete(text: &Text<'_>) -> bool {
     let is_key = |it: &Entry| matches!(it.form, Form::Yaml | Form::Json | Form::Assigned);
     let is_file = !text.has("image:") && text.others().any(is_key);
-    let lacks = text
-        .info()
-        .required
-        .iter()
-        .any(|words| !text.has_one_of(words));
+    let mut required = text.config.system.info.required.iter();
+    let lacks = required.any(|words| !text.has_one_of(words));
     is_file && lacks && text.config.readings.is_empty()
 }
 
@@ -54,7 +51,7 @@ fn first_set<'a>(text: &'a Text<'_>, names: &str) -> Option<&'a str> {
 
 /// Returns the address under which others know a node, as it is written.
 fn address<'a>(text: &'a Text<'_>) -> Option<&'a str> {
-    let info = text.info();
+    let info = &text.config.system.info;
     first_set(text, info.announced.first()?).or(first_set(text, info.listens))
 }
 
@@ -70,11 +67,12 @@ fn has_closed_port(text: &Text<'_>) -> bool {
     let announced = hosts(address(text).unwrap_or_default());
     let is_known_by_host = announced.iter().any(|it| !it.is_unspecified()) && is_compose(text);
     let is_apart = text.has("docker run") || text.has("podman run") || is_known_by_host;
-    let usual = text.info().port.trim_end_matches("/udp");
+    let with_protocol = text.config.system.info.port;
+    let usual = with_protocol.trim_end_matches("/udp");
     let chosen = address(text).and_then(|it| it.rsplit_once(':'));
     let port = chosen.map_or(usual, |(_, port)| port);
     let is_published = |word: &str| match word.split_once(port) {
-        Some((_, rest)) if usual != text.info().port => rest.contains("/udp"),
+        Some((_, rest)) if usual != with_protocol => rest.contains("/udp"),
         Some((_, rest)) => rest.starts_with([':', '-']),
         None => false,
     };
@@ -83,13 +81,13 @@ fn has_closed_port(text: &Text<'_>) -> bool {
 }
 
 fn announces_wildcard(text: &Text<'_>) -> bool {
-    let announced = text.info().announced.iter();
+    let announced = text.config.system.info.announced.iter();
     let mut values = announced.filter_map(|names| first_set(text, names));
     values.any(|value| hosts(value) == [Ipv4Addr::UNSPECIFIED])
 }
 
 fn is_cut_off(text: &Text<'_>) -> bool {
-    let words = || text.info().peers.split_whitespace();
+    let words = || text.config.system.info.peers.split_whitespace();
     let is_peer = |it: &&Entry| words().any(|word| it.name.to_lowercase().contains(word));
     let entries = text.entries().filter(is_peer);
     let peers: Vec<_> = entries.flat_map(|it| hosts(&it.value)).collect();
