@@ -25,7 +25,7 @@ use crate::components::share::{qr_code_dialog, share_dialog, share_sweep_dialog}
 use crate::components::stage::{Scene, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, send_on_click};
-use crate::components::widgets::dialogs::display_window;
+use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::toolbar::Toolbar;
@@ -533,7 +533,7 @@ impl Component for App {
                 { match self.windows.dialog {
                     None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
                     Some(Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
-                    Some(Dialog::Display) => display_window(dispatch, self.look.display, self.stage.density),
+                    Some(Dialog::Display) => display_preferences_dialog(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),

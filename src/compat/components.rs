@@ -33,10 +33,11 @@ pub mod contest_dialog {
 }
 pub mod controls {
     pub use crate::components::widgets::controls::{
-        button, checkbox as check, filter_field as filter, foldable_classes as foldable,
-        labelled_select as choice, save_picture_buttons as save_picture, send_on_click as press,
+        button, checkbox as check, foldable_classes as foldable, labelled_select as choice,
+        log_filter_field as filter, save_picture_buttons as save_picture, send_on_click as press,
         small, table_cell as cell, table_head as heads, table_row as row,
-        table_row_with as row_with, toggle_button as toggle, unfold_button as unfold,
+        table_row_with_last_cells as row_with, toggle_button as toggle,
+        tools_toggle_button as unfold,
     };
 }
 pub mod crowd_dialog {
@@ -88,7 +89,9 @@ pub mod log_panel {
     pub use crate::components::inspector::log::{log_panel, range_chip};
 }
 pub mod mark {
-    pub use crate::components::widgets::icons::{logo, status_mark, status_word as word};
+    pub use crate::components::widgets::icons::{
+        logo, status_icon as status_mark, status_word as word,
+    };
     pub use crate::components::widgets::lucide::icon;
     pub mod sign {
         use crate::components::widgets::lucide;
@@ -175,7 +178,7 @@ pub mod send_panel {
     pub use crate::components::inspector::send::send_panel;
 }
 pub mod shapes {
-    pub use crate::components::widgets::shapes::shapes;
+    pub use crate::components::widgets::shapes::shape_elements as shapes;
 }
 pub mod share_dialog {
     pub use crate::components::share::{

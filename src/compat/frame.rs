@@ -14,7 +14,7 @@ use crate::components::room::command_bar::{CommandLine, Echo};
 use crate::components::room::sliders::Sliders;
 use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::teaching::learn::failure_gallery;
-use crate::components::widgets::dialogs::{Window, display_window};
+use crate::components::widgets::dialogs::{Window, display_preferences_dialog};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
 use crate::experiments::job::Job;
@@ -161,7 +161,7 @@ pub fn display_dialog(
     density: Option<Density>,
     _is_presenting: bool,
 ) -> Html {
-    display_window(dispatch, display, density)
+    display_preferences_dialog(dispatch, display, density)
 }
 
 /// The published results, in a dialog.

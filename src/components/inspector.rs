@@ -11,8 +11,8 @@ use super::inspector::log::log_panel;
 use super::inspector::panel::InspectorProps;
 use super::inspector::run::run_panel;
 use super::inspector::send::send_panel;
-use super::widgets::controls::{index_of, send_on_click};
-use super::widgets::handlers::on_key;
+use super::widgets::controls::{index_or_zero, send_on_click};
+use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Tab};
 
@@ -48,8 +48,11 @@ fn visible_tab_for(panel: Tab) -> Tab {
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let selected_tab = visible_tab_for(props.tab);
-    let (selected_index, tab_count) = (index_of(VISIBLE_TABS, selected_tab), VISIBLE_TABS.len());
-    let onkeydown = on_key(dispatch, move |event| {
+    let (selected_index, tab_count) = (
+        index_or_zero(VISIBLE_TABS, selected_tab),
+        VISIBLE_TABS.len(),
+    );
+    let onkeydown = send_on_key(dispatch, move |event| {
         let target = match event.key().as_str() {
             "ArrowRight" => selected_index + 1,
             "ArrowLeft" => selected_index + tab_count - 1,

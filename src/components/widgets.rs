@@ -1,4 +1,4 @@
-//! Buttons, menus, dialogs, icons and hooks that know nothing about gossip.
+//! Buttons, menus, dialogs, icons and hooks that several parts of the page share.
 
 pub(crate) mod controls;
 pub(crate) mod dialogs;

@@ -14,7 +14,7 @@ use crate::components::widgets::controls::{
     button, labelled_select, number_row, save_picture_buttons, send_on_click, small, table_head,
 };
 use crate::components::widgets::handlers::{consume_event, send_if_some, state_setter};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::chart::detection::{Table, alarms_table, detection_table, doubt_table};
@@ -326,7 +326,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
     let size = (width, height);
     let plot_and_drawing = use_memo((Rc::clone(curves), chart, size), |_| {
         let (plot, chart_shapes) = chart::drawn(curves, chart, size, 0.0);
-        (plot, shapes(&chart_shapes))
+        (plot, shape_elements(&chart_shapes))
     });
     let (plot, drawing) = (*plot_and_drawing).clone();
     // Two charts have another kind of time on their axis, so a click cannot go there.
@@ -365,7 +365,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
                         // Makes the space between the lines react to the pointer, too.
                         <rect class="ground" width={px(width)} height={px(height)} />
                         { drawing }
-                        { shapes(&cursors) }
+                        { shape_elements(&cursors) }
                     </svg>
                 }
             </div>
@@ -450,7 +450,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                         role="img"
                         aria-label={caption.said}
                     >
-                        { shapes(&drawing.shapes) }
+                        { shape_elements(&drawing.shapes) }
                         { for rows }
                     </svg>
                 }

@@ -11,10 +11,10 @@ use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{
-    button, index_of, save_picture_buttons, small, table_head, table_row, toggle_button,
+    button, index_or_zero, save_picture_buttons, small, table_head, table_row, toggle_button,
 };
 use crate::components::widgets::handlers::{consume_event, store_on_click};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::chart::tree::{Across, Drawn, hops};
@@ -203,7 +203,7 @@ fn HopsChart(props: &HopsChartProps) -> Html {
                     role="img"
                     aria-label={format!("Nodes by hop. {}.", descriptions.join(", "))}
                 >
-                    { shapes(&hops(&props.tree, width, 0.0)) }
+                    { shape_elements(&hops(&props.tree, width, 0.0)) }
                 </svg>
             }
         </div>
@@ -268,7 +268,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
     let (width, height) = drawing.size;
     let tab_stop_node = focused_node.or(props.selected);
     let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
-    let tab_stop_index = index_of(ids.map(Some), tab_stop_node);
+    let tab_stop_index = index_or_zero(ids.map(Some), tab_stop_node);
     let branches = (0..layout.seats.len()).filter_map(|layout_index| {
         let node_index = layout.seats[layout_index].place;
         let node = &tree.nodes[node_index];
@@ -361,7 +361,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                     role="tree"
                     aria-label={tree.in_words()}
                 >
-                    <g aria-hidden="true">{ shapes(&drawing.behind) }</g>
+                    <g aria-hidden="true">{ shape_elements(&drawing.behind) }</g>
                     <g aria-hidden="true">{ for branches }</g>
                     { for nodes }
                 </svg>

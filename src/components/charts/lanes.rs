@@ -11,13 +11,13 @@ use crate::base::time::tenths;
 use crate::components::inspector::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
-    button, index_of, labelled_select, save_picture_buttons, send_on_click, small, table_head,
+    button, index_or_zero, labelled_select, save_picture_buttons, send_on_click, small, table_head,
     toggle_button,
 };
-use crate::components::widgets::handlers::{has_modifier, on_key, state_setter};
-use crate::components::widgets::icons::{status_mark, status_word};
+use crate::components::widgets::handlers::{has_modifier, send_on_key, state_setter};
+use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::popover::Popover;
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::px;
@@ -202,7 +202,7 @@ fn event_tools(props: &LanesViewProps) -> Html {
 fn lane_tools(props: &LanesViewProps) -> Html {
     let (dispatch, arrangement) = (&props.dispatch, &props.aspect.arrangement);
     let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
-    let order_index = index_of(LaneOrder::ALL, arrangement.order);
+    let order_index = index_or_zero(LaneOrder::ALL, arrangement.order);
     let on_order =
         dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
     let placements = [
@@ -362,9 +362,9 @@ fn Diagram(props: &DiagramProps) -> Html {
             let messages =
                 geometry.messages(lanes, followed_rumor, &|line| rumor_colours.of_line(line));
             let messages = messages.into_iter().map(|colour_group| {
-            html! { <g class={colour_group.colour.map(colour_class)}>{ shapes(&[colour_group.path]) }</g> }
+            html! { <g class={colour_group.colour.map(colour_class)}>{ shape_elements(&[colour_group.path]) }</g> }
         });
-            html! { <>{ shapes(&geometry.background(lanes)) }{ for messages }</> }
+            html! { <>{ shape_elements(&geometry.background(lanes)) }{ for messages }</> }
         },
     );
     let line_at_pointer = {
@@ -424,7 +424,7 @@ fn Diagram(props: &DiagramProps) -> Html {
                             words.", lanes.lanes.len(), lanes.messages, tenths(lanes.from), tenths(lanes.until))}
                     >
                         { (*drawing).clone() }
-                        <g class="lane-marks">{ shapes(&marks) }</g>
+                        <g class="lane-marks">{ shape_elements(&marks) }</g>
                     </svg>
                 }
             </div>
@@ -455,7 +455,7 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
                     aria-pressed={is_selected.to_string()}
                     onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
                 >
-                    { status_mark(lane.status) }
+                    { status_icon(lane.status) }
                     <span>{ &*lane.name }</span>
                     if lane.is_pinned {
                         <span class="pinned" title="pinned on top">
@@ -500,7 +500,7 @@ fn on_diagram_key(
     selected: Option<NodeId>,
 ) -> Callback<KeyboardEvent> {
     let lanes = Rc::clone(lanes);
-    on_key(dispatch, move |event| {
+    send_on_key(dispatch, move |event| {
         if has_modifier(event) {
             return None;
         }
@@ -625,7 +625,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
             {onpointercancel}
         >
             <title>{ "Click to go there, drag to select a range" }</title>
-            { shapes(&axis_shapes) }
+            { shape_elements(&axis_shapes) }
         </svg>
     }
 }

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{
-    foldable_classes, save_picture_buttons, send_on_click, toggle_button, unfold_button,
+    foldable_classes, save_picture_buttons, send_on_click, toggle_button, tools_toggle_button,
 };
 use crate::components::widgets::handlers::{
     consume_event, has_modifier, state_setter, store_on_click,
 };
-use crate::components::widgets::icons::{status_mark, status_word};
+use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
@@ -218,7 +218,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
                 if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topic_buttons }</div> }
                 <div class="views" role="group" aria-label="Order of the rows">{ for order_buttons }</div>
                 <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
-                { unfold_button(&is_unfolded) }
+                { tools_toggle_button(&is_unfolded) }
                 { save_picture_buttons(dispatch, Figure::Matrix) }
             </Toolbar>
             if matrix.rows.len() <= table_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
@@ -442,7 +442,7 @@ fn TableRow(props: &TableRowProps) -> Html {
     html! {
         <tr {class}>
             <th scope="row" data-point={Pointed::Node(row.id).to_string()}>
-                { status_mark(row.status) }
+                { status_icon(row.status) }
                 <span>{ &*row.name }</span>
             </th>
             <td class="lag">{ row.lag }</td>

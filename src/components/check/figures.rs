@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::time::Span;
 use crate::check::answer::{Curve, Headline};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::chart::pauses::pauses;
 
@@ -55,7 +55,7 @@ pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
     html! {
         <div class="check-plot" ref={room}>
             <svg class="chart-drawing" role="img" aria-label={label}>
-                if size.0 > 0.0 { { shapes(&pauses([&props.yours, &props.default], props.pause, size)) } }
+                if size.0 > 0.0 { { shape_elements(&pauses([&props.yours, &props.default], props.pause, size)) } }
             </svg>
         </div>
     }

@@ -14,7 +14,7 @@ use crate::base::time::Span;
 use crate::check::safety::{Conditions, Question};
 use crate::check::systems::SYSTEMS;
 use crate::components::widgets::controls::labelled_select;
-use crate::components::widgets::handlers::{set_on_input, target_value};
+use crate::components::widgets::handlers::{store_on_input, target_value};
 use crate::page::action::{Action, SafetyAction};
 
 /// The least change of a text, in bytes, that counts as pasting another one.
@@ -261,7 +261,7 @@ fn Field(props: &FieldProps) -> Html {
                     placeholder="–"
                     aria-invalid={refused.is_some().then_some("true")}
                     value={(*draft).clone()}
-                    oninput={set_on_input(&draft)}
+                    oninput={store_on_input(&draft)}
                     {onchange}
                 />
                 <span>{ props.unit }</span>

@@ -8,10 +8,10 @@ use yew::prelude::*;
 use crate::base::english::{counted, grouped};
 use crate::command::NODES_MAX;
 use crate::components::widgets::controls::{
-    checkbox, index_of, labelled_select, send_on_click, table_head,
+    checkbox, index_or_zero, labelled_select, send_on_click, table_head,
 };
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
@@ -336,7 +336,7 @@ fn spread_chart(rooms: &[RoomResult], round: usize) -> Html {
             role="img"
             aria-label="The share of people who have heard, round by round, in the three rooms"
         >
-            { shapes(&curves(&series, round)) }
+            { shape_elements(&curves(&series, round)) }
         </svg>
     }
 }
@@ -464,10 +464,10 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
     let on_split = restart_with(|conditions, index| conditions.split = SPLIT_ROUNDS[index]);
     let on_crash = restart_with(|conditions, index| conditions.has_crash = index == 1);
     let (fanout_index, loss_index) = (
-        index_of(FANOUTS, conditions.fanout),
-        index_of(LOSS_PERCENTS, conditions.loss),
+        index_or_zero(FANOUTS, conditions.fanout),
+        index_or_zero(LOSS_PERCENTS, conditions.loss),
     );
-    let split_index = index_of(SPLIT_ROUNDS, conditions.split);
+    let split_index = index_or_zero(SPLIT_ROUNDS, conditions.split);
     html! {
         <div class="crowd-choices">
             { labelled_select("crowd-fanout", "field column", "Each tells", fanouts.to_vec(), fanout_index, on_fanout) }

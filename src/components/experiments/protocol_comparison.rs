@@ -6,7 +6,7 @@ use super::conclusion;
 use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::components::widgets::controls::{button, small, stop_or_continue};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
 use crate::experiments::job::Job;
 use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
@@ -70,7 +70,7 @@ pub(crate) fn protocol_comparison_page(
                 role="img"
                 aria-label={format!("Messages that carried the rumor, against the time until everyone has heard. {plot_description}")}
             >
-                { shapes(&comparison_plot(&plot_points, PLOT_SIZE)) }
+                { shape_elements(&comparison_plot(&plot_points, PLOT_SIZE)) }
             </svg>
             <p class="axes"><small>{ "Low and to the left is best." }</small></p>
             <div class="wide">

@@ -9,8 +9,8 @@ use crate::command::between;
 use crate::components::widgets::controls::{
     button, labelled_select, send_on_click, small, stop_or_continue,
 };
-use crate::components::widgets::handlers::{field_value, on_submit};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::handlers::{field_value, send_on_submit};
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
 use crate::experiments::job::Job;
@@ -93,7 +93,7 @@ struct SweepFormProps {
 fn SweepForm(props: &SweepFormProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
-    let onsubmit = on_submit(&props.dispatch, move || {
+    let onsubmit = send_on_submit(&props.dispatch, move || {
         Action::Sweep(SweepAction::Begin(field_value(&input)))
     });
     html! {
@@ -277,7 +277,7 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
                 role="img"
                 aria-label={format!("{name}, by {setting_name}; the table below has the same numbers")}
             >
-                { shapes(&drawing) }
+                { shape_elements(&drawing) }
             </svg>
             <p>{ setting_name }</p>
         </figure>

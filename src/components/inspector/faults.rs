@@ -10,7 +10,7 @@ use super::panel::InspectorProps;
 use super::scheduled_faults::NemesisPanel;
 use crate::command::{Command, Statement, parse};
 use crate::components::widgets::controls::{folded_section, send_on_click, small};
-use crate::components::widgets::handlers::on_submit;
+use crate::components::widgets::handlers::send_on_submit;
 use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -114,7 +114,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
         port_list(&first_side),
         port_list(&second_side)
     );
-    let onsubmit = on_submit(&props.dispatch, move || Action::Command(command.clone()));
+    let onsubmit = send_on_submit(&props.dispatch, move || Action::Command(command.clone()));
     let chips = nodes.iter().take(PARTITION_CHIPS_MAX).map(|node| {
         let is_selected = first_side_ids.contains(&node.id);
         let onclick = {

@@ -7,7 +7,7 @@ use super::panel::{InspectorProps, Panel};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, send_on_click, small};
-use crate::components::widgets::handlers::{field_value, on_submit};
+use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
@@ -177,7 +177,7 @@ struct RenameRunFormProps {
 fn RenameRunForm(props: &RenameRunFormProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
-    let onsubmit = on_submit(&props.dispatch, move || {
+    let onsubmit = send_on_submit(&props.dispatch, move || {
         Action::Runs(RunAction::Rename(field_value(&input)))
     });
     html! {

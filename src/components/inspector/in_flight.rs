@@ -6,7 +6,8 @@ use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, button, filter_field, send_on_click, small, table_cell, table_head, toggle_button,
+    BAR_LEVELS, button, log_filter_field, send_on_click, small, table_cell, table_head,
+    toggle_button,
 };
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
@@ -47,7 +48,7 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
     html! {
         <>
             <div class="tools">
-                { filter_field(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
+                { log_filter_field(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
                 <span class="total">{ format!("{total} in flight") }</span>
                 { in_flight_toggle(dispatch, Tab::Flights) }
             </div>

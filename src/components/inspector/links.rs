@@ -8,7 +8,8 @@ use yew::prelude::*;
 use crate::command::{CITIES_SOURCE, LINK_SETTINGS};
 use crate::components::widgets::controls::{send_on_click, small};
 use crate::components::widgets::handlers::{
-    field_value, send_if_some, state_setter, target_selected_index, target_value, use_select,
+    field_value, send_if_some, state_setter, target_selected_index, target_value,
+    use_select_synced_to,
 };
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
@@ -405,7 +406,7 @@ fn SettingSelect(props: &SettingSelectProps) -> Html {
         .options
         .iter()
         .any(|(value, _)| *value == current_value);
-    let select = use_select(current_value.clone(), is_listed);
+    let select = use_select_synced_to(current_value.clone(), is_listed);
     let options = props.options.iter().map(|(value, label)| {
         html! { <option key={*value} value={*value} selected={*value == current_value}>{ *label }</option> }
     });

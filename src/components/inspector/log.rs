@@ -7,7 +7,7 @@ use super::node::node_panel;
 use super::panel::InspectorProps;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{
-    button, filter_field, send_on_click, small, table_cell, table_head, toggle_button,
+    button, log_filter_field, send_on_click, small, table_cell, table_head, toggle_button,
 };
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
@@ -41,7 +41,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
         <>
             { node_panel(dispatch, node_detail, &props.snapshot.nodes, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
-                { filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
+                { log_filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
                 if selected_node.is_some() {
                     { toggle_button(dispatch, "small", scope_label, is_log_of_selected, toggle_scope_action) }
                 }

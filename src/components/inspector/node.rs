@@ -8,7 +8,7 @@ use super::why::answer_section;
 use crate::analysis::why::Answer;
 use crate::base::english::{capital, counted, plural};
 use crate::components::widgets::controls::{self, small};
-use crate::components::widgets::icons::{status_mark, status_word};
+use crate::components::widgets::icons::{status_icon, status_word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
@@ -37,7 +37,7 @@ fn node_summary(node: &NodeView) -> Html {
     html! {
         <>
             <h2 class={classes!("node-title", status_word(node.status))}>
-                { status_mark(node.status) }
+                { status_icon(node.status) }
                 { &*node.name }
                 <span class="port">{ format!(":{}", node.port) }</span>
                 <span class="status-word">{ status_word(node.status) }</span>

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::command::CITIES;
-use crate::components::widgets::handlers::{target_value, use_select};
+use crate::components::widgets::handlers::{target_value, use_select_synced_to};
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
 
@@ -127,7 +127,7 @@ struct FaultSelectProps {
 #[component]
 fn FaultSelect(props: &FaultSelectProps) -> Html {
     // The value always has an option: one is added below if it is not in the list.
-    let select = use_select(props.value.to_string(), true);
+    let select = use_select_synced_to(props.value.to_string(), true);
     let (verb, node_name) = (props.verb, props.node_name.clone());
     let onchange = props.dispatch.reform(move |event: Event| {
         Action::Command(match (verb, target_value(&event).as_str()) {

@@ -9,7 +9,8 @@ use crate::base::english::counted;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{folded_section, send_on_click, small};
 use crate::components::widgets::handlers::{
-    field_value, on_submit, set_on_input, state_setter, target_selected_index, use_select,
+    field_value, send_on_submit, state_setter, store_on_input, target_selected_index,
+    use_select_synced_to,
 };
 use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
@@ -156,7 +157,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
     let onsubmit = {
         let (node_select, period_s, duration_s) =
             (node_select.clone(), period_s.clone(), duration_s.clone());
-        on_submit(&props.dispatch, move || {
+        send_on_submit(&props.dispatch, move || {
             let fault = match target {
                 FaultTarget::Node { arguments } => {
                     format!("{command} {}{arguments}", field_value(&node_select))
@@ -186,7 +187,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*period_s).clone()}
-                        oninput={set_on_input(&period_s)}
+                        oninput={store_on_input(&period_s)}
                         required=true
                     />
                     { " s" }
@@ -200,7 +201,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*duration_s).clone()}
-                        oninput={set_on_input(&duration_s)}
+                        oninput={store_on_input(&duration_s)}
                         required=true
                     />
                     { " s" }
@@ -241,7 +242,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
         (use_state(|| "12".to_owned()), use_state(|| "5".to_owned()));
     let onsubmit = {
         let (crashes_per_minute, downtime_s) = (crashes_per_minute.clone(), downtime_s.clone());
-        on_submit(&props.dispatch, move || {
+        send_on_submit(&props.dispatch, move || {
             Action::Command(format!(
                 "churn {}/min down {}s",
                 *crashes_per_minute, *downtime_s
@@ -259,7 +260,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
                         max="1000"
                         step="1"
                         value={(*crashes_per_minute).clone()}
-                        oninput={set_on_input(&crashes_per_minute)}
+                        oninput={store_on_input(&crashes_per_minute)}
                         required=true
                     />
                     { " a minute" }
@@ -273,7 +274,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
                         max="86400"
                         step="any"
                         value={(*downtime_s).clone()}
-                        oninput={set_on_input(&downtime_s)}
+                        oninput={store_on_input(&downtime_s)}
                         required=true
                     />
                     { " s" }
@@ -295,7 +296,7 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
     let onchange = state_setter(&selected)
         .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
-    let select = use_select(name, true);
+    let select = use_select_synced_to(name, true);
     let Some(node) = node else {
         return Html::default();
     };

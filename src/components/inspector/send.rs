@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    index_of, labelled_select, send_on_click, small, table_head, table_row,
+    index_or_zero, labelled_select, send_on_click, small, table_head, table_row,
 };
 use crate::components::widgets::handlers::{send_if_some, target_value};
 use crate::display::snapshot::{Preview, seconds};
@@ -27,8 +27,8 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     let ids: Vec<_> = once(None)
         .chain(nodes.iter().map(|node| Some(node.id)))
         .collect();
-    let recipient_index = index_of(&ids, &props.selected);
-    let origin_index = index_of(&ids, &draft.about);
+    let recipient_index = index_or_zero(&ids, &props.selected);
+    let origin_index = index_or_zero(&ids, &draft.about);
     let recipient_options = nodes
         .iter()
         .map(|node| format!("{}:{}", node.name, node.port).into());

@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::node_actions::{self, send_on_first_click};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{BAR_LEVELS, send_on_click, table_row_with};
-use crate::components::widgets::handlers::menu_at_pointer;
-use crate::components::widgets::icons::{status_mark, status_word};
+use crate::components::widgets::controls::{BAR_LEVELS, send_on_click, table_row_with_last_cells};
+use crate::components::widgets::handlers::open_menu_at_pointer;
+use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
@@ -111,7 +111,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         props.has_full_card.then_some("open"),
         props.shade.class(),
     );
-    let oncontextmenu = dispatch.reform(move |event: MouseEvent| menu_at_pointer(&event, id));
+    let oncontextmenu = dispatch.reform(move |event: MouseEvent| open_menu_at_pointer(&event, id));
     let on_select = send_on_click(dispatch, Action::Select(Some(id)));
     let tabindex = if card_props.is_stop { "0" } else { "-1" };
     let action_buttons = node_actions::frequent_actions(node)
@@ -216,7 +216,7 @@ fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> 
     match density {
         Density::Cell => html! {
             <span class="cell-fill" data-level={knowledge_level(node)}>
-                { status_mark(node.status) }
+                { status_icon(node.status) }
                 { fault_mark(node, FaultStyle::Symbol) }
             </span>
         },
@@ -225,7 +225,7 @@ fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> 
                 if node.status == Status::Up {
                     <span class="tile-dot" style={format!("--level: {}", knowledge_level(node))} />
                 } else {
-                    { status_mark(node.status) }
+                    { status_icon(node.status) }
                 }
                 <span class="tile-name">{ &*node.name }</span>
                 if node.status != Status::Up { <span class="unseen">{ status_word(node.status) }</span> }
@@ -365,7 +365,7 @@ pub fn book_row(
     let title_cell = ("title", book.title.to_string().into());
     let version_cell = ("version", version_label(book).into());
     let cells = second_cell.into_iter().chain([title_cell, version_cell]);
-    table_row_with(
+    table_row_with_last_cells(
         class,
         name_with_left_mark(&book.label, book.has_left),
         cells,

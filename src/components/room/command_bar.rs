@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::english::capital;
 use crate::components::widgets::controls::send_on_click;
-use crate::components::widgets::handlers::{on_submit, send_if_some, target_value};
+use crate::components::widgets::handlers::{send_if_some, send_on_submit, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
@@ -112,7 +112,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
             Action::Bar(BarAction::Paste(text))
         })
     });
-    let onsubmit = on_submit(dispatch, || Action::Bar(BarAction::Submit));
+    let onsubmit = send_on_submit(dispatch, || Action::Bar(BarAction::Submit));
     let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
     let onkeydown = send_if_some(dispatch, move |event: KeyboardEvent| {
         let action = match event.key().as_str() {

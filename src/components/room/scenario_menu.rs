@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::components::widgets::controls::{button, send_on_click};
-use crate::components::widgets::handlers::on_submit;
+use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
@@ -28,7 +28,7 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
     let onsubmit = {
         let seed_input = seed_input.clone();
         let current_seed = props.seed.clone();
-        on_submit(dispatch, move || {
+        send_on_submit(dispatch, move || {
             let Some(input) = seed_input.cast::<HtmlInputElement>() else {
                 return Action::Seed(String::new());
             };

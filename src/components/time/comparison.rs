@@ -11,8 +11,8 @@ use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
 use crate::components::room::picture::Picture;
 use crate::components::widgets::controls::{button, labelled_select, small};
-use crate::components::widgets::handlers::{field_value, on_submit};
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::handlers::{field_value, send_on_submit};
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
 use crate::display::chart::pair;
@@ -211,7 +211,7 @@ fn VariationForm(props: &VariationFormProps) -> Html {
         }
     });
     let input = field.clone();
-    let onsubmit = on_submit(&props.dispatch, move || {
+    let onsubmit = send_on_submit(&props.dispatch, move || {
         Action::Runs(RunAction::Vary(side, field_value(&input)))
     });
     let (id, example, tooltip) = match side {
@@ -286,8 +286,8 @@ fn AgreementChart(props: &AgreementChartProps) -> Html {
                     {onclick}
                 >
                     <rect class="ground" width={px(width)} height={px(height)} />
-                    { shapes(&chart_shapes) }
-                    { for now_cursor.map(|now_cursor| shapes(&[now_cursor])) }
+                    { shape_elements(&chart_shapes) }
+                    { for now_cursor.map(|now_cursor| shape_elements(&[now_cursor])) }
                 </svg>
             }
         </div>

@@ -33,7 +33,7 @@ pub(crate) fn send_all_on_click(
     })
 }
 
-/// A button with a text label.
+/// A button with a text label. The label is also its key, so it has to be unique among its siblings.
 pub fn button(
     dispatch: &Callback<Action>,
     class: &'static str,
@@ -45,11 +45,11 @@ pub fn button(
 }
 
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
-pub fn unfold_button(is_unfolded: &UseStateHandle<bool>) -> Html {
-    let is_expanded = **is_unfolded;
-    let onclick = store_on_click(is_unfolded, !is_expanded);
+pub fn tools_toggle_button(is_unfolded: &UseStateHandle<bool>) -> Html {
+    let shows_tools = **is_unfolded;
+    let onclick = store_on_click(is_unfolded, !shows_tools);
     html! {
-        <button type="button" class="narrow-only unfold" aria-expanded={is_expanded.to_string()} {onclick}>
+        <button type="button" class="narrow-only unfold" aria-expanded={shows_tools.to_string()} {onclick}>
             { "Tools" }
         </button>
     }
@@ -80,7 +80,7 @@ pub fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html
     }
 }
 
-/// A button that is on or off; without an action it is disabled.
+/// A button that is on or off; without an action it is disabled. Its label is its key, as for [`button`].
 pub fn toggle_button(
     dispatch: &Callback<Action>,
     class: &'static str,
@@ -111,21 +111,21 @@ pub fn labelled_select(
 }
 
 /// Returns the index of a value among the options of a [`labelled_select`]; 0 if it is none of them.
-pub(crate) fn index_of<T: PartialEq>(options: impl IntoIterator<Item = T>, value: T) -> usize {
+pub(crate) fn index_or_zero<T: PartialEq>(options: impl IntoIterator<Item = T>, value: T) -> usize {
     options
         .into_iter()
         .position(|option| option == value)
         .unwrap_or(0)
 }
 
-/// The button that stops a running job, or continues a stopped one. `set_running` returns the action for either.
+/// The button that stops a running job, or continues a stopped one. `action_for_running` returns the action for either.
 pub(crate) fn stop_or_continue(
     dispatch: &Callback<Action>,
     is_running: bool,
-    set_running: fn(bool) -> Action,
+    action_for_running: fn(bool) -> Action,
 ) -> Html {
     let label = if is_running { "Stop" } else { "Go on" };
-    button(dispatch, "", label, set_running(!is_running))
+    button(dispatch, "", label, action_for_running(!is_running))
 }
 
 #[derive(PartialEq, Properties)]
@@ -181,7 +181,7 @@ pub fn checkbox(
 }
 
 /// The search field that filters the log and the messages in flight.
-pub fn filter_field(
+pub fn log_filter_field(
     dispatch: &Callback<Action>,
     id: &'static str,
     label: &'static str,
@@ -210,13 +210,13 @@ pub fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
     html! { <thead {class}><tr>{ for labels }</tr></thead> }
 }
 
-/// A table row: its header, then its cells, each with its CSS class.
+/// A table row: its header, which is also its key, then its cells, each with its CSS class.
 pub fn table_row(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
 ) -> Html {
-    table_row_with(class, header, cells, Html::default())
+    table_row_with_last_cells(class, header, cells, Html::default())
 }
 
 /// A table row of numbers, after its header.
@@ -232,7 +232,7 @@ pub(crate) fn number_row(
 }
 
 /// A table row as in [`table_row`], with further cells at its end.
-pub fn table_row_with(
+pub fn table_row_with_last_cells(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
@@ -253,7 +253,7 @@ pub fn table_cell((class, text): (&'static str, AttrValue)) -> Html {
     html! { <td {class} title={text.clone()}>{ text }</td> }
 }
 
-/// A paragraph of text, given as CSS class and text.
+/// A paragraph with a CSS class.
 pub fn small(class: &'static str, text: impl Into<AttrValue>) -> Html {
     html! { <p {class}>{ text.into() }</p> }
 }

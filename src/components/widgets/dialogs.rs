@@ -3,9 +3,12 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::controls::{button, checkbox, index_of, labelled_select};
+use super::controls::{button, checkbox, index_or_zero, labelled_select};
 use crate::display::geometry::Density;
 use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
+
+/// The usual size of text, in percent.
+const DEFAULT_TEXT_PERCENT: u32 = 100;
 
 /// Properties of [`Window`].
 #[derive(PartialEq, Properties)]
@@ -40,6 +43,7 @@ pub fn Window(props: &WindowProps) -> Html {
             }
         });
     }
+    // The app closes the dialog, so that its state stays in step with the browser's.
     let oncancel = props.dispatch.reform(|event: Event| {
         event.prevent_default();
         Action::Dialog(None)
@@ -56,18 +60,27 @@ pub fn Window(props: &WindowProps) -> Html {
 }
 
 /// The dialog with the display preferences; `density` is the size of the cards, `None` for the one that fits.
-pub(crate) fn display_window(
+pub(crate) fn display_preferences_dialog(
     dispatch: &Callback<Action>,
-    display: Display,
+    preferences: Display,
     density: Option<Density>,
 ) -> Html {
     let on_theme = dispatch.reform(move |index: usize| {
         let theme = Theme::ALL.get(index).copied().unwrap_or_default();
-        Action::Display(Display { theme, ..display })
+        Action::Display(Display {
+            theme,
+            ..preferences
+        })
     });
     let on_text_size = dispatch.reform(move |index: usize| {
-        let text = TEXT_SIZES.get(index).copied().unwrap_or(100);
-        Action::Display(Display { text, ..display })
+        let text_percent = TEXT_SIZES
+            .get(index)
+            .copied()
+            .unwrap_or(DEFAULT_TEXT_PERCENT);
+        Action::Display(Display {
+            text: text_percent,
+            ..preferences
+        })
     });
     // The first option is "automatic".
     let on_density = dispatch.reform(|index: usize| {
@@ -77,30 +90,35 @@ pub(crate) fn display_window(
                 .and_then(|index| Density::ALL.get(index).copied()),
         )
     });
-    let on_still = dispatch.reform(move |still| Action::Display(Display { still, ..display }));
+    let on_static_arrows = dispatch.reform(move |draws_static_arrows| {
+        Action::Display(Display {
+            still: draws_static_arrows,
+            ..preferences
+        })
+    });
     let on_shortcuts = dispatch.reform(move |shortcuts| {
         Action::Display(Display {
             shortcuts,
-            ..display
+            ..preferences
         })
     });
-    let themes = Theme::ALL.map(|theme| theme.name().into()).to_vec();
-    let theme_index = index_of(Theme::ALL, display.theme);
-    let sizes = TEXT_SIZES
+    let theme_labels = Theme::ALL.map(|theme| theme.name().into()).to_vec();
+    let theme_index = index_or_zero(Theme::ALL, preferences.theme);
+    let text_size_labels = TEXT_SIZES
         .map(|text_size| format!("{text_size}%").into())
         .to_vec();
-    let size_index = index_of(TEXT_SIZES, display.text);
-    let densities = std::iter::once("automatic".into())
+    let text_size_index = index_or_zero(TEXT_SIZES, preferences.text);
+    let density_labels = std::iter::once("automatic".into())
         .chain(Density::ALL.map(|density| density.name().into()))
         .collect();
-    let density_index = density.map_or(0, |density| index_of(Density::ALL, density) + 1);
+    let density_index = density.map_or(0, |density| index_or_zero(Density::ALL, density) + 1);
     html! {
         <Window {dispatch} title="Display">
-            { labelled_select("theme", "field column", "Colours", themes, theme_index, on_theme) }
-            { labelled_select("text-size", "field column", "Size of text", sizes, size_index, on_text_size) }
-            { labelled_select("density", "field column", "Cards", densities, density_index, on_density) }
-            { checkbox("still", "No moving dots: draw arrows instead", display.still, on_still) }
-            { checkbox("shortcuts", "Single-key shortcuts", display.shortcuts, on_shortcuts) }
+            { labelled_select("theme", "field column", "Colours", theme_labels, theme_index, on_theme) }
+            { labelled_select("text-size", "field column", "Size of text", text_size_labels, text_size_index, on_text_size) }
+            { labelled_select("density", "field column", "Cards", density_labels, density_index, on_density) }
+            { checkbox("still", "No moving dots: draw arrows instead", preferences.still, on_static_arrows) }
+            { checkbox("shortcuts", "Single-key shortcuts", preferences.shortcuts, on_shortcuts) }
         </Window>
     }
 }

@@ -6,7 +6,8 @@ use yew::prelude::*;
 /// The state, and the listeners that keep it up to date.
 pub(crate) struct Disclosure {
     pub(crate) is_open: bool,
-    /// For the `summary`. The browser reports a toggle late, possibly after the next key: Tab would then skip the content.
+    /// For the `summary`. It updates the state early: the browser reports a toggle late, possibly after the next key, and Tab would then
+    /// skip the content.
     pub(crate) onclick: Callback<MouseEvent>,
     /// For the `details`, which can also be opened and closed without a click.
     pub(crate) ontoggle: Callback<Event>,
@@ -34,6 +35,7 @@ pub(crate) fn use_disclosure(details: &NodeRef) -> Disclosure {
             if let Some(details) = details_to_close.cast::<HtmlDetailsElement>() {
                 details.set_open(false);
             }
+            // Nothing is about to toggle it.
             false
         }),
     }

@@ -13,7 +13,7 @@ pub(crate) fn state_setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T>
     Callback::from(move |value| state.set(value))
 }
 
-/// Returns a click handler that stores `value_property` in a state.
+/// Returns a click handler that stores `value` in a state.
 pub(crate) fn store_on_click<T: Copy + 'static>(
     state: &UseStateHandle<T>,
     value: T,
@@ -22,7 +22,7 @@ pub(crate) fn store_on_click<T: Copy + 'static>(
 }
 
 /// Returns an input handler that stores the field's text in a state.
-pub(crate) fn set_on_input(text: &UseStateHandle<String>) -> Callback<InputEvent> {
+pub(crate) fn store_on_input(text: &UseStateHandle<String>) -> Callback<InputEvent> {
     state_setter(text).reform(|event: InputEvent| target_value(&event))
 }
 
@@ -40,18 +40,18 @@ pub(crate) fn send_if_some<E: 'static>(
 }
 
 /// Returns a handler that sends an action instead of submitting the form.
-pub(crate) fn on_submit(
+pub(crate) fn send_on_submit(
     dispatch: &Callback<Action>,
-    action: impl Fn() -> Action + 'static,
+    make_action: impl Fn() -> Action + 'static,
 ) -> Callback<SubmitEvent> {
     dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        action()
+        make_action()
     })
 }
 
 /// Returns a handler that sends an action for some keys, and consumes those.
-pub(crate) fn on_key(
+pub(crate) fn send_on_key(
     dispatch: &Callback<Action>,
     action_for: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,
 ) -> Callback<KeyboardEvent> {
@@ -61,8 +61,11 @@ pub(crate) fn on_key(
 }
 
 /// Returns a handler that selects a node with Enter or the space bar.
-pub(crate) fn select_by_key(dispatch: &Callback<Action>, node: NodeId) -> Callback<KeyboardEvent> {
-    on_key(dispatch, move |event| {
+pub(crate) fn select_node_on_key(
+    dispatch: &Callback<Action>,
+    node: NodeId,
+) -> Callback<KeyboardEvent> {
+    send_on_key(dispatch, move |event| {
         matches!(&*event.key(), "Enter" | " ").then_some(Action::Select(Some(node)))
     })
 }
@@ -79,7 +82,7 @@ pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
 }
 
 /// Returns the action that opens a node's menu at the pointer, instead of the browser's menu.
-pub(crate) fn menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
+pub(crate) fn open_menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
     event.prevent_default();
     let (x, y) = (event.client_x().into(), event.client_y().into());
     Action::Menu(Some(MenuAt { node, x, y }))
@@ -109,14 +112,14 @@ pub(crate) fn target_selected_index(event: &Event) -> usize {
     usize::try_from(select.selected_index()).unwrap_or(0)
 }
 
-/// Returns a reference for a select that follows `value_property`. After the first choice by a user, a select ignores
-/// the `selected` attributes of its options. Unless `is_listed`, the option without a value is selected.
+/// Returns a reference for a select, and keeps that on `value`: after the first choice by a user, a select ignores the `selected`
+/// attributes of its options. Unless the value `is_among_options`, the option with the empty value is selected.
 #[hook]
-pub(crate) fn use_select(value: String, is_listed: bool) -> NodeRef {
+pub(crate) fn use_select_synced_to(value: String, is_among_options: bool) -> NodeRef {
     let select = use_node_ref();
     use_effect_with((select.clone(), value), move |(select, value)| {
         if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(if is_listed { value } else { "" });
+            select.set_value(if is_among_options { value } else { "" });
         }
     });
     select

@@ -18,9 +18,9 @@ const FIRST_STEPS: [&str; 4] = [
 ];
 
 /// The first steps and the keys, or the help for one command.
-pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> Html {
-    if verb.is_some() {
-        return commands_dialog(dispatch, verb);
+pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static str>) -> Html {
+    if command_name.is_some() {
+        return commands_dialog(dispatch, command_name);
     }
     let keys = KEYS.map(|(key, meaning)| help_row(html! { <kbd>{ key }</kbd> }, meaning));
     html! {
@@ -38,22 +38,27 @@ pub fn help_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> H
     }
 }
 
-/// All commands, or those that begin with `verb`, and the placeholders that they use.
-pub(crate) fn commands_dialog(dispatch: &Callback<Action>, verb: Option<&'static str>) -> Html {
-    let is_listed = |candidate: &str| verb.is_none_or(|verb| verb == candidate);
-    let forms = || GRAMMAR.iter().filter(|form| is_listed(form.verb));
-    let commands = forms().flat_map(|form| {
-        let example = verb.map(|_| code_row(form.example, "an example"));
-        std::iter::once(code_row(form.usage, form.meaning)).chain(example)
+/// All commands or those with one name, with the placeholders that they use. The settings are listed with `set`, and the protocols only
+/// under `protocol`.
+pub(crate) fn commands_dialog(
+    dispatch: &Callback<Action>,
+    command_name: Option<&'static str>,
+) -> Html {
+    let matches_command =
+        |candidate: &str| command_name.is_none_or(|command_name| command_name == candidate);
+    let command_syntaxes = || GRAMMAR.iter().filter(|syntax| matches_command(syntax.verb));
+    let commands = command_syntaxes().flat_map(|syntax| {
+        let example = command_name.map(|_| code_row(syntax.example, "an example"));
+        std::iter::once(code_row(syntax.usage, syntax.meaning)).chain(example)
     });
-    let settings = settings().filter(|_| is_listed("set"));
+    let settings = settings().filter(|_| matches_command("set"));
     let settings =
         settings.map(|(name, values, meaning)| code_row(format!("set {name} {values}"), meaning));
-    let protocols = protocol::forms().filter(|_| verb == Some("protocol"));
+    let protocols = protocol::forms().filter(|_| command_name == Some("protocol"));
     let protocols = protocols.map(|(usage, meaning)| code_row(usage, meaning));
     let placeholders = PLACEHOLDERS
         .into_iter()
-        .filter(|(word, _)| forms().any(|form| form.usage.contains(word)));
+        .filter(|(word, _)| command_syntaxes().any(|syntax| syntax.usage.contains(word)));
     let placeholders = placeholders.map(|(word, meaning)| code_row(word, meaning));
     let rows = commands
         .chain(settings)
@@ -63,16 +68,18 @@ pub(crate) fn commands_dialog(dispatch: &Callback<Action>, verb: Option<&'static
         <Window {dispatch} title="Help">
             { help_table("help", "Commands", "Command", rows) }
             <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
-            if verb.is_some() { { all_commands_button(dispatch, "") } }
+            if command_name.is_some() { { all_commands_button(dispatch, "") } }
         </Window>
     }
 }
 
-/// A link to a page of the manual; nothing in a build without one (`scripts/finish.sh`).
+/// A link to a page of the manual. A build has a manual if `scripts/finish.sh` has added a `<link rel="help">` to the page; otherwise
+/// this is nothing.
 pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
     let document = web_sys::window().and_then(|window| window.document());
-    let help_link = document.and_then(|document| document.query_selector("link[rel=help]").ok()?);
-    html! { if help_link.is_some() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
+    let manual_marker =
+        document.and_then(|document| document.query_selector("link[rel=help]").ok()?);
+    html! { if manual_marker.is_some() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
 }
 
 /// The button that opens the list of all commands.

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::display::snapshot::Status;
 
-/// Returns the word for a state.
+/// Returns the word for a status. It is also a CSS class.
 #[must_use]
 pub fn status_word(status: Status) -> &'static str {
     match status {
@@ -14,8 +14,8 @@ pub fn status_word(status: Status) -> &'static str {
     }
 }
 
-/// A node's state as a shape with a colour: a disc, two bars, a cross. The word is always beside it.
-pub fn status_mark(status: Status) -> Html {
+/// A node's status as a shape with a colour: a disc, two bars, a cross. Screen readers skip it, so callers have to give them the word.
+pub fn status_icon(status: Status) -> Html {
     let shape = match status {
         Status::Up => html! { <circle cx="8" cy="8" r="5.5" /> },
         Status::Frozen => html! { <path d="M3 2.5h3.6v11H3zM9.4 2.5H13v11H9.4z" /> },

@@ -1,5 +1,7 @@
 //! The icons of the page's controls, from Lucide (see `static/licenses.txt`): each is one path in a square of 24 units.
 
+// Where an icon had several paths, `M0 0` returns to the origin before the relative move that begins the next.
+
 use yew::prelude::*;
 
 pub(crate) const ARROW_LEFT: &str = "m12 19-7-7 7-7M19 12H5";
@@ -82,6 +84,6 @@ pub(crate) const UNDO: &str =
 pub(crate) const X: &str = "M18 6 6 18M6 6l12 12";
 
 /// An icon. Its meaning is beside it, or in the name of its button.
-pub fn icon(path: &'static str) -> Html {
-    html! { <svg class="lucide" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path d={path} /></svg> }
+pub fn icon(path_data: &'static str) -> Html {
+    html! { <svg class="lucide" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path d={path_data} /></svg> }
 }

@@ -1,7 +1,8 @@
 //! A button that opens a small panel below it, for things that are rarely needed.
 //!
-//! The panel closes and returns the focus with Escape, when the focus leaves it, after a click elsewhere, and after a click on a button
-//! in it, unless that button or a part around it has `data-stays`. Its content exists only while it is open.
+//! The panel closes when the focus leaves it, and after a click elsewhere. It also returns the focus to its button with Escape, on a
+//! submitted form, and after a click on a `type="button"` in it, unless that or a part around it has `data-stays`. Its content exists
+//! only while it is open.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -42,7 +43,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
             close();
             let root = root.cast::<Element>();
             if let Some(Ok(Some(summary))) = root.map(|root| root.query_selector("summary")) {
-                // A `summary` can take the focus.
+                // This cannot fail for a `summary`.
                 let _ = summary.unchecked_into::<HtmlElement>().focus();
             }
         }
@@ -51,9 +52,10 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let onkeydown = {
         let (root, close_and_refocus) = (root.clone(), close_and_refocus.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if is_open && move_focus(&root, &event).is_some() {
+            if is_open && try_move_focus(&root, &event).is_some() {
                 consume_event(&event);
             }
+            // Unlike `use_dismiss`, this has the focus, and gives it back.
             if event.key() == "Escape" && is_open {
                 event.stop_propagation();
                 close_and_refocus();
@@ -141,7 +143,7 @@ fn is_within(event: &Event, selector: &str) -> bool {
 }
 
 /// Moves the focus from a button to the next or the previous one with the vertical arrow keys; `None` for other keys and controls.
-fn move_focus(root: &NodeRef, event: &KeyboardEvent) -> Option<()> {
+fn try_move_focus(root: &NodeRef, event: &KeyboardEvent) -> Option<()> {
     let is_backward = match &*event.key() {
         "ArrowDown" => false,
         "ArrowUp" => true,

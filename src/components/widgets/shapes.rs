@@ -6,7 +6,7 @@ use crate::display::geometry::{Size, px};
 use crate::display::svg::Shape;
 
 /// The SVG elements of shapes, which are given from the back to the front.
-pub fn shapes(shapes: &[Shape]) -> Html {
+pub fn shape_elements(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape_element).collect()
 }
 

@@ -5,14 +5,16 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// Returns the width and height of the element behind `node`, in CSS pixels; zero until it is on the screen.
+use crate::display::geometry::Size;
+
+/// Returns the width and height of the element behind `element_ref`, in CSS pixels; zero until it is on the screen.
 #[hook]
-pub fn use_size(node: &NodeRef) -> (f64, f64) {
+pub fn use_size(element_ref: &NodeRef) -> Size {
     let size = use_state_eq(|| (0.0, 0.0));
     {
         let size = size.clone();
-        use_effect_with(node.clone(), move |node| {
-            let observation = node.cast::<Element>().and_then(|element| {
+        use_effect_with(element_ref.clone(), move |element_ref| {
+            let observation = element_ref.cast::<Element>().and_then(|element| {
                 let observed_element = element.clone();
                 let measure = move || {
                     size.set((
@@ -24,6 +26,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
                 let closure = Closure::<dyn Fn()>::new(measure);
                 let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
                 observer.observe(&element);
+                // The closure has to live as long as the observer calls it.
                 Some((observer, closure))
             });
             move || {

@@ -26,16 +26,16 @@ pub struct ToolbarProps {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let bar = use_node_ref();
     {
-        let (bar, previous) = (bar.clone(), use_mut_ref(|| None));
+        let (bar, previous_size_and_buttons) = (bar.clone(), use_mut_ref(|| None));
         let size = use_size(&bar);
         // Any rendering may have brought other buttons, and a new size may have hidden some. Asking about visibility after each rendering
-        // would force the browser to compute the page's layout twice.
+        // would force the browser to compute the page's layout twice, so the size and the list of buttons are compared first.
         use_effect(move || {
-            let current = (size, all_buttons(&bar));
-            let mut previous = previous.borrow_mut();
-            if previous.as_ref() != Some(&current) {
+            let size_and_buttons = (size, buttons_with_usability(&bar));
+            let mut previous_size_and_buttons = previous_size_and_buttons.borrow_mut();
+            if previous_size_and_buttons.as_ref() != Some(&size_and_buttons) {
                 assign_tab_stop(&bar, None);
-                *previous = Some(current);
+                *previous_size_and_buttons = Some(size_and_buttons);
             }
         });
     }
@@ -51,21 +51,21 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 return;
             }
             let buttons = reachable_buttons(&bar);
-            let target = event.target_dyn_into::<HtmlElement>();
+            let focused = event.target_dyn_into::<HtmlElement>();
             let Some(index) = buttons
                 .iter()
-                .position(|button| Some(button) == target.as_ref())
+                .position(|button| Some(button) == focused.as_ref())
             else {
                 return;
             };
-            let target_index = if is_backward {
+            let next_index = if is_backward {
                 (index + buttons.len() - 1) % buttons.len()
             } else {
                 (index + 1) % buttons.len()
             };
             consume_event(&event);
-            // An enabled button can take the focus.
-            let _ = buttons[target_index].focus();
+            // This cannot fail for an enabled button.
+            let _ = buttons[next_index].focus();
         })
     };
     let onfocusin = {
@@ -86,8 +86,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     }
 }
 
-/// Returns all buttons, and whether each is disabled.
-fn all_buttons(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
+/// Returns all buttons, and whether each is unusable: disabled or invisible.
+fn buttons_with_usability(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
     let bar = bar.cast::<Element>();
     let Some(Ok(buttons)) = bar.map(|bar| bar.query_selector_all("button, summary")) else {
         return Vec::new();
@@ -96,26 +96,27 @@ fn all_buttons(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
         .filter_map(|index| buttons.get(index)?.dyn_into::<HtmlElement>().ok());
     buttons
         .map(|button| {
-            // A button that is away is invisible and only keeps its place.
+            // The class `away` makes a button invisible, while it keeps its space.
             let is_invisible = button.closest(".away").ok().flatten().is_some();
-            let is_disabled = is_invisible || button.has_attribute("disabled");
-            (button, is_disabled)
+            let is_unusable = is_invisible || button.has_attribute("disabled");
+            (button, is_unusable)
         })
         .collect()
 }
 
 /// Returns the buttons that the arrow keys reach: those that are enabled, visible, and not in an open menu.
 fn reachable_buttons(bar: &NodeRef) -> Vec<HtmlElement> {
-    let buttons = all_buttons(bar).into_iter();
+    let buttons = buttons_with_usability(bar).into_iter();
     let Some(bar) = bar.cast::<Element>() else {
         return Vec::new();
     };
     let is_in_menu = |button: &HtmlElement| {
         let menu = button.closest("details > :not(summary)").ok().flatten();
+        // A menu around the whole toolbar does not count.
         menu.is_some_and(|menu| menu != bar && bar.contains(Some(&menu)))
     };
     let is_reachable = |button: &HtmlElement| !is_in_menu(button) && button.offset_width() > 0;
-    let enabled = buttons.filter(|(_, is_disabled)| !is_disabled);
+    let enabled = buttons.filter(|(_, is_unusable)| !is_unusable);
     enabled
         .map(|(button, _)| button)
         .filter(is_reachable)
@@ -125,7 +126,7 @@ fn reachable_buttons(bar: &NodeRef) -> Vec<HtmlElement> {
 /// Gives one button the Tab stop: the `preferred` one, or else the one that had it, the pressed one, the primary one, or the first.
 fn assign_tab_stop(bar: &NodeRef, preferred: Option<HtmlElement>) {
     let buttons = reachable_buttons(bar);
-    let has_attribute = |name: &'static str, value: &'static str| {
+    let attribute_equals = |name: &'static str, value: &'static str| {
         move |button: &&HtmlElement| button.get_attribute(name).as_deref() == Some(value)
     };
     let preferred = preferred.filter(|button| buttons.contains(button));
@@ -137,8 +138,12 @@ fn assign_tab_stop(bar: &NodeRef, preferred: Option<HtmlElement>) {
     };
     let tab_stop = preferred
         .as_ref()
-        .or_else(|| buttons.iter().find(has_attribute("tabindex", "0")))
-        .or_else(|| buttons.iter().find(has_attribute("aria-pressed", "true")))
+        .or_else(|| buttons.iter().find(attribute_equals("tabindex", "0")))
+        .or_else(|| {
+            buttons
+                .iter()
+                .find(attribute_equals("aria-pressed", "true"))
+        })
         .or_else(|| buttons.iter().find(is_primary))
         .or_else(|| buttons.first());
     for button in &buttons {

@@ -8,7 +8,7 @@ use super::names::{NamePlacement, short_name};
 use super::scene::{mark_of, node_description};
 use crate::components::room::card::side_class;
 use crate::components::room::context::RoomContext;
-use crate::components::widgets::handlers::select_by_key;
+use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::UNFOLLOWED_MAX;
@@ -354,7 +354,7 @@ fn SvgNode(props: &SvgNodeProps) -> Html {
     let (node, seat, side, radius) = (&props.node, props.seat, props.side, props.radius);
     let (id, is_selected, doubt_counts) = (node.id, props.is_selected, props.doubt_counts);
     let node_count = props.colour_indexes.len();
-    let onkeydown = select_by_key(&props.dispatch, id);
+    let onkeydown = select_node_on_key(&props.dispatch, id);
     let class = classes!(
         "node",
         status_word(node.status),

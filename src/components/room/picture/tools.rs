@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{index_of, labelled_select};
+use crate::components::widgets::controls::{index_or_zero, labelled_select};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::{Viewport, ZOOM_MAX};
@@ -54,7 +54,7 @@ pub(super) fn tools_menu(
     };
     let labels = Layout::ALL.map(|layout| layout.label().into());
     let layout_options = std::iter::once(auto_label).chain(labels).collect();
-    let selected_index = chosen_layout.map_or(0, |layout| index_of(Layout::ALL, layout) + 1);
+    let selected_index = chosen_layout.map_or(0, |layout| index_or_zero(Layout::ALL, layout) + 1);
     let on_layout = dispatch.reform(|index: usize| {
         Action::Layout(index.checked_sub(1).map(|index| Layout::ALL[index]))
     });

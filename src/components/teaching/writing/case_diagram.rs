@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::send_on_click;
-use crate::components::widgets::shapes::shapes;
+use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::px;
 use crate::display::lanes::drawing::{APART_PX, spread};
@@ -139,7 +139,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                         >
                             <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
                                 <g>{ for sentence_markers }</g>
-                                { shapes(&diagram_shapes) }
+                                { shape_elements(&diagram_shapes) }
                             </g>
                         </svg>
                     }

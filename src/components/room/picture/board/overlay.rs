@@ -8,7 +8,7 @@ use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::{NamePlacement, short_name};
 use crate::components::room::picture::scene::node_description;
 use crate::components::room::picture::svg_room::group_borders;
-use crate::components::widgets::handlers::select_by_key;
+use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
@@ -38,7 +38,7 @@ impl InteractivePicture {
         };
         let radius = self.screen_seating.disc();
         let id = node.id;
-        let onkeydown = select_by_key(&props.dispatch, id);
+        let onkeydown = select_node_on_key(&props.dispatch, id);
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
             node_description(node),
