@@ -73,8 +73,8 @@ impl BugSearch {
         let choice = ProtocolConfig::custom(&protocol);
         let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
         let mut subject = Subject::default();
-        subject.rust_protocol = Some(Rc::new(new_run));
-        subject.panic_location = Some(|| PANICKED_AT.take());
+        subject.new_rust_simulation = Some(Rc::new(new_run));
+        subject.latest_panic_location = Some(|| PANICKED_AT.take());
         Self {
             subject,
             lines: Command::Protocol(choice).to_string(),

@@ -55,7 +55,7 @@ mod what_if;
 /// The number of runs of a search, unless the user gives another.
 pub const RUNS: u64 = 2_000;
 /// The runs in which a script that has nothing to be judged by may still show a mistake.
-const RUNS_WITHOUT_CRITERION: u64 = 120;
+const RUNS_WITHOUT_CRITERION_MAX: u64 = 120;
 /// The most runs of a search.
 pub(crate) const RUNS_MAX: u64 = 1_000_000_000;
 
@@ -82,7 +82,7 @@ struct Parameters {
     /// The nodes of the largest room, if the user has chosen them.
     nodes: Option<u8>,
     /// The time after the last fault or request in which all nodes have to be right, in microseconds.
-    within_us: Option<u64>,
+    time_limit_us: Option<u64>,
     stage: Stage,
 }
 
@@ -111,7 +111,7 @@ pub struct Search {
     plan: Option<Plan>,
     /// The number of pieces merged.
     merged_pieces: u64,
-    failed: Option<FailedRun>,
+    failed_run: Option<FailedRun>,
     /// What was tried so far.
     pub tried: Tried,
     /// The bug, once it is shrunk.
@@ -132,7 +132,7 @@ enum PieceState {
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Outcome {
     tried: Tried,
-    failed: Option<BugKind>,
+    failure_kind: Option<BugKind>,
     bug: Option<Bug>,
 }
 
@@ -204,7 +204,7 @@ impl Search {
                     .to_owned(),
             );
         }
-        Self::with_file(
+        Self::from_scenario_file(
             Parameters::new(&file.lines(), faults, runs, seed)?,
             Subject::default(),
             file,
@@ -227,7 +227,7 @@ impl Search {
     ) -> Result<Self, String> {
         let parameters = Parameters {
             stage: Stage::Checking,
-            within_us: Expectation::find(text)?
+            time_limit_us: Expectation::find(text)?
                 .and_then(|expectation| expectation.time_limit)
                 .map(Span::as_micros),
             ..Parameters::new(text, Faults::default(), 1, Seed(0))?
@@ -236,33 +236,33 @@ impl Search {
         let (mut setting_steps, mut file) = (parse(settings)?.steps, parse(text)?);
         setting_steps.retain(|step| file.steps.iter().all(|given| given.action != step.action));
         file.steps.splice(..0, setting_steps);
-        Self::with_file(parameters, subject, &file)
+        Self::from_scenario_file(parameters, subject, &file)
     }
 
     fn from_parameters(parameters: Parameters, subject: Subject) -> Result<Self, String> {
         let file = ScenarioFile::parse(&parameters.scenario).map_err(|e| e.to_string())?;
-        Self::with_file(parameters, subject, &file)
+        Self::from_scenario_file(parameters, subject, &file)
     }
 
-    fn with_file(
+    fn from_scenario_file(
         mut parameters: Parameters,
         subject: Subject,
         file: &ScenarioFile,
     ) -> Result<Self, String> {
         let is_checking = parameters.stage == Stage::Checking;
-        let mut subject = subject.with_settings_of(file)?;
+        let mut subject = subject.configured_by(file)?;
         subject.nodes_max = parameters.nodes.unwrap_or(subject.nodes_max);
-        subject.time_limit = parameters.within_us.map(Span::from_micros);
+        subject.time_limit = parameters.time_limit_us.map(Span::from_micros);
         parameters.faults = parameters.faults.resolved(subject.question);
         if subject.criterion == Some(Criterion::Missing) {
-            parameters.runs.end = parameters.runs.end.min(RUNS_WITHOUT_CRITERION);
+            parameters.runs.end = parameters.runs.end.min(RUNS_WITHOUT_CRITERION_MAX);
         }
         Ok(Self {
             subject,
             plan: is_checking.then(|| Plan::from_file(file)).transpose()?,
             parameters,
             merged_pieces: 0,
-            failed: None,
+            failed_run: None,
             tried: Tried::default(),
             bug: None,
         })
@@ -295,14 +295,15 @@ impl Search {
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub(crate) fn with_time_limit(mut self, time: Span) -> Self {
-        (self.subject.time_limit, self.parameters.within_us) = (Some(time), Some(time.as_micros()));
+        (self.subject.time_limit, self.parameters.time_limit_us) =
+            (Some(time), Some(time.as_micros()));
         self
     }
 
     /// Returns the name of the protocol.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn protocol(&self) -> &str {
-        &self.subject.name
+        &self.subject.protocol_name
     }
 
     /// Returns the question of its script.
@@ -335,7 +336,7 @@ impl Search {
     #[must_use]
     pub fn shrinking(&self) -> Option<Self> {
         let mut next = self.clone();
-        next.parameters.stage = Stage::Shrinking(next.failed.take()?);
+        next.parameters.stage = Stage::Shrinking(next.failed_run.take()?);
         next.merged_pieces = 0;
         Some(next)
     }
@@ -373,7 +374,7 @@ impl Search {
                 finished
                     .tried
                     .vacuity()
-                    .map_or(report::UNCLEAR_REASONS, Vacuity::explanation)
+                    .map_or(report::REASONS_FOR_NO_VERDICT, Vacuity::explanation)
             ))
         }
     }
@@ -399,7 +400,7 @@ impl Parameters {
             runs: 0..runs,
             seed,
             nodes: None,
-            within_us: None,
+            time_limit_us: None,
             stage: Stage::Searching,
         })
     }
@@ -421,7 +422,7 @@ impl JobSpec for Search {
 
     fn needs(&self, number: u64) -> bool {
         match self.parameters.stage {
-            Stage::Searching => self.failed.is_none() && number < self.runs(),
+            Stage::Searching => self.failed_run.is_none() && number < self.runs(),
             Stage::Shrinking(..) | Stage::Checking => number == 0,
         }
     }
@@ -448,7 +449,7 @@ impl JobSpec for Search {
                     (Verdict::Failed(failure), Some(plan)) => {
                         outcome.bug = Some(explain::explain_failure(&self.subject, plan, &failure));
                     }
-                    (Verdict::Failed(failure), None) => outcome.failed = Some(failure.kind()),
+                    (Verdict::Failed(failure), None) => outcome.failure_kind = Some(failure.kind()),
                     _ => {}
                 }
             }
@@ -462,9 +463,9 @@ impl JobSpec for Search {
     }
 
     fn take(&mut self, outcome: Outcome) {
-        if let Some(kind) = outcome.failed {
+        if let Some(kind) = outcome.failure_kind {
             let number = self.parameters.runs.start + self.merged_pieces;
-            self.failed = Some(FailedRun { number, kind });
+            self.failed_run = Some(FailedRun { number, kind });
         }
         if let (Stage::Shrinking(FailedRun { kind, .. }), None) =
             (self.parameters.stage, &outcome.bug)

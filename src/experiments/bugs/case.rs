@@ -1,4 +1,4 @@
-//! A room with faults, in a form that is easy to draw and to change.
+//! A room with faults, in a form that is easy to generate at random and to shrink.
 
 use super::plan::Plan;
 use super::subject::Subject;
@@ -27,8 +27,8 @@ pub(super) const TOPOLOGIES: [Topology; 8] = [
 ];
 
 /// Indices of [`TOPOLOGIES`].
-pub(super) const LINE_INDEX: usize = 1;
-pub(super) const COMPLETE_INDEX: usize = 4;
+pub(super) const LINE_TOPOLOGY_INDEX: usize = 1;
+pub(super) const COMPLETE_TOPOLOGY_INDEX: usize = 4;
 
 /// The new favourites. They are few, so that a node may come back to one, and two nodes may like the same.
 pub(super) const TITLES: [&str; 4] = ["Emma", "Dune", "Walden", "Beloved"];
@@ -40,37 +40,37 @@ pub(super) type NodeIndex = u8;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Case {
     pub(super) seed: Seed,
-    /// The subject's settings that it has.
+    /// The indices of those of the subject's setup commands that it has.
     pub(super) setting_indices: Vec<usize>,
     /// An index of [`TOPOLOGIES`].
     pub(super) topology_index: usize,
     pub(super) node_count: NodeIndex,
     /// The commands after the nodes are created, in order of time.
-    pub(super) lines: Vec<ScenarioLine>,
+    pub(super) actions: Vec<TimedAction>,
     /// The time for which it runs at least.
     pub(super) end_ms: u64,
 }
 
 /// An action with its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct ScenarioLine {
+pub(super) struct TimedAction {
     pub(super) at_ms: u64,
     pub(super) action: Action,
 }
 
-/// What a line of a case does. Periods and latencies are in milliseconds.
+/// What an action of a case does. Periods and latencies are in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Action {
     /// A new favourite, by its index in [`TITLES`].
-    Book(NodeIndex, usize),
+    NewFavourite(NodeIndex, usize),
     /// New favourites for all nodes with this period; 0 ends them.
     Repick(u64),
     /// A request with its value.
     Request(NodeIndex, u32),
-    /// A new node with this one as its peer, or with all that live if the question is who is alive. No other line names it.
+    /// A new node with this one as its peer, or with all that live if the question is who is alive. No other action names it.
     Join(NodeIndex),
     /// Gives the link between two nodes this latency, and first makes them peers if they are not.
-    Lag((NodeIndex, NodeIndex), u64),
+    SlowLink((NodeIndex, NodeIndex), u64),
     Kill(NodeIndex),
     Restart(NodeIndex),
     /// A restart without books and peers.
@@ -85,7 +85,7 @@ pub(super) enum Action {
     Partition(u64),
     Cut(NodeIndex, NodeIndex),
     Heal,
-    Messages(MessageFault),
+    Intercept(MessageFault),
 }
 
 /// A fault of some messages of a link.
@@ -134,11 +134,11 @@ fn link_command(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> 
     Command::Link(node_ref(node), peers)
 }
 
-/// Returns the number of nodes that join in some lines.
-pub(super) fn join_count(lines: &[ScenarioLine]) -> NodeIndex {
-    lines
+/// Returns the number of nodes that join in some actions.
+pub(super) fn join_count(actions: &[TimedAction]) -> NodeIndex {
+    actions
         .iter()
-        .filter(|line| matches!(line.action, Action::Join(_)))
+        .filter(|timed| matches!(timed.action, Action::Join(_)))
         .count() as NodeIndex
 }
 
@@ -152,10 +152,12 @@ impl Action {
             Self::Repick(_) | Self::Heal => self,
             Self::Join(peer) => Self::Join(new_index(peer)?),
             Self::Request(node, value) => Self::Request(new_index(node)?, value),
-            Self::Lag((from, to), latency) => {
-                Self::Lag((new_index(from)?, new_index(to)?), latency)
+            Self::SlowLink((from, to), latency) => {
+                Self::SlowLink((new_index(from)?, new_index(to)?), latency)
             }
-            Self::Book(node, title) => Self::Book(new_index(node)?, title),
+            Self::NewFavourite(node, title_index) => {
+                Self::NewFavourite(new_index(node)?, title_index)
+            }
             Self::Kill(node) => Self::Kill(new_index(node)?),
             Self::Restart(node) => Self::Restart(new_index(node)?),
             Self::RestartBlank(node) => Self::RestartBlank(new_index(node)?),
@@ -163,21 +165,21 @@ impl Action {
             Self::Relink(node) => Self::Relink(new_index(node)?),
             Self::Freeze(node) => Self::Freeze(new_index(node)?),
             Self::Thaw(node) => Self::Thaw(new_index(node)?),
-            Self::Partition(side) => {
-                let nodes = (0..u64::BITS as NodeIndex).filter(|node| side >> node & 1 == 1);
+            Self::Partition(side_mask) => {
+                let nodes = (0..u64::BITS as NodeIndex).filter(|node| side_mask >> node & 1 == 1);
                 Self::Partition(
                     nodes
                         .filter_map(new_index)
-                        .fold(0, |all, node| all | 1 << node),
+                        .fold(0, |mask, node| mask | 1 << node),
                 )
             }
             Self::Cut(from, to) => Self::Cut(new_index(from)?, new_index(to)?),
-            Self::Messages(
+            Self::Intercept(
                 fault @ MessageFault {
                     link: (sender, receiver),
                     ..
                 },
-            ) => Self::Messages(MessageFault {
+            ) => Self::Intercept(MessageFault {
                 link: (new_index(sender)?, new_index(receiver)?),
                 ..fault
             }),
@@ -186,8 +188,8 @@ impl Action {
 }
 
 impl Case {
-    /// Returns the links between its nodes, in both directions.
-    pub(super) fn links(&self) -> Vec<(NodeIndex, NodeIndex)> {
+    /// Returns the links that the topology makes between its first nodes, in both directions.
+    pub(super) fn initial_links(&self) -> Vec<(NodeIndex, NodeIndex)> {
         let topology = TOPOLOGIES[self.topology_index];
         let links = topology.links(self.node_count.into(), self.seed, node_id(0).0.into());
         let both_directions = |(a, b): (u32, u32)| {
@@ -199,23 +201,23 @@ impl Case {
         links.into_iter().flat_map(both_directions).collect()
     }
 
-    /// Puts its lines in order of time; those of one instant keep their order.
+    /// Puts its actions in order of time; those of one instant keep their order.
     pub(super) fn sort(&mut self) {
-        sort::sort_by_key(&mut self.lines, |line| line.at_ms);
+        sort::sort_by_key(&mut self.actions, |timed| timed.at_ms);
     }
 
     /// Returns the number of lines of its scenario that shrinking might remove.
     pub(super) fn removable_line_count(&self) -> usize {
         let setup = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
-        setup + self.setting_indices.len() + self.lines.len()
+        setup + self.setting_indices.len() + self.actions.len()
     }
 
-    /// Returns its commands. The last ones are those of its lines.
+    /// Returns its commands. The last ones are those of its actions.
     pub(super) fn plan(&self, subject: &Subject) -> Plan {
         let settings = self
             .setting_indices
             .iter()
-            .map(|index| subject.settings[*index].clone());
+            .map(|index| subject.setup_commands[*index].clone());
         let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology_index]));
         let create_nodes = Command::NewMany {
             count: self.node_count.into(),
@@ -228,38 +230,38 @@ impl Case {
         let time = |millis| SimTime::ZERO + Span::from_millis(millis);
         let timed_commands = |index: usize| {
             let commands = self.commands_of(index, subject).into_iter();
-            commands.map(move |command| (time(self.lines[index].at_ms), command))
+            commands.map(move |command| (time(self.actions[index].at_ms), command))
         };
-        let lines = (0..self.lines.len()).flat_map(timed_commands);
+        let action_commands = (0..self.actions.len()).flat_map(timed_commands);
         Plan {
             seed: self.seed,
-            commands: setup.chain(lines).collect(),
+            commands: setup.chain(action_commands).collect(),
             end: time(self.end_ms),
             is_random: true,
         }
     }
 
-    /// Returns the commands of a line.
+    /// Returns the commands of an action.
     pub(super) fn commands_of(&self, index: usize, subject: &Subject) -> Vec<Command> {
         let target = |node| Target::Node(node_ref(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
             memory,
         };
-        vec![match self.lines[index].action {
+        vec![match self.actions[index].action {
             Action::Join(peer) => {
-                return self.join_commands(&self.lines[..index], peer, subject);
+                return self.join_commands(&self.actions[..index], peer, subject);
             }
-            Action::Lag(ends, latency) => {
+            Action::SlowLink(ends, latency) => {
                 return self.lag_commands(ends, Span::from_millis(latency));
             }
-            Action::Book(node, title) => Command::Book {
+            Action::NewFavourite(node, title_index) => Command::Book {
                 target: target(node),
-                title: TITLES[title].to_owned(),
+                title: TITLES[title_index].to_owned(),
             },
             Action::Repick(period_ms) => {
-                let period_ms = (period_ms > 0).then(|| Span::from_millis(period_ms));
-                Command::Set(Setting::Number(REPICK, period(period_ms)))
+                let span = (period_ms > 0).then(|| Span::from_millis(period_ms));
+                Command::Set(Setting::Number(REPICK, period(span)))
             }
             Action::Request(node, value) => Command::Request {
                 target: target(node),
@@ -270,21 +272,24 @@ impl Case {
             Action::RestartBlank(node) => restart(node, Memory::Blank),
             Action::RestartWithAmnesia(node) => restart(node, Memory::Amnesia),
             Action::Relink(node) => {
-                let links = self.links().into_iter().filter(|(from, _)| *from == node);
+                let links = self
+                    .initial_links()
+                    .into_iter()
+                    .filter(|(from, _)| *from == node);
                 link_command(node, links.map(|(_, to)| to))
             }
             Action::Freeze(node) => Command::Freeze(target(node)),
             Action::Thaw(node) => Command::Thaw(target(node)),
-            Action::Partition(side) => {
+            Action::Partition(side_mask) => {
                 let group = |bit| {
-                    let nodes = (0..self.node_count).filter(|node| side >> node & 1 == bit);
+                    let nodes = (0..self.node_count).filter(|node| side_mask >> node & 1 == bit);
                     nodes.map(node_ref).collect()
                 };
-                Command::Partition(vec![group(side & 1), group(!side & 1)])
+                Command::Partition(vec![group(side_mask & 1), group(!side_mask & 1)])
             }
             Action::Cut(from, to) => Command::Cut(link_ref((from, to))),
             Action::Heal => Command::Heal(None),
-            Action::Messages(fault) => Command::Intercept {
+            Action::Intercept(fault) => Command::Intercept {
                 messages: (fault.first, fault.first + fault.count - 1),
                 link: link_ref(fault.link),
                 action: match fault.interception {
@@ -298,14 +303,14 @@ impl Case {
         }]
     }
 
-    /// Returns the commands by which a node joins after some lines. An introducer would greet it with a message of its own.
+    /// Returns the commands by which a node joins after some actions. They link it by hand, because `new … join` sends a greeting.
     fn join_commands(
         &self,
-        earlier_lines: &[ScenarioLine],
+        earlier_actions: &[TimedAction],
         peer: NodeIndex,
         subject: &Subject,
     ) -> Vec<Command> {
-        let earlier_joins = join_count(earlier_lines);
+        let earlier_joins = join_count(earlier_actions);
         let (newcomer, name) = match earlier_joins {
             0 => (self.node_count, "newcomer".to_owned()),
             _ => (
@@ -313,15 +318,15 @@ impl Case {
                 format!("newcomer{}", earlier_joins + 1),
             ),
         };
-        // A link to a dead node is refused. Nobody joins after the first node has crashed, so it counts as alive.
-        let is_alive = |node: &NodeIndex| {
+        // A link to a dead node is refused. The first node is always linked: if its crash was not refused, this join is.
+        let has_not_crashed = |node: &NodeIndex| {
             *node == 0
-                || earlier_lines
+                || earlier_actions
                     .iter()
-                    .all(|line| line.action != Action::Kill(*node))
+                    .all(|timed| timed.action != Action::Kill(*node))
         };
-        let peers = if subject.asks_for_members() {
-            (0..newcomer).filter(is_alive).collect()
+        let peers = if subject.has_members_question() {
+            (0..newcomer).filter(has_not_crashed).collect()
         } else {
             vec![peer]
         };
@@ -338,7 +343,7 @@ impl Case {
 
     fn lag_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
         let (one, other) = ends;
-        let new_link = (!self.links().contains(&ends)).then(|| link_command(one, [other]));
+        let new_link = (!self.initial_links().contains(&ends)).then(|| link_command(one, [other]));
         let scope = Scope::Link(LinkRef {
             both_ways: true,
             ..link_ref(ends)
@@ -350,15 +355,15 @@ impl Case {
         new_link.into_iter().chain([lag]).collect()
     }
 
-    /// Returns whether a membership protocol can be expected to survive its faults of messages. It has to take long silence for a crash.
-    pub(super) fn has_only_brief_faults(&self, round_ms: u64) -> bool {
-        self.lines.iter().all(|line| match line.action {
-            Action::Messages(MessageFault {
+    /// Returns whether its faults of messages are short. A membership protocol must take a long silence for a crash.
+    pub(super) fn has_only_brief_message_faults(&self, round_ms: u64) -> bool {
+        self.actions.iter().all(|timed| match timed.action {
+            Action::Intercept(MessageFault {
                 interception: Interception::Lost,
                 count,
                 ..
             }) => count == 1,
-            Action::Messages(MessageFault {
+            Action::Intercept(MessageFault {
                 interception: Interception::Delayed(delay_ms),
                 count,
                 ..

@@ -12,17 +12,17 @@ use crate::simulation::Simulation;
 
 impl Bug {
     /// Returns the diagram of a run for the time that the explanation is about, with an entry of its log marked.
-    pub(crate) fn lanes(&self, run: &Simulation, event: Option<u64>) -> Lanes {
+    pub(crate) fn lanes(&self, room: &Simulation, marked_entry: Option<u64>) -> Lanes {
         let options = LaneOptions {
             window: (SimTime::ZERO, self.until),
             arrangement: &Arrangement::default(),
             selected: None,
             following: None,
             lag: &|_| 0,
-            event,
+            event: marked_entry,
             wants_words: false,
         };
-        lanes(run, run, &LaneLog::of(run.journal()), &options)
+        lanes(room, room, &LaneLog::of(room.journal()), &options)
     }
 }
 
@@ -32,13 +32,13 @@ impl Search {
         let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
         let plan = file.and_then(|file| Plan::from_file(&file));
         let plan = plan.expect("BUG: the scenario of a bug can be read");
-        let run = Replay::run_until(&self.subject, &plan, bug.until, &|_| false).room;
-        let story: Vec<_> = bug
+        let room = Replay::run_until(&self.subject, &plan, bug.until, &|_| false).room;
+        let timed_sentences: Vec<_> = bug
             .times
             .iter()
             .copied()
             .zip(bug.explanation.iter().map(String::as_str))
             .collect();
-        sheet_with_story(&bug.lanes(&run, bug.entry), bug.title(), &story).svg()
+        sheet_with_story(&bug.lanes(&room, bug.entry), bug.title(), &timed_sentences).svg()
     }
 }

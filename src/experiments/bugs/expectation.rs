@@ -6,7 +6,7 @@ use crate::base::text::quoted;
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
 
-const PREFIX: &str = "# expect: no bug";
+const EXPECT_NO_BUG: &str = "# expect: no bug";
 const WITHIN: &str = " within ";
 
 /// `# expect: no bug`, or `# expect: no bug within 30s`.
@@ -24,7 +24,7 @@ impl Expectation {
     pub(crate) fn find(scenario: &str) -> Result<Option<Self>, String> {
         let mut suffixes = scenario
             .lines()
-            .filter_map(|line| line.trim().strip_prefix(PREFIX));
+            .filter_map(|line| line.trim().strip_prefix(EXPECT_NO_BUG));
         let Some(suffix) = suffixes.find(|suffix| suffix.is_empty() || suffix.starts_with(WITHIN))
         else {
             return Ok(None);
@@ -32,7 +32,7 @@ impl Expectation {
         let parse_time = |time: &str| match Moment::parse(time.trim()) {
             Ok(moment) => Ok(moment.at.since(SimTime::ZERO)),
             Err(_) => Err(format!(
-                "{} is no time; write it like {PREFIX}{WITHIN}30s",
+                "{} is no time; write it like {EXPECT_NO_BUG}{WITHIN}30s",
                 quoted(time)
             )),
         };
@@ -43,7 +43,7 @@ impl Expectation {
 
 impl fmt::Display for Expectation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(PREFIX)?;
+        f.write_str(EXPECT_NO_BUG)?;
         self.time_limit
             .map_or(Ok(()), |time| write!(f, "{WITHIN}{time}"))
     }

@@ -1,17 +1,17 @@
 //! The explanation of a failed run: a few sentences in order of time, about its faults and the messages that matter.
 //!
-//! [`commands`] narrates the faults, and [`events`], [`endless`], [`disagreement`] and [`answers`] of the kinds of bugs, all in the same
-//! [`words`].
+//! [`commands`] narrates the faults. [`events`], [`endless`], [`answers`] and [`disagreement`] each explain some kinds of bugs, the last
+//! with the help of [`critical_condition`] and [`steady_state`]. All of them make their sentences of the same [`words`].
 
 use std::collections::BTreeMap;
 
 use super::expectation::Expectation;
-use super::export::{link_to_run, scenario_lines};
+use super::export::{commands_text, page_link};
 use super::fairness::living_nodes;
 use super::plan::Plan;
 use super::replay::{Replay, SentMessage, Step};
 use super::report::{Bug, BugKind, NONDETERMINISM_ADVICE, rough_duration, scenario_text};
-use super::source::Source;
+use super::source::ScriptSource;
 use super::subject::Subject;
 use super::tables::News;
 use super::verdict::{Failure, Symptom};
@@ -33,15 +33,15 @@ mod steady_state;
 mod words;
 
 /// The most messages of a chain that get a sentence.
-const CHAIN_MAX: usize = 3;
+const CHAIN_MESSAGES_MAX: usize = 3;
 /// How often the run of a protocol in Rust is repeated, to see whether it stays the same.
 const DETERMINISM_CHECKS: u32 = 8;
-/// A pause between two sentences is mentioned if it lasts so many rounds.
+/// A pause between two sentences is mentioned if it lasts so many rounds, each counted as at least a second.
 const PAUSE_ROUNDS: u64 = 5;
 
 /// The place of a sentence among the others.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Position {
+struct SentencePosition {
     step: usize,
     slot: Slot,
 }
@@ -60,12 +60,12 @@ enum Slot {
 }
 
 impl Slot {
-    fn in_step(self, step: usize) -> Position {
-        Position { step, slot: self }
+    fn in_step(self, step: usize) -> SentencePosition {
+        SentencePosition { step, slot: self }
     }
 }
 
-impl Position {
+impl SentencePosition {
     fn of_sending(message: &SentMessage) -> Self {
         Slot::Sending(message.flight.number).in_step(message.step)
     }
@@ -78,16 +78,16 @@ impl Position {
 struct Explainer<'a> {
     replay: &'a Replay,
     what_if: WhatIf<'a>,
-    source: Option<Source<'a>>,
+    source: Option<ScriptSource<'a>>,
     /// The news that the bug is about, the more important first.
     relevant_news: Vec<News>,
-    sentences: BTreeMap<Position, String>,
+    sentences: BTreeMap<SentencePosition, String>,
     /// The step that causes the bug.
     decisive_step: usize,
     /// The line of the script that is to blame in it.
     blamed_line: Option<usize>,
     /// The sentence that begins with the sending of a message, and goes on to the decisive step.
-    leading_sentence: Option<Position>,
+    lead_up_position: Option<SentencePosition>,
 }
 
 /// A sentence of an explanation.
@@ -98,21 +98,21 @@ struct Sentence {
 
 /// Returns the bug that a plan shows.
 pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
-    let replay_failure = || {
+    let replay_to_failure = || {
         Replay::run_until(subject, plan, failure.at, &|replay| {
             has_reached_symptom(replay, &failure.symptom, subject)
         })
     };
-    let replay = replay_failure();
+    let replay = replay_to_failure();
     let mut explainer = Explainer {
         replay: &replay,
         what_if: WhatIf::new(subject, plan, &replay),
-        source: replay.room.script().map(|script| Source::new(script)),
+        source: replay.room.script().map(|script| ScriptSource::new(script)),
         relevant_news: Vec::new(),
         sentences: BTreeMap::new(),
         decisive_step: replay.steps.len().saturating_sub(1),
         blamed_line: None,
-        leading_sentence: None,
+        lead_up_position: None,
     };
     let conclusion = explainer.explain_symptom(failure, subject);
     explainer.narrate_commands();
@@ -124,14 +124,15 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
             mistake.place.line, mistake.sentence
         )));
     }
-    // Only a protocol in Rust can do that.
-    if subject.rust_protocol.is_some()
-        && (0..DETERMINISM_CHECKS).any(|_| !replay_failure().has_same_messages(&replay))
+    // Only a protocol in Rust can be nondeterministic.
+    if subject.new_rust_simulation.is_some()
+        && (0..DETERMINISM_CHECKS).any(|_| !replay_to_failure().has_same_messages(&replay))
     {
         opening.push(NONDETERMINISM_ADVICE.to_owned());
     }
-    let pause = Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.rounds_per_second());
-    let mut sentences = explainer.ordered_sentences(opening, conclusion, pause);
+    let pause_min =
+        Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.round_stretch_factor());
+    let mut sentences = explainer.ordered_sentences(opening, conclusion, pause_min);
     let until = diagram_end(
         sentences.last().map_or(SimTime::ZERO, |last| last.at),
         failure,
@@ -161,12 +162,12 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         scenario: scenario_text(
             &title,
             Some(plan.seed),
-            &scenario_lines(plan, &replay.room),
+            &commands_text(plan, &replay.room),
             Expectation {
                 time_limit: subject.time_limit,
             },
         ),
-        link: link_to_run(&replay.room, at, port, until),
+        link: page_link(&replay.room, at, port, until),
         times: sentences.iter().map(|sentence| sentence.at).collect(),
         explanation: sentences
             .iter()
@@ -187,13 +188,13 @@ fn has_reached_symptom(
     subject: &Subject,
 ) -> bool {
     match symptom {
-        Symptom::Mistake { entry } => room.journal().length() > *entry,
-        Symptom::OlderRow(change) => steps
+        Symptom::Mistake { entry_number } => room.journal().length() > *entry_number,
+        Symptom::OlderVersion(change) => steps
             .last()
             .is_some_and(|step| step.changes.contains(change)),
-        Symptom::BrokenRule(_) => subject.broken_rule(room).is_some(),
-        Symptom::BrokenClaim(rule) => room.invariants().standing(*rule).violation.is_some(),
-        Symptom::BrokenInvariant => room.broken_invariant().is_some(),
+        Symptom::BrokenRustRule(_) => subject.broken_rule(room).is_some(),
+        Symptom::BrokenFloodingRule(rule) => room.invariants().standing(*rule).violation.is_some(),
+        Symptom::BrokenScriptInvariant => room.broken_invariant().is_some(),
         Symptom::BusyTimers(_) => room.budget().busy_node.is_some(),
         Symptom::ImpossibleAnswer(_) => matches!(room.judge(), Some(Judgement::Bug(_))),
         Symptom::AnswerMistake => matches!(room.judge(), Some(Judgement::Mistake(_))),
@@ -204,7 +205,7 @@ fn has_reached_symptom(
 /// Returns the time up to which a diagram shows a failure whose last sentence is at an instant.
 fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
     match failure.kind() {
-        // A little more shows that nothing helps.
+        // A quarter more, and a quarter of a round, show that nothing helps.
         BugKind::Disagreement | BugKind::WrongAnswers => {
             last_sentence_at
                 + Span::from_micros(last_sentence_at.as_micros() / 4 + subject.round_ms * 1_000 / 4)
@@ -220,9 +221,11 @@ impl Explainer<'_> {
     /// Narrates what has led to a failure, and returns the last sentence.
     fn explain_symptom(&mut self, failure: &Failure, subject: &Subject) -> String {
         match &failure.symptom {
-            Symptom::Mistake { entry } => self.explain_mistake(*entry),
+            Symptom::Mistake { entry_number } => self.explain_mistake(*entry_number),
             Symptom::Panic(text) => {
-                let place = subject.panic_location.and_then(|latest| latest());
+                let place = subject
+                    .latest_panic_location
+                    .and_then(|latest_location| latest_location());
                 let place = place
                     .map(|place| format!(" at {place}"))
                     .unwrap_or_default();
@@ -231,44 +234,54 @@ impl Explainer<'_> {
                     self.narrate_last_event(None)
                 )
             }
-            Symptom::OlderRow(change) => self.explain_older_version(*change),
-            Symptom::Cascade { first, caused } => self.explain_cascade(*first, *caused),
-            Symptom::TooManyInFlight(messages) => {
-                self.explain_growth(*messages, "in flight", failure.at)
+            Symptom::OlderVersion(change) => self.explain_older_version(*change),
+            Symptom::Cascade {
+                root_number,
+                caused_count,
+            } => self.explain_cascade(*root_number, *caused_count),
+            Symptom::TooManyInFlight(message_count) => {
+                self.explain_growth(*message_count, "in flight", failure.at)
             }
-            Symptom::TooManyInRound(messages) => {
-                self.explain_growth(*messages, "in one round", failure.at)
+            Symptom::TooManyInRound(message_count) => {
+                self.explain_growth(*message_count, "in one round", failure.at)
             }
-            Symptom::BrokenRule(name) => self.explain_broken_rule(name, failure.at, subject),
-            Symptom::BrokenInvariant => self.explain_broken_invariant(failure.at, subject),
-            Symptom::BrokenClaim(rule) => self.explain_broken_claim(*rule),
-            Symptom::Stuck(waited) => self.explain_disagreement(*waited),
+            Symptom::BrokenRustRule(name) => {
+                self.explain_broken_rust_rule(name, failure.at, subject)
+            }
+            Symptom::BrokenScriptInvariant => {
+                self.explain_broken_script_invariant(failure.at, subject)
+            }
+            Symptom::BrokenFloodingRule(rule) => self.explain_broken_flooding_rule(*rule),
+            Symptom::Disagreement(waited) => self.explain_disagreement(*waited),
             Symptom::WrongAnswers(waited) => self.explain_wrong_answers(*waited),
             Symptom::ImpossibleAnswer(wrong) => self.explain_impossible_answer(wrong),
             Symptom::AnswerMistake => self.explain_answer_mistake(),
-            Symptom::Late(after) if subject.question.is_some() => self.explain_late_answer(*after),
-            Symptom::Late(after) => self.explain_late_favourite(*after),
-            Symptom::Chatter(waited) => self.explain_chatter(*waited),
+            Symptom::Late(time_limit) if subject.question.is_some() => {
+                self.explain_late_answer(*time_limit)
+            }
+            Symptom::Late(time_limit) => self.explain_late_favourite(*time_limit),
+            Symptom::NeverSilent(waited) => self.explain_never_silent(*waited),
             Symptom::BusyTimers(node) => self.explain_busy_timers(*node),
         }
     }
 
-    fn time_of(&self, step: usize) -> SimTime {
+    fn time_of(&self, step_index: usize) -> SimTime {
         self.replay
             .steps
-            .get(step)
-            .map_or(SimTime::ZERO, |step| step.at)
+            .get(step_index)
+            .map_or(SimTime::ZERO, |step_index| step_index.at)
     }
 
-    /// Returns the step that a sentence leads to.
-    fn step_of_sentence(&self, position: Position) -> usize {
-        let mut before_decision = self
+    /// Returns the step whose time a sentence gets. The one that leads up to the decisive step has the time of the
+    /// arrival that it ends with.
+    fn step_of_sentence(&self, position: SentencePosition) -> usize {
+        let mut earlier_sentences = self
             .sentences
             .range(..Slot::Trigger.in_step(self.decisive_step));
-        let is_last = before_decision
+        let is_last = earlier_sentences
             .next_back()
             .is_some_and(|(last, _)| *last == position);
-        if is_last && self.leading_sentence == Some(position) {
+        if is_last && self.lead_up_position == Some(position) {
             self.decisive_step
         } else {
             position.step
@@ -280,7 +293,7 @@ impl Explainer<'_> {
         &self,
         opening: Vec<String>,
         conclusion: String,
-        pause: Span,
+        pause_min: Span,
     ) -> Vec<Sentence> {
         let at_start = |text| Sentence {
             at: SimTime::ZERO,
@@ -291,12 +304,12 @@ impl Explainer<'_> {
             .sentences
             .iter()
             .map(|(position, text)| (self.step_of_sentence(*position), text.clone()));
-        for (step, text) in narrated.chain([(self.decisive_step, conclusion)]) {
+        for (step_index, text) in narrated.chain([(self.decisive_step, conclusion)]) {
             let (previous_at, at) = (
                 sentences.last().map_or(SimTime::ZERO, |last| last.at),
-                self.time_of(step),
+                self.time_of(step_index),
             );
-            if at >= previous_at + pause {
+            if at >= previous_at + pause_min {
                 let text = format!("{} pass.", rough_duration(at.since(previous_at)));
                 sentences.push(Sentence {
                     at: previous_at,
@@ -311,37 +324,38 @@ impl Explainer<'_> {
         sentences
     }
 
-    /// Narrates a message, and the number of its `repeats` that the same fault hits. With those it replaces an
-    /// earlier sentence about it.
-    fn narrate_message(&mut self, number: u64, repeats: u64) {
-        let Some(message) = self.replay.original_message(number) else {
+    /// Narrates a message, and how many later ones the same fault hits. If there are any, it replaces an earlier
+    /// sentence about the message.
+    fn narrate_message(&mut self, message_number: u64, further_hit_count: u64) {
+        let Some(message) = self.replay.original_message(message_number) else {
             return;
         };
         let sentence = format!(
             "{}{}.",
             self.sending_clause(message),
-            self.fault_clause(message, repeats).unwrap_or_default()
+            self.fault_clause(message, further_hit_count)
+                .unwrap_or_default()
         );
-        let position = Position::of_sending(message);
-        if repeats > 0 || !self.sentences.contains_key(&position) {
+        let position = SentencePosition::of_sending(message);
+        if further_hit_count > 0 || !self.sentences.contains_key(&position) {
             self.sentences.insert(position, sentence);
         }
     }
 
     /// Narrates a message and the last ones that caused it.
-    fn narrate_chain(&mut self, mut number: u64, messages_max: usize) {
+    fn narrate_chain(&mut self, mut message_number: u64, messages_max: usize) {
         for _ in 0..messages_max {
-            self.narrate_message(number, 0);
-            let Some(message) = self.replay.original_message(number) else {
+            self.narrate_message(message_number, 0);
+            let Some(message) = self.replay.original_message(message_number) else {
                 return;
             };
-            number = message.flight.parent;
+            message_number = message.flight.parent;
         }
     }
 
     /// Narrates how a node has learned some news, before a step.
     fn narrate_path_of_news(&mut self, mut node: NodeId, news: News, mut before_step: usize) {
-        for _ in 0..CHAIN_MAX {
+        for _ in 0..CHAIN_MESSAGES_MAX {
             let has_learned = |step: &Step| {
                 step.node == Some(node) && step.learned_news().any(|learned| learned == news)
             };
@@ -353,7 +367,7 @@ impl Explainer<'_> {
             };
             let Some(message) = self.replay.steps[step]
                 .arrived_number
-                .and_then(|number| self.replay.original_message(number))
+                .and_then(|message_number| self.replay.original_message(message_number))
             else {
                 return;
             };

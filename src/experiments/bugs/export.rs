@@ -7,8 +7,8 @@ use crate::recording::{Recording, written};
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::room::Room;
 
-/// Returns the lines of a plan, with names in place of ports.
-pub(super) fn scenario_lines(plan: &Plan, room: &Room) -> String {
+/// Returns the commands of a plan as text, with names in place of ports, and a last line that runs to its end.
+pub(super) fn commands_text(plan: &Plan, room: &Room) -> String {
     let directory = room.directory();
     let command_line = |(at, command): &(SimTime, Command)| {
         let mut command = command.clone();
@@ -25,15 +25,15 @@ pub(super) fn scenario_lines(plan: &Plan, room: &Room) -> String {
         }
     };
     let end = plan.end.max(plan.last_command_at());
-    let run = CommandLine {
+    let run_line = CommandLine {
         at: None,
         statement: Statement::Run(Until::To(Moment::end_of(end))),
     };
-    written(plan.commands.iter().map(command_line).chain([run]))
+    written(plan.commands.iter().map(command_line).chain([run_line]))
 }
 
-/// Returns the link to a run that stops at an instant, with a node selected.
-pub(super) fn link_to_run(
+/// Returns the page's link to a run that is recorded up to `until`, and opens at `stop_at` with a node selected.
+pub(super) fn page_link(
     room: &Room,
     stop_at: SimTime,
     selected_port: u16,
@@ -48,13 +48,13 @@ pub(super) fn link_to_run(
         end: Moment::end_of(end),
         ..recording
     };
-    let commands_before_stop = recording
+    let command_count_at_stop = recording
         .commands
         .partition_point(|timed| timed.moment.at <= stop_at);
     let link = Link::to(&recording, Extent::Commands, None);
     link.stopped_at(
         Moment::end_of(stop_at),
-        commands_before_stop,
+        command_count_at_stop,
         Some(selected_port),
     )
     .encode()

@@ -9,22 +9,27 @@ use crate::protocol::Question;
 
 /// A kind of fault, in the order of [`Faults::NAMES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fault {
+pub(super) enum FaultKind {
     Loss,
     Duplicate,
+    /// Messages are delayed, so that others overtake them.
     Reorder,
     Partition,
     Freeze,
+    /// A crash, and later a restart with the books and the peers.
     Restart,
+    /// A crash, and later a restart without them.
     Amnesia,
+    /// A crash for good.
     Crash,
     Join,
+    /// A link stays slow.
     Lag,
 }
 
-use Fault::{Amnesia, Crash, Duplicate, Freeze, Join, Lag, Loss, Partition, Reorder, Restart};
+use FaultKind::{Amnesia, Crash, Duplicate, Freeze, Join, Lag, Loss, Partition, Reorder, Restart};
 
-impl Fault {
+impl FaultKind {
     pub(super) const ALL: [Self; 10] = [
         Loss, Duplicate, Reorder, Partition, Freeze, Restart, Amnesia, Crash, Join, Lag,
     ];
@@ -46,8 +51,8 @@ impl Fault {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Faults {
     preset: Preset,
-    /// The bits of the kinds that were chosen by name.
-    named_bits: u16,
+    /// A bit for each kind that it has beside those of the preset.
+    kind_bits: u16,
 }
 
 /// A set whose kinds depend on the question of the script.
@@ -60,23 +65,23 @@ enum Preset {
 }
 
 impl Preset {
-    fn kinds(self, question: Option<Question>) -> &'static [Fault] {
+    fn kinds(self, question: Option<Question>) -> &'static [FaultKind] {
         match (self, question) {
             (Self::None, _) => &[],
             (Self::Usual, None) => &[Loss, Duplicate, Reorder, Partition, Freeze, Restart],
             (Self::Usual, Some(Question::Members)) => &[Loss, Duplicate, Reorder, Crash, Join],
-            // A script has no disk for its requests.
+            // No restarts, because a script has no disk for its requests.
             (Self::Usual, Some(_)) => &[Loss, Duplicate, Reorder, Partition, Freeze],
-            // Users' tests rely on these staying the same.
+            // Without crash, join and lag: users' tests rely on what `all` has meant in the first releases.
             (Self::All, None) => &[
                 Loss, Duplicate, Reorder, Partition, Freeze, Restart, Amnesia,
             ],
-            (Self::All, Some(_)) => &Fault::ALL,
+            (Self::All, Some(_)) => &FaultKind::ALL,
         }
     }
 }
 
-const NONE: &str = "none";
+const NONE_NAME: &str = "none";
 
 impl Faults {
     /// The names of all kinds.
@@ -93,7 +98,7 @@ impl Faults {
         "lag",
     ];
 
-    /// Reads names with commas between them, `all` or `none`.
+    /// Reads names with commas or spaces between them, `all` or `none`.
     ///
     /// # Errors
     /// One sentence if a name is unknown.
@@ -105,17 +110,19 @@ impl Faults {
             .filter(|word| !word.is_empty())
             .peekable();
         if words.peek().is_none() {
-            return Err(format!("name some of the faults {all_names}, or {NONE}"));
+            return Err(format!(
+                "name some of the faults {all_names}, or {NONE_NAME}"
+            ));
         }
         let mut faults = Self {
             preset: Preset::None,
-            named_bits: 0,
+            kind_bits: 0,
         };
         for word in words {
-            match (word, Fault::from_name(word)) {
-                (_, Some(fault)) => faults.named_bits |= fault.bit(),
+            match (word, FaultKind::from_name(word)) {
+                (_, Some(fault)) => faults.kind_bits |= fault.bit(),
                 ("all", _) => faults.preset = Preset::All,
-                (NONE, _) => {}
+                (NONE_NAME, _) => {}
                 _ => {
                     let nearest_name = nearest(word, Self::NAMES.into_iter());
                     let advice = nearest_name
@@ -129,13 +136,13 @@ impl Faults {
         Ok(faults)
     }
 
-    /// Returns the kinds that it has for a script with that question. Until then it stands for those of a protocol without one.
+    /// Returns the kinds that it has for a script with that question. Unresolved, it stands for those of a protocol without one.
     #[must_use]
     pub(crate) fn resolved(self, question: Option<Question>) -> Self {
         let kinds = self.preset.kinds(question).iter();
         Self {
             preset: Preset::None,
-            named_bits: kinds.fold(self.named_bits, |bits, fault| bits | fault.bit()),
+            kind_bits: kinds.fold(self.kind_bits, |bits, fault| bits | fault.bit()),
         }
     }
 
@@ -149,13 +156,13 @@ impl Faults {
     #[must_use]
     pub fn toggled(self, name: &str) -> Self {
         let mut toggled = self.resolved(None);
-        toggled.named_bits ^= Fault::from_name(name).map_or(0, Fault::bit);
+        toggled.kind_bits ^= FaultKind::from_name(name).map_or(0, FaultKind::bit);
         toggled
     }
 
-    pub(super) fn kinds(self) -> impl Iterator<Item = Fault> {
-        let bits = self.resolved(None).named_bits;
-        Fault::ALL
+    pub(super) fn kinds(self) -> impl Iterator<Item = FaultKind> {
+        let bits = self.resolved(None).kind_bits;
+        FaultKind::ALL
             .into_iter()
             .filter(move |fault| bits & fault.bit() != 0)
     }
@@ -163,8 +170,13 @@ impl Faults {
 
 impl fmt::Display for Faults {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.kinds().map(Fault::name).collect::<Vec<_>>().join(",") {
-            names if names.is_empty() => f.write_str(NONE),
+        match self
+            .kinds()
+            .map(FaultKind::name)
+            .collect::<Vec<_>>()
+            .join(",")
+        {
+            names if names.is_empty() => f.write_str(NONE_NAME),
             names => f.write_str(&names),
         }
     }

@@ -3,23 +3,23 @@
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
 use super::case::{
-    Action, COMPLETE_INDEX, Case, Interception, LINE_INDEX, MessageFault, NodeIndex, ScenarioLine,
-    TITLES, TOPOLOGIES, join_count,
+    Action, COMPLETE_TOPOLOGY_INDEX, Case, Interception, LINE_TOPOLOGY_INDEX, MessageFault,
+    NodeIndex, TITLES, TOPOLOGIES, TimedAction, join_count,
 };
 use super::fairness::HOPS_MAX;
-use super::faults::{Fault, Faults};
+use super::faults::{FaultKind, Faults};
 use super::subject::Subject;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::protocol::Question;
 use crate::scenario::file::SEED;
 use crate::topology::Topology;
 
-/// The most nodes times rounds of the time with faults. A script that keeps an ID for each rumor stays within its limits.
+/// The limit for the number of nodes times the rounds with faults. A script that keeps an ID for each rumor stays within its memory.
 const NODE_ROUNDS_MAX: u64 = 600;
 /// The fewest rounds of a long run.
-const LONG_ROUNDS: u64 = 20;
-/// About the most lines of one kind of fault.
-const LINES_MAX: u64 = 200;
+const LONG_RUN_ROUNDS_MIN: u64 = 20;
+/// About the most actions of one kind of fault.
+const ACTIONS_PER_FAULT_KIND_MAX: u64 = 200;
 /// The most requests of a run.
 const REQUESTS_MAX: u64 = 40;
 /// The most nodes of a room in which everyone is everyone's peer.
@@ -33,8 +33,8 @@ pub(super) struct Draws {
 }
 
 impl Draws {
-    pub(super) fn new(seed: Seed, number: u64) -> Self {
-        let stream = Stream::new(seed, Purpose::Seed, 1).inner(number);
+    pub(super) fn new(seed: Seed, stream_number: u64) -> Self {
+        let stream = Stream::new(seed, Purpose::Seed, 1).inner(stream_number);
         Self { stream, count: 0 }
     }
 
@@ -72,11 +72,15 @@ impl Draws {
         }
     }
 
-    /// Returns a topology in which no two of so many nodes are too far apart, and messages not too many.
+    /// Returns the index of a topology in which no two of so many nodes are too far apart, and messages not too many.
     pub(super) fn topology_index(&mut self, subject: &Subject, node_count: NodeIndex) -> usize {
-        if subject.asks_for_members() {
+        if subject.has_members_question() {
             // Up to three nodes all know all anyway.
-            return if node_count > 3 { COMPLETE_INDEX } else { 0 };
+            return if node_count > 3 {
+                COMPLETE_TOPOLOGY_INDEX
+            } else {
+                0
+            };
         }
         loop {
             // Sparse rooms show most bugs, because no other path makes up for them.
@@ -99,7 +103,8 @@ impl Draws {
 /// Returns the case of a search's run with that number.
 pub(super) fn case_of_run(subject: &Subject, faults: Faults, seed: Seed, run_number: u64) -> Case {
     let mut draws = Draws::new(seed, run_number);
-    let (min, max) = match (run_number, draws.between(1, 100)) {
+    // The first runs have the smallest rooms. Later ones are mostly small, by a draw in percent.
+    let (nodes_min, nodes_max) = match (run_number, draws.between(1, 100)) {
         (..10, _) => (2, 2),
         (10..50, _) => (2, 3),
         (50..120, _) => (3, 5),
@@ -108,25 +113,25 @@ pub(super) fn case_of_run(subject: &Subject, faults: Faults, seed: Seed, run_num
         (_, 89..=97) => (8, 13),
         _ => (13, subject.nodes_max.into()),
     };
-    let node_count = (draws.between(min, max) as NodeIndex).min(subject.nodes_max);
-    let kinds: Vec<Fault> = faults.kinds().collect();
+    let node_count = (draws.between(nodes_min, nodes_max) as NodeIndex).min(subject.nodes_max);
+    let kinds: Vec<FaultKind> = faults.kinds().collect();
     random_case(subject, &kinds, node_count, &mut draws)
 }
 
 /// Returns a case with so many nodes, and some of these faults.
 pub(super) fn random_case(
     subject: &Subject,
-    faults: &[Fault],
+    faults: &[FaultKind],
     node_count: NodeIndex,
     draws: &mut Draws,
 ) -> Case {
-    let mut setting_indices: Vec<usize> = (0..subject.settings.len()).collect();
+    let mut setting_indices: Vec<usize> = (0..subject.setup_commands.len()).collect();
     if draws.one_in(8) && node_count <= COMPLETE_NODES_MAX {
-        setting_indices.retain(|setting| Some(*setting) != subject.no_new_peers_index);
+        setting_indices.retain(|index| Some(*index) != subject.no_new_peers_index);
     }
     // Long runs are cheap in the smallest rooms.
     let rounds = if node_count <= 5 && draws.one_in(if node_count == 2 { 3 } else { 6 }) {
-        draws.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_ROUNDS
+        draws.pick(&[1, 1, 2, 2, 4, 8, 15]) * LONG_RUN_ROUNDS_MIN
     } else {
         draws.pick(&[2, 3, 4, 6, 8, 12])
     };
@@ -136,48 +141,49 @@ pub(super) fn random_case(
         setting_indices,
         topology_index: draws.topology_index(subject, node_count),
         node_count,
-        lines: Vec::new(),
+        actions: Vec::new(),
         end_ms: rounds * subject.round_ms,
     };
-    // Here only a slow shortcut brings the ends within the hops of a rumor, so the copy that arrives first may have too few left.
-    let is_line_beyond_ttl = faults.contains(&Fault::Lag)
+    // In a line that is longer than the TTL, only a slow shortcut connects the ends. The copy that arrives first may
+    // have too few hops left.
+    let is_longer_than_ttl = faults.contains(&FaultKind::Lag)
         && node_count > HOPS_MAX + 1
-        && !subject.asks_for_members()
+        && !subject.has_members_question()
         && draws.one_in(2);
-    if is_line_beyond_ttl {
-        (case.node_count, case.topology_index) = (HOPS_MAX + 2, LINE_INDEX);
+    if is_longer_than_ttl {
+        (case.node_count, case.topology_index) = (HOPS_MAX + 2, LINE_TOPOLOGY_INDEX);
     }
     let mut builder = CaseBuilder::new(subject, case, draws);
-    if is_line_beyond_ttl {
+    if is_longer_than_ttl {
         builder.add_slow_shortcut();
     }
-    let odds_of_each_fault = builder.draws.pick(&[1, 2, 2, 3, 4]);
+    let one_in_how_many = builder.draws.pick(&[1, 2, 2, 3, 4]);
     for fault in faults {
-        if builder.draws.one_in(odds_of_each_fault) {
-            builder.add_faults(*fault);
+        if builder.draws.one_in(one_in_how_many) {
+            builder.add_faults_of_kind(*fault);
         }
     }
-    builder.add_all_news();
+    builder.add_all_inputs();
     builder.finish()
 }
 
-/// A case to which random lines are added. Its times are in milliseconds.
+/// A case to which random actions are added. Its times are in milliseconds.
 pub(super) struct CaseBuilder<'a> {
     case: Case,
     draws: &'a mut Draws,
     subject: &'a Subject,
     round_ms: u64,
     /// The links on which messages are likely.
-    links: Vec<(NodeIndex, NodeIndex)>,
+    likely_links: Vec<(NodeIndex, NodeIndex)>,
     /// The node that gets most new favourites, requests and faults.
-    favoured_node: NodeIndex,
+    focus_node: NodeIndex,
 }
 
 impl<'a> CaseBuilder<'a> {
     pub(super) fn new(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
         let node_count = case.node_count;
         // A script may also write to a node that it has only heard of.
-        let links = if subject.finds_peers || node_count <= 5 && draws.one_in(8) {
+        let links = if subject.may_write_to_any_node || node_count <= 5 && draws.one_in(8) {
             let others = |a| {
                 (0..node_count)
                     .filter(move |b| a != *b)
@@ -185,15 +191,15 @@ impl<'a> CaseBuilder<'a> {
             };
             (0..node_count).flat_map(others).collect()
         } else {
-            case.links()
+            case.initial_links()
         };
         Self {
-            favoured_node: draws.between(1, node_count.into()) as NodeIndex - 1,
+            focus_node: draws.between(1, node_count.into()) as NodeIndex - 1,
             case,
             draws,
             subject,
             round_ms: subject.round_ms,
-            links,
+            likely_links: links,
         }
     }
 
@@ -203,35 +209,35 @@ impl<'a> CaseBuilder<'a> {
     }
 
     fn add(&mut self, at_ms: u64, action: Action) {
-        self.case.lines.push(ScenarioLine { at_ms, action });
+        self.case.actions.push(TimedAction { at_ms, action });
     }
 
     fn pick_node(&mut self) -> NodeIndex {
         if self.draws.one_in(2) {
-            self.favoured_node
+            self.focus_node
         } else {
             self.draws.between(1, self.case.node_count.into()) as NodeIndex - 1
         }
     }
 
     /// Returns a span up to `max`, in steps that are fine enough for races between messages.
-    fn pick_span(&mut self, max: u64) -> u64 {
-        let step = if self.round_ms >= 500 { 50 } else { 1 };
-        self.draws.between(0, max / step) * step
+    fn pick_span_ms(&mut self, max: u64) -> u64 {
+        let grain_ms = if self.round_ms >= 500 { 50 } else { 1 };
+        self.draws.between(0, max / grain_ms) * grain_ms
     }
 
     /// Returns an instant; often one close to another command, where races are.
-    fn pick_instant(&mut self) -> u64 {
-        let times = self.case.lines.iter().map(|line| line.at_ms);
+    fn pick_instant_ms(&mut self) -> u64 {
+        let times = self.case.actions.iter().map(|timed| timed.at_ms);
         let times: Vec<u64> = times.filter(|at_ms| *at_ms > 0).collect();
         if times.is_empty() || self.draws.one_in(2) {
             let max = self
                 .draws
                 .pick(&[self.case.end_ms.min(3 * self.round_ms), self.case.end_ms]);
-            return self.pick_span(max);
+            return self.pick_span_ms(max);
         }
         let (anchor, divisor) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
-        let offset = self.pick_span(self.round_ms / divisor);
+        let offset = self.pick_span_ms(self.round_ms / divisor);
         if self.draws.one_in(3) {
             anchor.saturating_sub(offset)
         } else {
@@ -241,23 +247,23 @@ impl<'a> CaseBuilder<'a> {
 
     /// Returns the beginning and the end of an outage.
     fn pick_outage(&mut self) -> (u64, u64) {
-        let (from, end) = (self.pick_instant(), self.case.end_ms);
+        let (start_ms, end) = (self.pick_instant_ms(), self.case.end_ms);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
-        if end >= LONG_ROUNDS * self.round_ms && self.draws.one_in(3) {
+        if end >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
             return (
-                self.pick_span(self.round_ms / 2),
-                end - self.pick_span(end / 2),
+                self.pick_span_ms(self.round_ms / 2),
+                end - self.pick_span_ms(end / 2),
             );
         }
         let max = self
             .draws
             .pick(&[self.round_ms / 4, 2 * self.round_ms, end, end]);
-        let until = from + self.pick_span(max);
-        (from, until.min(end.max(from) + self.round_ms))
+        let until_ms = start_ms + self.pick_span_ms(max);
+        (start_ms, until_ms.min(end.max(start_ms) + self.round_ms))
     }
 
     /// Adds a new favourite, or a request if the script has a question and takes any.
-    pub(super) fn add_news(&mut self) {
+    pub(super) fn add_input(&mut self) {
         match self.subject.question {
             None => self.add_favourite(),
             Some(question) if self.subject.takes_requests => self.add_request(question),
@@ -265,42 +271,42 @@ impl<'a> CaseBuilder<'a> {
         }
     }
 
-    fn add_all_news(&mut self) {
+    fn add_all_inputs(&mut self) {
         if self.subject.question.is_none() {
             return self.add_favourites();
         }
         let large_count = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
         for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, large_count]) {
-            self.add_news();
+            self.add_input();
         }
     }
 
     fn add_request(&mut self, question: Question) {
-        let (at_ms, node) = (self.pick_instant(), self.pick_node());
+        let (at_ms, node) = (self.pick_instant_ms(), self.pick_node());
         let value = match question {
             // Equal values show a counter that takes them for duplicates.
             Question::Sum => self.draws.between(1, 5),
-            // A set refuses a value that it has had. Values of one digit sort differently as texts.
+            // There are many, since a set refuses a value twice. Those of one and of two digits sort differently as texts.
             _ => self.draws.between(2, 99),
         };
         self.add(at_ms, Action::Request(node, value as u32));
     }
 
     fn add_favourite(&mut self) {
-        let (at_ms, node) = (self.pick_instant(), self.pick_node());
-        let title = self.draws.between(1, TITLES.len() as u64) as usize - 1;
-        self.add(at_ms, Action::Book(node, title));
+        let (at_ms, node) = (self.pick_instant_ms(), self.pick_node());
+        let title_index = self.draws.between(1, TITLES.len() as u64) as usize - 1;
+        self.add(at_ms, Action::NewFavourite(node, title_index));
     }
 
     fn add_favourites(&mut self) {
         if self.draws.one_in(8) {
-            let (from, until) = self.pick_outage();
+            let (start_ms, until_ms) = self.pick_outage();
             let period_ms = (self.round_ms / self.draws.pick(&[1, 2, 4, 10])).max(100);
             // The first comes after a whole period.
-            let until = (until + 2 * period_ms)
-                .min(from + period_ms * 300 / u64::from(self.case.node_count));
-            self.add(from, Action::Repick(period_ms));
-            return self.add(until, Action::Repick(0));
+            let until_ms = (until_ms + 2 * period_ms)
+                .min(start_ms + period_ms * 300 / u64::from(self.case.node_count));
+            self.add(start_ms, Action::Repick(period_ms));
+            return self.add(until_ms, Action::Repick(0));
         }
         for _ in 0..self.draws.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
             self.add_favourite();
@@ -308,65 +314,69 @@ impl<'a> CaseBuilder<'a> {
     }
 
     /// Adds one fault.
-    pub(super) fn add_fault(&mut self, fault: Fault) {
-        let (node, (from, until)) = (self.pick_node(), self.pick_outage());
+    pub(super) fn add_one_fault(&mut self, fault: FaultKind) {
+        let (node, (start_ms, until_ms)) = (self.pick_node(), self.pick_outage());
         let (first_action, last_action) = match fault {
-            Fault::Loss | Fault::Duplicate | Fault::Reorder => {
-                let (link, max) = (self.draws.pick(&self.links), self.guess_messages_on_link());
-                let first = self.draws.mostly_small(max);
-                let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, max]);
-                let count = if self.is_brief(fault) { 1 } else { count };
+            FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => {
+                let (link, messages_on_link) = (
+                    self.draws.pick(&self.likely_links),
+                    self.guess_messages_on_link(),
+                );
+                let first = self.draws.mostly_small(messages_on_link);
+                let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, messages_on_link]);
+                let count = if self.must_be_brief(fault) { 1 } else { count };
                 return self.add_message_fault(fault, link, first, count);
             }
-            Fault::Crash => return self.add_crash(from, node),
-            Fault::Join => return self.add_join(from, node),
-            Fault::Lag => {
-                let link = self.draws.pick(&self.links);
-                return self.add_lag(link);
+            FaultKind::Crash => return self.try_add_crash(start_ms, node),
+            FaultKind::Join => return self.try_add_join(start_ms, node),
+            FaultKind::Lag => {
+                let link = self.draws.pick(&self.likely_links);
+                return self.try_add_slow_link(link);
             }
-            Fault::Partition if self.draws.one_in(4) => {
-                let (from, to) = self.draws.pick(&self.links);
+            FaultKind::Partition if self.draws.one_in(4) => {
+                let (from, to) = self.draws.pick(&self.likely_links);
                 (Action::Cut(from, to), Action::Heal)
             }
-            Fault::Partition => {
-                let all_nodes = u64::MAX >> (u64::BITS - u32::from(self.case.node_count));
-                let random_side = self.draws.between(1, all_nodes - 1);
-                let side = self
+            FaultKind::Partition => {
+                let all_nodes_mask = u64::MAX >> (u64::BITS - u32::from(self.case.node_count));
+                let random_mask = self.draws.between(1, all_nodes_mask - 1);
+                // One side is a single node, the first few nodes, or any of them.
+                let side_mask = self
                     .draws
-                    .pick(&[1 << node, (1 << node.max(1)) - 1, random_side]);
-                (Action::Partition(side), Action::Heal)
+                    .pick(&[1 << node, (1 << node.max(1)) - 1, random_mask]);
+                (Action::Partition(side_mask), Action::Heal)
             }
-            Fault::Freeze => (Action::Freeze(node), Action::Thaw(node)),
-            Fault::Restart => (Action::Kill(node), Action::Restart(node)),
-            Fault::Amnesia if self.draws.one_in(3) => {
+            FaultKind::Freeze => (Action::Freeze(node), Action::Thaw(node)),
+            FaultKind::Restart => (Action::Kill(node), Action::Restart(node)),
+            FaultKind::Amnesia if self.draws.one_in(3) => {
                 (Action::Kill(node), Action::RestartBlank(node))
             }
-            Fault::Amnesia => (Action::Kill(node), Action::RestartWithAmnesia(node)),
+            FaultKind::Amnesia => (Action::Kill(node), Action::RestartWithAmnesia(node)),
         };
-        self.add(from, first_action);
-        self.add(until, last_action);
-        if fault == Fault::Amnesia {
-            self.add(until, Action::Relink(node));
+        self.add(start_ms, first_action);
+        self.add(until_ms, last_action);
+        if fault == FaultKind::Amnesia {
+            self.add(until_ms, Action::Relink(node));
         }
     }
 
-    /// Returns whether a fault may hit only single messages, and those briefly. A failure detector takes more for a crash.
-    fn is_brief(&self, fault: Fault) -> bool {
-        self.subject.asks_for_members() && fault != Fault::Duplicate
+    /// Returns whether a fault may hit only single messages, and those briefly. A failure detector would take anything worse for a crash.
+    fn must_be_brief(&self, fault: FaultKind) -> bool {
+        self.subject.has_members_question() && fault != FaultKind::Duplicate
     }
 
     /// Adds a crash for good, unless the other nodes could not reach each other then.
-    fn add_crash(&mut self, at_ms: u64, node: NodeIndex) {
+    fn try_add_crash(&mut self, at_ms: u64, node: NodeIndex) {
         let is_killed = |other: &NodeIndex| {
             self.case
-                .lines
+                .actions
                 .iter()
-                .any(|line| line.action == Action::Kill(*other))
+                .any(|timed| timed.action == Action::Kill(*other))
         };
         let mut unreached: Vec<NodeIndex> = (0..self.case.node_count)
             .filter(|other| *other != node && !is_killed(other))
             .collect();
-        let survivors_min = if self.subject.asks_for_members() {
+        let survivors_min = if self.subject.has_members_question() {
             1
         } else {
             2
@@ -374,7 +384,7 @@ impl<'a> CaseBuilder<'a> {
         if unreached.len() < survivors_min {
             return;
         }
-        let (links, mut frontier) = (self.case.links(), vec![unreached.remove(0)]);
+        let (links, mut frontier) = (self.case.initial_links(), vec![unreached.remove(0)]);
         while let Some(reached) = frontier.pop() {
             frontier.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
         }
@@ -383,22 +393,22 @@ impl<'a> CaseBuilder<'a> {
         }
     }
 
-    fn add_join(&mut self, at_ms: u64, peer: NodeIndex) {
-        if self.case.node_count + join_count(&self.case.lines) < self.subject.nodes_max {
+    fn try_add_join(&mut self, at_ms: u64, peer: NodeIndex) {
+        if self.case.node_count + join_count(&self.case.actions) < self.subject.nodes_max {
             self.add(at_ms, Action::Join(peer));
         }
     }
 
     /// Makes a link slow, unless another is. Its messages take less than a round, or newer ones would overtake them on other ways.
-    fn add_lag(&mut self, link: (NodeIndex, NodeIndex)) {
+    fn try_add_slow_link(&mut self, link: (NodeIndex, NodeIndex)) {
         if !self
             .case
-            .lines
+            .actions
             .iter()
-            .any(|line| matches!(line.action, Action::Lag(..)))
+            .any(|timed| matches!(timed.action, Action::SlowLink(..)))
         {
             let quarters = self.draws.between(1, 3);
-            self.add(0, Action::Lag(link, quarters * self.round_ms / 4));
+            self.add(0, Action::SlowLink(link, quarters * self.round_ms / 4));
         }
     }
 
@@ -407,15 +417,18 @@ impl<'a> CaseBuilder<'a> {
         let last = u64::from(self.case.node_count) - 1;
         let from = self.draws.between(0, last - 2);
         let to = from + 1 + self.draws.mostly_small(last - from - 1);
-        self.add_lag((from as NodeIndex, to as NodeIndex));
+        self.try_add_slow_link((from as NodeIndex, to as NodeIndex));
     }
 
     /// Adds a few faults of a kind, or for messages sometimes a share of all.
-    fn add_faults(&mut self, fault: Fault) {
-        let hits_messages = matches!(fault, Fault::Loss | Fault::Duplicate | Fault::Reorder);
-        if !hits_messages || self.is_brief(fault) || self.draws.one_in(2) {
+    fn add_faults_of_kind(&mut self, fault: FaultKind) {
+        let hits_messages = matches!(
+            fault,
+            FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder
+        );
+        if !hits_messages || self.must_be_brief(fault) || self.draws.one_in(2) {
             for _ in 0..self.draws.pick(&[1, 1, 2, 3]) {
-                self.add_fault(fault);
+                self.add_one_fault(fault);
             }
             return;
         }
@@ -428,13 +441,13 @@ impl<'a> CaseBuilder<'a> {
         } else {
             self.draws.between(1, last)
         };
-        let expected = self.links.len() as u64 * (last - first + 1) * percent / 100;
-        // Long storms come in bursts, which need fewer lines.
-        let burst = expected.div_ceil(LINES_MAX).max(1);
-        for link in self.links.clone() {
-            for number_on_link in (first..=last).step_by(burst as usize) {
+        let expected_hits = self.likely_links.len() as u64 * (last - first + 1) * percent / 100;
+        // Long storms come in bursts, which need fewer actions.
+        let burst_length = expected_hits.div_ceil(ACTIONS_PER_FAULT_KIND_MAX).max(1);
+        for link in self.likely_links.clone() {
+            for number_on_link in (first..=last).step_by(burst_length as usize) {
                 if self.draws.between(1, 100) <= percent {
-                    self.add_message_fault(fault, link, number_on_link, burst);
+                    self.add_message_fault(fault, link, number_on_link, burst_length);
                 }
             }
         }
@@ -450,16 +463,16 @@ impl<'a> CaseBuilder<'a> {
 
     fn add_message_fault(
         &mut self,
-        fault: Fault,
+        fault: FaultKind,
         link: (NodeIndex, NodeIndex),
         first: u64,
         count: u64,
     ) {
         let interception = match fault {
-            Fault::Loss => Interception::Lost,
-            Fault::Duplicate => Interception::Duplicated,
-            _ if self.is_brief(fault) => Interception::Delayed(
-                self.pick_span(self.round_ms / 2)
+            FaultKind::Loss => Interception::Lost,
+            FaultKind::Duplicate => Interception::Duplicated,
+            _ if self.must_be_brief(fault) => Interception::Delayed(
+                self.pick_span_ms(self.round_ms / 2)
                     .max(self.round_ms / 8)
                     .max(1),
             ),
@@ -471,7 +484,7 @@ impl<'a> CaseBuilder<'a> {
                     self.case.end_ms,
                 ];
                 let max = self.draws.pick(&max);
-                Interception::Delayed(self.pick_span(max) + 50)
+                Interception::Delayed(self.pick_span_ms(max) + 50)
             }
         };
         let message_fault = MessageFault {
@@ -480,6 +493,6 @@ impl<'a> CaseBuilder<'a> {
             count,
             interception,
         };
-        self.add(0, Action::Messages(message_fault));
+        self.add(0, Action::Intercept(message_fault));
     }
 }

@@ -1,4 +1,4 @@
-//! What a run of a search is made of: a seed and timed commands.
+//! The commands that a trial runs. They come from a random [case](super::case::Case), or from a scenario.
 
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
@@ -13,17 +13,18 @@ pub(super) struct Plan {
     pub(super) commands: Vec<(SimTime, Command)>,
     /// The time for which it runs at least.
     pub(super) end: SimTime,
-    /// Whether it was drawn at random, so that commands that are refused do not matter.
+    /// Whether the search has made it. Then a refused command is skipped, and does not spoil the run.
     pub(super) is_random: bool,
 }
 
 impl Plan {
+    /// Returns the plan of a scenario, or one sentence if a command is invalid or has no time.
     pub(super) fn from_file(file: &ScenarioFile) -> Result<Self, String> {
-        let run = file.begin(None, &[]).map_err(|e| e.to_string())?;
-        if run.is_open_ended() {
+        let schedule = file.begin(None, &[]).map_err(|e| e.to_string())?;
+        if schedule.is_open_ended() {
             return Err("a command comes after run until; give it a time, like at 5s".to_owned());
         }
-        let commands = run.to_come().into_iter();
+        let commands = schedule.to_come().into_iter();
         Ok(Self {
             seed: file.seed.unwrap_or(SEED),
             commands: commands

@@ -15,7 +15,7 @@ use crate::protocol::Answer;
 use crate::protocol::script::{Call, CallTrace};
 use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
-use payload::Row;
+use payload::SoughtRow;
 
 mod payload;
 
@@ -34,8 +34,8 @@ pub(super) struct Step {
     pub(super) command: Option<Command>,
     /// Its entries of the log, with their numbers.
     pub(super) entries: Vec<(u64, Entry)>,
-    /// The new rows in tables, and those that are gone.
     pub(super) changes: Vec<RowChange>,
+    /// The rows that are gone from a table.
     pub(super) forgotten: Vec<News>,
     /// The node that has acted.
     pub(super) node: Option<NodeId>,
@@ -66,9 +66,8 @@ pub(super) struct SentMessage {
     /// `None` while it is in flight.
     pub(super) delivery: Option<Delivery>,
     pub(super) delay: Option<Span>,
-    /// The message that it is a duplicate of, and whether it has one itself.
-    pub(super) original: Option<u64>,
-    pub(super) is_duplicated: bool,
+    pub(super) duplicate_of: Option<u64>,
+    pub(super) has_duplicate: bool,
 }
 
 /// How the way of a message has ended, and in which step.
@@ -86,6 +85,7 @@ pub(super) enum DeliveryOutcome {
     ReceiverDead,
 }
 
+/// A run that records each of its steps and messages.
 #[derive(Debug)]
 pub(super) struct Replay {
     pub(super) room: Room,
@@ -95,7 +95,7 @@ pub(super) struct Replay {
     counts_by_link: BTreeMap<(NodeId, NodeId), u64>,
     tables: TableSnapshots,
     /// The commands that are still to come.
-    commands: VecDeque<(SimTime, Command)>,
+    pending_commands: VecDeque<(SimTime, Command)>,
     until: SimTime,
 }
 
@@ -176,17 +176,17 @@ impl SentMessage {
 }
 
 impl Replay {
-    /// Runs a plan up to an instant, to a panic, or until `is_over` returns true.
+    /// Runs a plan up to an instant, to a panic, or until `should_stop` returns true.
     pub(super) fn run_until(
         subject: &Subject,
         plan: &Plan,
         until: SimTime,
-        is_over: &dyn Fn(&Self) -> bool,
+        should_stop: &dyn Fn(&Self) -> bool,
     ) -> Self {
         let mut replay = Self::new(subject, plan, until);
         let has_no_nodes_yet =
-            |replay: &Self| replay.room.members().is_empty() && !replay.commands.is_empty();
-        while (has_no_nodes_yet(&replay) || !is_over(&replay)) && replay.advance() {}
+            |replay: &Self| replay.room.members().is_empty() && !replay.pending_commands.is_empty();
+        while (has_no_nodes_yet(&replay) || !should_stop(&replay)) && replay.advance() {}
         replay.note_delays(plan);
         replay
     }
@@ -200,7 +200,7 @@ impl Replay {
             messages: BTreeMap::new(),
             counts_by_link: BTreeMap::new(),
             tables: TableSnapshots::default(),
-            commands: commands.cloned().collect(),
+            pending_commands: commands.cloned().collect(),
             until,
         }
     }
@@ -213,54 +213,57 @@ impl Replay {
             messages: BTreeMap::new(),
             counts_by_link: self.counts_by_link.clone(),
             tables: self.tables.clone(),
-            commands: self.commands.clone(),
+            pending_commands: self.pending_commands.clone(),
             until: self.until,
         }
     }
 
     /// Takes the next step. Returns false at the end, and after a panic.
     pub(super) fn advance(&mut self) -> bool {
-        let next_command_at = self.commands.front().map(|(at, _)| *at);
+        let next_command_at = self.pending_commands.front().map(|(at, _)| *at);
         let deadline = next_command_at.unwrap_or(self.until);
         let has_event = self.room.next_at().is_some_and(|at| at <= deadline);
+        // The commands of time zero come before the events of that instant.
         if has_event && next_command_at != Some(SimTime::ZERO) {
-            return self.record_step(None, &|run| {
-                if !run.step_until(deadline) {
-                    run.run_until(deadline, u64::MAX);
+            return self.record_step(None, &|simulation| {
+                if !simulation.step_until(deadline) {
+                    simulation.run_until(deadline, u64::MAX);
                 }
             });
         }
-        let Some((at, command)) = self.commands.pop_front() else {
+        let Some((at, command)) = self.pending_commands.pop_front() else {
             self.room.simulation.run_until(self.until, u64::MAX);
             return false;
         };
-        self.record_step(Some(&command), &|run| {
-            apply_at(run, at, &command, u64::MAX);
+        self.record_step(Some(&command), &|simulation| {
+            apply_at(simulation, at, &command, u64::MAX);
         })
     }
 
-    /// Runs up to an instant after the last command, without noting anything. Returns false after so much work, and after a panic.
-    pub(super) fn skip_to(&mut self, end: SimTime, work_max: u64) -> bool {
-        let (run, commands) = (&mut self.room.simulation, &mut self.commands);
-        let work_limit = run.work().saturating_add(work_max);
-        let work_left = |run: &Simulation| work_limit.saturating_sub(run.work());
+    /// Gives the remaining commands and runs up to an instant, without recording. Returns false after so much work, and after a panic.
+    pub(super) fn run_unrecorded_to(&mut self, end: SimTime, work_max: u64) -> bool {
+        let (simulation, commands) = (&mut self.room.simulation, &mut self.pending_commands);
+        let work_limit = simulation.work().saturating_add(work_max);
+        let work_left = |simulation: &Simulation| work_limit.saturating_sub(simulation.work());
         let skip = || {
             commands
                 .drain(..)
-                .all(|(at, command)| apply_at(run, at, &command, work_left(run)))
-                && run.run_until(end, work_left(run)) == Ran::ToTheEnd
+                .all(|(at, command)| apply_at(simulation, at, &command, work_left(simulation)))
+                && simulation.run_until(end, work_left(simulation)) == Ran::ToTheEnd
         };
         catch_unwind(AssertUnwindSafe(skip)).unwrap_or(false)
     }
 
     /// Takes a step and notes what happens in it. Returns false after a panic.
     fn record_step(&mut self, command: Option<&Command>, action: &dyn Fn(&mut Simulation)) -> bool {
-        let run = &mut self.room.simulation;
-        let (first_entry, first_message) =
-            (run.journal().length(), run.network().last_number() + 1);
-        let (script, mut has_panicked) = (run.script().cloned(), false);
+        let simulation = &mut self.room.simulation;
+        let (first_entry, first_message) = (
+            simulation.journal().length(),
+            simulation.network().last_number() + 1,
+        );
+        let (script, mut has_panicked) = (simulation.script().cloned(), false);
         let mut act_and_catch_panic =
-            || has_panicked = catch_unwind(AssertUnwindSafe(|| action(run))).is_err();
+            || has_panicked = catch_unwind(AssertUnwindSafe(|| action(simulation))).is_err();
         let mut calls = Vec::new();
         match script {
             Some(script) => calls = script.watched(act_and_catch_panic),
@@ -295,13 +298,13 @@ impl Replay {
         !has_panicked
     }
 
-    /// Notes the messages of the next step, from a number on.
-    fn note_sent(&mut self, first: u64, step: &mut Step) {
+    /// Notes the messages of the step that is being recorded, from a number on.
+    fn note_sent(&mut self, first_number: u64, step: &mut Step) {
         for flight in self
             .room
             .network()
             .flights_unsorted()
-            .filter(|flight| flight.number >= first)
+            .filter(|flight| flight.number >= first_number)
         {
             let Some(from) = flight.from else { continue };
             let message = SentMessage {
@@ -311,14 +314,14 @@ impl Replay {
                 number_on_link: 0,
                 delivery: None,
                 delay: None,
-                original: None,
-                is_duplicated: false,
+                duplicate_of: None,
+                has_duplicate: false,
             };
             self.messages.insert(flight.number, message);
         }
         for (number, message) in self
             .messages
-            .range_mut(first..)
+            .range_mut(first_number..)
             .filter(|(_, message)| !message.flight.is_copy)
         {
             let count = self.counts_by_link.entry(message.link()).or_default();
@@ -328,7 +331,7 @@ impl Replay {
         }
     }
 
-    /// Notes the messages that arrive, get lost or are duplicated in the next step.
+    /// Notes the messages that arrive, get lost or are duplicated in the step that is being recorded.
     fn note_deliveries(&mut self, step: &mut Step) {
         for (_, Entry { what, .. }) in &step.entries {
             let Some(number) = what.transit().map(|transit| transit.number) else {
@@ -338,10 +341,10 @@ impl Replay {
                 EventKind::Duplicated { of, .. } => {
                     self.messages
                         .entry(*of)
-                        .and_modify(|message| message.is_duplicated = true);
+                        .and_modify(|message| message.has_duplicate = true);
                     self.messages
                         .entry(number)
-                        .and_modify(|message| message.original = Some(*of));
+                        .and_modify(|message| message.duplicate_of = Some(*of));
                     continue;
                 }
                 EventKind::Cut(..) => DeliveryOutcome::Cut,
@@ -430,7 +433,7 @@ impl Replay {
     pub(super) fn original_message(&self, number: u64) -> Option<&SentMessage> {
         let message = self.messages.get(&number)?;
         message
-            .original
+            .duplicate_of
             .map_or(Some(message), |original| self.messages.get(&original))
     }
 
@@ -463,12 +466,12 @@ impl Replay {
 
     /// Returns the first message that the receiver of one sends back.
     pub(super) fn reply_to(&self, message: &SentMessage) -> Option<&SentMessage> {
-        let mut consequences = self.sent_in(&self.steps[message.arrival_step()?]);
-        consequences.find(|reply| reply.flight.to == message.from)
+        let mut sent_on_arrival = self.sent_in(&self.steps[message.arrival_step()?]);
+        sent_on_arrival.find(|reply| reply.flight.to == message.from)
     }
 
     /// Returns the message that one is an answer to.
-    pub(super) fn request_of(&self, message: &SentMessage) -> Option<&SentMessage> {
+    pub(super) fn message_replied_to(&self, message: &SentMessage) -> Option<&SentMessage> {
         let cause = self.original_message(message.flight.parent);
         cause.filter(|cause| cause.from == message.flight.to)
     }
@@ -548,15 +551,15 @@ impl Replay {
     /// Returns the last step with a command or an intercepted message.
     pub(super) fn last_disturbance_step(&self) -> usize {
         let last_command = self.steps.iter().rposition(|step| step.command.is_some());
-        self.last_intercepted_step()
+        self.last_interception_step()
             .max(last_command.unwrap_or_default())
     }
 
-    /// Returns the last step in which a message is sent that is lost, duplicated or delayed.
-    pub(super) fn last_intercepted_step(&self) -> usize {
+    /// Returns the last step in which a message is sent that is lost, duplicated or delayed; 0 if there is none.
+    pub(super) fn last_interception_step(&self) -> usize {
         let is_intercepted = |message: &&SentMessage| {
             message.delay.is_some()
-                || message.is_duplicated
+                || message.has_duplicate
                 || message.outcome() == Some(DeliveryOutcome::Lost)
         };
         self.messages
@@ -566,8 +569,9 @@ impl Replay {
     }
 
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.
-    pub(super) fn carries_news(&self, message: &SentMessage, news: News) -> bool {
-        self.shows_news(message, news) || self.learned_from(message).any(|learned| learned == news)
+    pub(super) fn carries_or_teaches(&self, message: &SentMessage, news: News) -> bool {
+        self.visibly_carries(message, news)
+            || self.learned_from(message).any(|learned| learned == news)
     }
 
     /// Returns what the receiver of a message has learned from it.
@@ -577,7 +581,7 @@ impl Replay {
     }
 
     /// Returns whether the form of a message shows that news.
-    pub(super) fn shows_news(&self, message: &SentMessage, news: News) -> bool {
+    pub(super) fn visibly_carries(&self, message: &SentMessage, news: News) -> bool {
         let packet = &message.flight.packet;
         if packet
             .rumors()
@@ -594,7 +598,7 @@ impl Replay {
             return false;
         };
         let title = self.room.directory().title(news.book);
-        let row = Row {
+        let row = SoughtRow {
             port: &port.to_string(),
             title,
             version: news.version,
@@ -603,8 +607,9 @@ impl Replay {
     }
 }
 
-/// Lets time pass and gives a command, which the trial has accepted. Returns false if that takes more than so much work.
-fn apply_at(run: &mut Simulation, at: SimTime, command: &Command, work_max: u64) -> bool {
-    let has_reached_time = at == SimTime::ZERO || run.run_until(at, work_max) == Ran::ToTheEnd;
-    has_reached_time && run.apply(command).is_ok()
+/// Lets time pass and gives a command. Returns false if that takes more than so much work, or the command is refused.
+fn apply_at(simulation: &mut Simulation, at: SimTime, command: &Command, work_max: u64) -> bool {
+    let has_reached_time =
+        at == SimTime::ZERO || simulation.run_until(at, work_max) == Ran::ToTheEnd;
+    has_reached_time && simulation.apply(command).is_ok()
 }

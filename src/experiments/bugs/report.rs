@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::expectation::Expectation;
-use super::faults::Fault;
+use super::faults::FaultKind;
 use crate::base::english::{counted, grouped, plural, whole};
 use crate::base::rng::Seed;
 use crate::base::text::joined;
@@ -14,14 +14,14 @@ use crate::command::Statement;
 use crate::scenario::file::SEED;
 
 /// The reasons why a run cannot be judged.
-pub(super) const UNCLEAR_REASONS: &str = "the running nodes were not connected in the end, a fault did not end, \
+pub(super) const REASONS_FOR_NO_VERDICT: &str = "the running nodes were not connected in the end, a fault did not end, \
     a command was refused, or the run took too much work";
 
 /// What to do about a protocol whose runs differ.
 pub(super) const NONDETERMINISM_ADVICE: &str = "The protocol does not give the same run twice: \
     look for a HashMap or HashSet, a clock, random numbers of its own, or state that nodes share.";
 
-/// Why it says nothing about a script that its runs have passed.
+/// A reason why a script's runs prove nothing although they pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Vacuity {
     NoCriterion,
@@ -98,6 +98,7 @@ impl BugKind {
 /// A small run in which a protocol fails, and what happens in it. It is displayed as its title and its numbered explanation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bug {
+    // The names of these fields are released: users can serialise it.
     pub(crate) kind: BugKind,
     pub(crate) nodes: usize,
     pub(crate) scenario: String,
@@ -106,9 +107,11 @@ pub struct Bug {
     pub(crate) explanation: Vec<String>,
     /// The moment that each sentence leads to.
     pub(crate) times: Vec<SimTime>,
-    /// The time of the decisive event, its node, and its entry in the log.
+    /// The time of the decisive event.
     pub(crate) at: SimTime,
+    /// The port of its node.
     pub(crate) port: u16,
+    /// The number of its entry in the log.
     pub(crate) entry: Option<u64>,
     /// The time up to which a diagram shows all that the sentences tell.
     pub(crate) until: SimTime,
@@ -154,7 +157,7 @@ impl fmt::Display for Bug {
     }
 }
 
-/// Returns the text of a scenario that was found.
+/// Returns the text of the scenario that shows a bug.
 pub(super) fn scenario_text(
     title: &str,
     seed: Option<Seed>,
@@ -169,13 +172,15 @@ pub(super) fn scenario_text(
 /// What a search has tried. It is displayed as a few sentences.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tried {
+    // The names of these fields are released: users can serialise it.
     pub(crate) runs: u64,
     /// The runs that could not be judged.
     pub(crate) unclear: u64,
-    /// The runs whose rooms were too large for the limits of scripts, and the smallest of them.
+    /// The runs whose rooms were too large for the limits of scripts.
     pub(crate) limited: u64,
+    /// The smallest of these rooms.
     pub(crate) limit: Option<ReachedLimit>,
-    /// The bug of a run that has failed, and not when it was repeated.
+    /// The bug of a run that has failed once, but has passed when it was repeated.
     pub(crate) unrepeated: Option<BugKind>,
     /// The nodes of the largest room.
     pub(crate) nodes: u64,
@@ -236,7 +241,7 @@ impl Tried {
         self.requests += other.requests;
         self.has_changed_answer |= other.has_changed_answer;
         self.criterion = self.criterion.or(other.criterion);
-        self.faults.resize(Fault::ALL.len(), 0);
+        self.faults.resize(FaultKind::ALL.len(), 0);
         for (count, other) in self.faults.iter_mut().zip(&other.faults) {
             *count += other;
         }
@@ -266,7 +271,7 @@ impl Tried {
 
     /// Returns it in sentences, for a search that has found nothing.
     pub(crate) fn sentences(&self) -> Vec<String> {
-        let news = match self.criterion {
+        let input_amount = match self.criterion {
             Some(Criterion::Question | Criterion::QuestionWithoutRequests) => {
                 (self.requests > 0).then(|| counted(self.requests, "request"))
             }
@@ -277,25 +282,27 @@ impl Tried {
             format!("{time} of simulated time"),
             counted(self.messages, "message"),
         ];
-        amounts.extend(news);
+        amounts.extend(input_amount);
         let (runs, nodes) = (counted(self.runs, "run"), counted(self.nodes, "node"));
         let mut sentences = vec![format!(
             "{runs} in rooms of up to {nodes}: {}.",
             joined(&amounts, "and")
         )];
-        let fault_counts = Fault::ALL.into_iter().zip(self.faults.iter().copied());
+        let fault_counts = FaultKind::ALL.into_iter().zip(self.faults.iter().copied());
         let faults = fault_counts.filter(|(_, count)| *count > 0);
         let faults = faults.map(|(fault, count)| match fault {
-            Fault::Loss => counted(count, "lost message"),
-            Fault::Duplicate => counted(count, "duplicate"),
-            Fault::Reorder => counted(count, "late message"),
-            Fault::Partition => counted(count, "partition"),
-            Fault::Freeze => counted(count, "freeze"),
-            Fault::Restart => counted(count, "restart"),
-            Fault::Amnesia => plural(count, "restart without memory", "restarts without memory"),
-            Fault::Crash => plural(count, "crash", "crashes"),
-            Fault::Join => plural(count, "node that joined", "nodes that joined"),
-            Fault::Lag => counted(count, "slow link"),
+            FaultKind::Loss => counted(count, "lost message"),
+            FaultKind::Duplicate => counted(count, "duplicate"),
+            FaultKind::Reorder => counted(count, "late message"),
+            FaultKind::Partition => counted(count, "partition"),
+            FaultKind::Freeze => counted(count, "freeze"),
+            FaultKind::Restart => counted(count, "restart"),
+            FaultKind::Amnesia => {
+                plural(count, "restart without memory", "restarts without memory")
+            }
+            FaultKind::Crash => plural(count, "crash", "crashes"),
+            FaultKind::Join => plural(count, "node that joined", "nodes that joined"),
+            FaultKind::Lag => counted(count, "slow link"),
         });
         sentences.push(match faults.collect::<Vec<_>>() {
             faults if faults.is_empty() => "There were no faults.".to_owned(),
@@ -304,7 +311,7 @@ impl Tried {
         if self.unclear > 0 {
             let runs = grouped(self.unclear);
             sentences.push(format!(
-                "{runs} of the runs could not be judged: {UNCLEAR_REASONS}."
+                "{runs} of the runs could not be judged: {REASONS_FOR_NO_VERDICT}."
             ));
         }
         if let Some(ReachedLimit { nodes, mistake }) = &self.limit {
@@ -336,7 +343,7 @@ impl fmt::Display for Tried {
     }
 }
 
-/// Returns a span in its largest unit of which it has at least two, rounded down.
+/// Returns a span in its largest unit of which it has at least two, or else in seconds, rounded down.
 pub(super) fn rough_duration(span: Span) -> String {
     let seconds = span.as_micros() / 1_000_000;
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];

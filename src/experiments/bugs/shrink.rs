@@ -1,14 +1,14 @@
 //! Shrinking: the search for a smaller case that still fails.
 //!
-//! It takes lines and nodes away as long as that works. That ends where any single change hides the bug, as by shifting all messages
-//! after it, so it also tries smaller cases with random changes, within a budget. Last it makes numbers and times small and round.
+//! It takes actions and nodes away as long as that works. That ends where any single change hides the bug, as by shifting all messages
+//! after it, so it also tries smaller cases with random changes, within a budget. Then it makes numbers and times small and round.
 
 use std::collections::BTreeSet;
 
 use super::case::{
-    Action, Case, Interception, MessageFault, NodeIndex, ScenarioLine, join_count, node_id,
+    Action, Case, Interception, MessageFault, NodeIndex, TimedAction, join_count, node_id,
 };
-use super::faults::{Fault, Faults};
+use super::faults::{FaultKind, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
 use super::report::BugKind;
@@ -16,10 +16,10 @@ use super::subject::Subject;
 use super::trial::{Patience, Trial};
 use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
-use mutation::mutated;
+use mutation::random_candidate;
 use smaller::{
-    favourite_line, fewer_lines, fewer_settings, simpler_rooms, smaller_numbers,
-    with_merged_faults, with_repick, without_repick, without_two_lines,
+    favourite_action, fewer_actions, fewer_settings, simpler_rooms, smaller_numbers,
+    with_merged_faults, with_repick, with_repick_as_favourites, without_two_actions,
 };
 
 mod mutation;
@@ -27,66 +27,70 @@ mod smaller;
 
 /// The effort of a run is its work in the simulation plus this much.
 const EFFORT_PER_RUN: u64 = 500;
-/// The effort that random changes may take since the last success, for each part (a line or a node) that could go.
+/// The effort that random changes may take since the last success, for each part (an action or a node) that could go.
 const MUTATION_EFFORT_PER_PART: u64 = 1_200_000;
+/// More parts than these earn no more effort.
 const MUTATION_PARTS_MAX: usize = 6;
-/// The parts of the smallest case that is worth looking for: two nodes and two lines.
+/// The parts of the smallest case that is worth looking for: two nodes and two actions.
 const PARTS_MIN: usize = 4;
 /// The effort of all random changes together.
 const MUTATION_EFFORT_MAX: u64 = 10_000_000;
-/// After this effort a case only loses lines and nodes.
+/// After this effort it skips the costly passes: pairs of actions, random changes and numbers.
 const EFFORT_MAX: u64 = 15_000_000;
-/// How much longer runs wait for agreement after a small case has turned out to be only slow. At the most, they wait until it is certain.
-const PATIENCE_FACTOR: u64 = 4;
-const PATIENCE_MAX: u64 = 1_000_000;
+/// How much longer runs wait for agreement after a small case has turned out to be only slow.
+const PATIENCE_GROWTH: u64 = 4;
+/// With this factor a run waits as long as with full patience, so there is no use in beginning again.
+const PATIENCE_FACTOR_MAX: u64 = 1_000_000;
 
 /// The kinds of smaller cases, in the order in which they are tried. After a success it begins again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
-    Merges,
-    Lines,
-    Room,
-    Pairs,
-    Mutations,
-    Numbers,
-    Settings,
+    MergeFaults,
+    DropActions,
+    SimplifyRoom,
+    /// It drops two actions at once, or trades single favourites for `repick` and back.
+    ChangeTwoActions,
+    Mutate,
+    ShrinkNumbers,
+    DropSettings,
 }
 
 const PASSES: [Pass; 7] = [
-    Pass::Merges,
-    Pass::Lines,
-    Pass::Room,
-    Pass::Pairs,
-    Pass::Mutations,
-    Pass::Numbers,
-    Pass::Settings,
+    Pass::MergeFaults,
+    Pass::DropActions,
+    Pass::SimplifyRoom,
+    Pass::ChangeTwoActions,
+    Pass::Mutate,
+    Pass::ShrinkNumbers,
+    Pass::DropSettings,
 ];
 
 /// A shrinking in progress.
 #[derive(Debug)]
 pub(super) struct Shrinker {
     subject: Subject,
-    faults: Vec<Fault>,
+    faults: Vec<FaultKind>,
     original: Case,
-    best: Option<SmallestFailure>,
+    best: Option<FailedCase>,
     /// How many times longer than usual a run waits for agreement.
     patience_factor: u64,
-    /// The index of the next pass, and the candidates that are left of the one before it, the next one last.
-    next_pass: usize,
+    /// The index of the next pass.
+    next_pass_index: usize,
+    /// The candidates that are left of the current pass, the next one last.
     candidates: Vec<Case>,
     tried_cases: BTreeSet<Case>,
     draws: Draws,
     effort: Effort,
-    current: Attempt,
+    attempt: Attempt,
 }
 
 /// The smallest case that has failed.
 #[derive(Debug)]
-struct SmallestFailure {
+struct FailedCase {
     case: Case,
     kind: BugKind,
-    /// The new favourites in its run, as lines.
-    favourites: Vec<ScenarioLine>,
+    /// The new favourites in its run, as actions.
+    favourite_actions: Vec<TimedAction>,
 }
 
 /// The effort that runs have taken.
@@ -111,7 +115,7 @@ struct Attempt {
 pub(super) enum ShrinkResult {
     Smallest(Plan, Failure),
     /// The case did not fail again.
-    NotRepeated,
+    NotReproduced,
 }
 
 /// What makes a case large, the most important first.
@@ -119,7 +123,7 @@ pub(super) enum ShrinkResult {
 struct Size {
     nodes: NodeIndex,
     lines: usize,
-    messages: u64,
+    intercepted_messages: u64,
     topology: usize,
     /// The sum of its times and other numbers.
     sum_of_numbers: u64,
@@ -128,24 +132,25 @@ struct Size {
 impl Size {
     fn of(case: &Case) -> Self {
         let mut size = Self {
-            nodes: case.node_count + join_count(&case.lines),
+            nodes: case.node_count + join_count(&case.actions),
             lines: case.removable_line_count(),
             topology: case.topology_index,
             ..Self::default()
         };
-        for line in &case.lines {
-            size.sum_of_numbers += line.at_ms;
-            match line.action {
-                Action::Messages(fault) => {
-                    size.messages += fault.count;
+        for timed in &case.actions {
+            size.sum_of_numbers += timed.at_ms;
+            match timed.action {
+                Action::Intercept(fault) => {
+                    size.intercepted_messages += fault.count;
                     size.sum_of_numbers += fault.first;
                     if let Interception::Delayed(delay_ms) = fault.interception {
                         size.sum_of_numbers += delay_ms;
                     }
                 }
-                // Two single favourites are easier to follow.
+                // A penalty: two single favourites are easier to follow.
                 Action::Repick(1..) => {
-                    (size.lines, size.messages) = (size.lines + 1, size.messages + 1);
+                    (size.lines, size.intercepted_messages) =
+                        (size.lines + 1, size.intercepted_messages + 1);
                 }
                 _ => {}
             }
@@ -172,46 +177,50 @@ impl Shrinker {
             original: case.clone(),
             best: None,
             patience_factor: 1,
-            next_pass: 0,
+            next_pass_index: 0,
             candidates: Vec::new(),
             tried_cases: BTreeSet::new(),
             draws: Draws::new(Seed(0), 0),
             effort: Effort::default(),
-            current: Attempt::new(subject, case, Patience::Short(1)),
+            attempt: Attempt::new(subject, case, Patience::Short(1)),
         }
     }
 
     /// Takes a short step; returns the result once there is one.
     pub(super) fn advance(&mut self) -> Option<ShrinkResult> {
-        let verdict = self.current.trial.advance()?;
+        let verdict = self.attempt.trial.advance()?;
         self.count_effort();
         let Attempt {
             case,
             trial,
             is_final,
-        } = &self.current;
+        } = &self.attempt;
         match verdict {
             Verdict::Failed(failure) if *is_final => {
-                let plan = without_ineffective_lines(case, trial, &failure, &self.subject)
-                    .plan(&self.subject);
+                let plan =
+                    trimmed_to_failure(case, trial, &failure, &self.subject).plan(&self.subject);
                 return Some(ShrinkResult::Smallest(plan, failure));
             }
-            Verdict::Failed(failure) => self.keep_if_smaller(SmallestFailure {
-                case: without_ineffective_lines(case, trial, &failure, &self.subject),
+            Verdict::Failed(failure) => self.keep_if_smaller(FailedCase {
+                case: trimmed_to_failure(case, trial, &failure, &self.subject),
                 kind: failure.kind(),
-                favourites: trial.favourites.iter().filter_map(favourite_line).collect(),
+                favourite_actions: trial
+                    .favourite_picks
+                    .iter()
+                    .filter_map(favourite_action)
+                    .collect(),
             }),
-            _ if *is_final && self.patience_factor < PATIENCE_MAX => {
+            _ if *is_final && self.patience_factor < PATIENCE_FACTOR_MAX => {
                 self.restart_with_more_patience();
                 return None;
             }
-            _ if *is_final => return Some(ShrinkResult::NotRepeated),
+            _ if *is_final => return Some(ShrinkResult::NotReproduced),
             _ => {}
         }
         let Some(best) = self.best.as_ref().map(|best| best.case.clone()) else {
-            return Some(ShrinkResult::NotRepeated);
+            return Some(ShrinkResult::NotReproduced);
         };
-        self.current = match self.next_candidate() {
+        self.attempt = match self.next_candidate() {
             Some(case) => Attempt::new(&self.subject, case, Patience::Short(self.patience_factor)),
             None => Attempt::new(&self.subject, best, Patience::Full),
         };
@@ -220,13 +229,15 @@ impl Shrinker {
 
     /// Returns the pass that has made the running case.
     fn current_pass(&self) -> Option<Pass> {
-        self.next_pass.checked_sub(1).map(|index| PASSES[index])
+        self.next_pass_index
+            .checked_sub(1)
+            .map(|index| PASSES[index])
     }
 
     fn count_effort(&mut self) {
-        let effort = EFFORT_PER_RUN + self.current.trial.room.work();
+        let effort = EFFORT_PER_RUN + self.attempt.trial.room.work();
         self.effort.total += effort;
-        if self.current_pass() == Some(Pass::Mutations) {
+        if self.current_pass() == Some(Pass::Mutate) {
             self.effort.on_mutations += effort;
             self.effort.on_mutations_since_success += effort;
         }
@@ -234,24 +245,25 @@ impl Shrinker {
 
     /// Begins again with more patience: the protocol is slow as well as wrong, and the small case shows only that.
     fn restart_with_more_patience(&mut self) {
-        (self.patience_factor, self.best) = (self.patience_factor * PATIENCE_FACTOR, None);
+        (self.patience_factor, self.best) = (self.patience_factor * PATIENCE_GROWTH, None);
+        // Half of the effort is forgiven, so that the costly passes get another chance.
         self.effort = Effort {
             total: self.effort.total / 2,
             ..Effort::default()
         };
         self.tried_cases.clear();
-        self.current = Attempt::new(
+        self.attempt = Attempt::new(
             &self.subject,
             self.original.clone(),
             Patience::Short(self.patience_factor),
         );
     }
 
-    fn keep_if_smaller(&mut self, candidate: SmallestFailure) {
+    fn keep_if_smaller(&mut self, candidate: FailedCase) {
         if let Some(best) = &self.best {
             // Without a setting of the user's, another kind of bug may be one that the user does not have.
             let is_other_bug =
-                self.current_pass() == Some(Pass::Settings) && candidate.kind != best.kind;
+                self.current_pass() == Some(Pass::DropSettings) && candidate.kind != best.kind;
             if Size::of(&candidate.case) >= Size::of(&best.case) || is_other_bug {
                 return;
             }
@@ -264,7 +276,7 @@ impl Shrinker {
             }
         }
         self.best = Some(candidate);
-        self.next_pass = 0;
+        self.next_pass_index = 0;
         self.candidates.clear();
     }
 
@@ -273,17 +285,17 @@ impl Shrinker {
         loop {
             while let Some(mut case) = self.candidates.pop() {
                 case.sort();
-                let is_fair = !self.subject.asks_for_members()
-                    || case.has_only_brief_faults(self.subject.round_ms);
+                let is_fair = !self.subject.has_members_question()
+                    || case.has_only_brief_message_faults(self.subject.round_ms);
                 if is_fair && self.tried_cases.insert(case.clone()) {
                     return Some(case);
                 }
             }
             let best = self.best.as_ref()?;
-            if self.current_pass() == Some(Pass::Mutations) && self.may_mutate(&best.case) {
+            if self.current_pass() == Some(Pass::Mutate) && self.may_mutate(&best.case) {
                 // A draw that was tried before costs something too, so that this ends.
                 self.effort.on_mutations_since_success += EFFORT_PER_RUN / 2;
-                self.candidates.extend(mutated(
+                self.candidates.extend(random_candidate(
                     &best.case,
                     best.kind,
                     &self.subject,
@@ -291,9 +303,9 @@ impl Shrinker {
                     &mut self.draws,
                 ));
             } else {
-                self.candidates = self.candidates_of(*PASSES.get(self.next_pass)?, best);
+                self.candidates = self.candidates_of(*PASSES.get(self.next_pass_index)?, best);
                 self.candidates.reverse();
-                self.next_pass += 1;
+                self.next_pass_index += 1;
             }
         }
     }
@@ -310,65 +322,67 @@ impl Shrinker {
     fn candidates_of(
         &self,
         pass: Pass,
-        SmallestFailure {
-            case, favourites, ..
-        }: &SmallestFailure,
+        FailedCase {
+            case,
+            favourite_actions,
+            ..
+        }: &FailedCase,
     ) -> Vec<Case> {
         let round_ms = self.subject.round_ms;
         match pass {
-            Pass::Pairs | Pass::Numbers if self.effort.total > EFFORT_MAX => Vec::new(),
-            Pass::Merges => with_merged_faults(case),
-            Pass::Lines => fewer_lines(case),
-            Pass::Room => simpler_rooms(case, &self.subject),
-            Pass::Pairs => [
-                without_two_lines(case),
+            Pass::ChangeTwoActions | Pass::ShrinkNumbers if self.effort.total > EFFORT_MAX => {
+                Vec::new()
+            }
+            Pass::MergeFaults => with_merged_faults(case),
+            Pass::DropActions => fewer_actions(case),
+            Pass::SimplifyRoom => simpler_rooms(case, &self.subject),
+            Pass::ChangeTwoActions => [
+                without_two_actions(case),
                 with_repick(case, round_ms),
-                without_repick(case, favourites),
+                with_repick_as_favourites(case, favourite_actions),
             ]
             .concat(),
             // They are drawn one at a time.
-            Pass::Mutations => Vec::new(),
-            Pass::Numbers => smaller_numbers(case, round_ms),
-            Pass::Settings => fewer_settings(case, &self.subject),
+            Pass::Mutate => Vec::new(),
+            Pass::ShrinkNumbers => smaller_numbers(case, round_ms),
+            Pass::DropSettings => fewer_settings(case, &self.subject),
         }
     }
 }
 
-/// Returns a case that has failed without the lines that had no effect, and with the end of its failure.
-fn without_ineffective_lines(
-    case: &Case,
-    trial: &Trial,
-    failure: &Failure,
-    subject: &Subject,
-) -> Case {
+/// Returns what a failed run has used of its case: the actions that had an effect, with their real times and counts, up to the failure.
+fn trimmed_to_failure(case: &Case, trial: &Trial, failure: &Failure, subject: &Subject) -> Case {
     let failed_at_ms = failure.at.as_micros().div_ceil(1_000);
     let mut command_index = trial.plan.commands.len();
-    let mut lines = Vec::new();
-    for (index, line) in case.lines.iter().enumerate().rev() {
+    let mut actions = Vec::new();
+    for (index, timed) in case.actions.iter().enumerate().rev() {
         command_index -= case.commands_of(index, subject).len();
         let (given_at, _) = &trial.plan.commands[command_index];
-        let mut line = ScenarioLine {
+        let mut timed = TimedAction {
             at_ms: given_at.as_micros() / 1_000,
-            ..*line
+            ..*timed
         };
-        if let Action::Messages(fault) = &mut line.action {
+        if let Action::Intercept(fault) = &mut timed.action {
             let (from, to) = fault.link;
             let sent_count = trial.room.network().sent_on((node_id(from), node_id(to)));
             fault.count = fault
                 .count
                 .min((sent_count + 1).saturating_sub(fault.first));
         }
-        let hits_nothing = matches!(line.action, Action::Messages(MessageFault { count: 0, .. }));
-        if trial.was_accepted.get(command_index) == Some(&true)
+        let hits_nothing = matches!(
+            timed.action,
+            Action::Intercept(MessageFault { count: 0, .. })
+        );
+        if trial.command_acceptances.get(command_index) == Some(&true)
             && !hits_nothing
-            && line.at_ms <= failed_at_ms
+            && timed.at_ms <= failed_at_ms
         {
-            lines.push(line);
+            actions.push(timed);
         }
     }
-    lines.reverse();
+    actions.reverse();
     Case {
-        lines,
+        actions,
         end_ms: failed_at_ms.next_multiple_of(100).max(100),
         ..case.clone()
     }

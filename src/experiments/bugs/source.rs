@@ -13,12 +13,12 @@ const CHANGING_METHODS: [&str; 10] = [
 const ASSIGNMENTS: [&str; 7] = ["=", "+=", "-=", "*=", "/=", "??=", "||="];
 
 /// A script by lines, which are counted from 1.
-pub(super) struct Source<'a> {
+pub(super) struct ScriptSource<'a> {
     pub(super) program: &'a Program,
     tokens: Tokens<'a>,
 }
 
-impl<'a> Source<'a> {
+impl<'a> ScriptSource<'a> {
     pub(super) fn new(program: &'a Program) -> Self {
         let tokens = Tokens::new(program.source());
         Self { program, tokens }
@@ -41,7 +41,7 @@ impl<'a> Source<'a> {
         &self.tokens.all[start_of(line)..start_of(line + 1)]
     }
 
-    /// Returns the first `if` of a line, without its block.
+    /// Returns the first `if` of a line without its block, or the beginning of a line that has none.
     fn condition_tokens(&self, line: usize) -> &[Token<'a>] {
         let tokens = self.tokens_of_line(line);
         let tokens = &tokens[tokens
@@ -59,7 +59,7 @@ impl<'a> Source<'a> {
         self.cite_first_short(line, &[self.tokens_of_line(line)])
     }
 
-    /// The same with its condition alone, if only that is short.
+    /// Returns `line 13` with its text, or with only its condition if the whole line is too long.
     pub(super) fn cite_condition(&self, line: usize) -> String {
         self.cite_first_short(
             line,
@@ -67,7 +67,7 @@ impl<'a> Source<'a> {
         )
     }
 
-    fn cite_first_short(&self, line: usize, parts: &[&[Token<'a>]]) -> String {
+    fn cite_first_short(&self, line: usize, candidate_quotes: &[&[Token<'a>]]) -> String {
         let source_text = |tokens: &&[Token<'a>]| {
             let (first, last) = (tokens.first()?, tokens.last()?);
             let text = &self.program.source()[first.offset..last.offset + last.text.len()];
@@ -79,21 +79,25 @@ impl<'a> Source<'a> {
         let is_short = |text: &&str| {
             (1..=QUOTED_CHARS_MAX).contains(&text.chars().count()) && !text.contains('\n')
         };
-        match parts.iter().filter_map(source_text).find(is_short) {
+        match candidate_quotes
+            .iter()
+            .filter_map(source_text)
+            .find(is_short)
+        {
             Some(text) if text.contains('`') => format!("line {line} ({text})"),
             Some(text) => format!("line {line} (`{text}`)"),
             None => format!("line {line}"),
         }
     }
 
-    pub(super) fn tests_ttl(&self, line: usize) -> bool {
+    pub(super) fn condition_reads_ttl(&self, line: usize) -> bool {
         self.condition_tokens(line)
             .windows(2)
             .any(|pair| pair[0].is_dot() && pair[1].text == "ttl")
     }
 
     /// Returns whether the condition in a line only asks for the kind of a message: whether it has a certain text, or a certain field.
-    pub(super) fn tests_message_kind(&self, line: usize) -> bool {
+    pub(super) fn condition_checks_message_kind(&self, line: usize) -> bool {
         let condition = self.condition_tokens(line);
         let is_one_comparison = !condition
             .iter()
@@ -107,7 +111,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the script's own fields of `this` that the condition in a line names.
-    pub(super) fn fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
+    pub(super) fn custom_fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
         fields_of_this(self.condition_tokens(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
     }
 
@@ -121,15 +125,15 @@ impl<'a> Source<'a> {
             .find(&["fn", name])
             .next()
             .unwrap_or(self.tokens.all.len());
-        let mut rest =
+        let mut top_level_blocks =
             self.tokens.all[start..].split_inclusive(|token| token.text == "}" && token.depth == 0);
-        fields_of_this(rest.next().unwrap_or_default())
+        fields_of_this(top_level_blocks.next().unwrap_or_default())
     }
 
-    /// Returns whether more than one line can change a field, which is otherwise a constant.
-    pub(super) fn is_variable(&self, field: &str) -> bool {
-        let last = self.tokens.all.last().map_or(0, |token| token.place.line);
-        (1..=last)
+    /// Returns whether more than one line can change a field. A single line only gives it its first value.
+    pub(super) fn is_changed_by_several_lines(&self, field: &str) -> bool {
+        let last_line = self.tokens.all.last().map_or(0, |token| token.place.line);
+        (1..=last_line)
             .filter(|line| self.can_change(*line, field))
             .nth(1)
             .is_some()
@@ -182,7 +186,7 @@ impl<'a> Source<'a> {
     }
 }
 
-/// Returns the fields of `this` that some code names.
+/// Returns the fields of `this` that some code names. A name before `(` is a method.
 fn fields_of_this<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
     let field_at = |index: usize| match &code[index..] {
         [_, _, _, after, ..] if after.text == "(" => None,
@@ -205,18 +209,24 @@ mod tests {
         }
         fn is_due() { true }"#;
         let program = Program::compile("mine", code).expect("a script");
-        let source = Source::new(&program);
+        let source = ScriptSource::new(&program);
         assert_eq!(
-            [2, 3].map(|line| source.tests_message_kind(line)),
+            [2, 3].map(|line| source.condition_checks_message_kind(line)),
             [true, false]
         );
-        assert_eq!([2, 3].map(|line| source.tests_ttl(line)), [false, true]);
+        assert_eq!(
+            [2, 3].map(|line| source.condition_reads_ttl(line)),
+            [false, true]
+        );
         assert_eq!(
             [2, 3, 4].map(|line| source.can_change(line, "sent")),
             [false, true, false]
         );
         assert!(!source.can_change(4, "count"));
-        assert_eq!(Vec::from_iter(source.fields_in_condition(3)), ["sent"]);
+        assert_eq!(
+            Vec::from_iter(source.custom_fields_in_condition(3)),
+            ["sent"]
+        );
         assert_eq!(
             source.cite_line(2),
             r#"line 2 (`if "ack" == m.kind { print("a && b // .ttl"); }`)"#

@@ -34,7 +34,8 @@ pub(super) struct TableSnapshots(Vec<TableSnapshot>);
 #[derive(Clone, Debug, Default)]
 struct TableSnapshot {
     /// The node and its incarnation.
-    owner: Option<(NodeId, u32)>,
+    incarnation: Option<(NodeId, u32)>,
+    /// The node's counter of changes. While it stays the same, so does the table.
     revision: u64,
     rows: Vec<News>,
 }
@@ -50,23 +51,24 @@ impl News {
 }
 
 impl RowChange {
-    pub(super) fn is_regression(&self) -> bool {
+    pub(super) fn is_older_version(&self) -> bool {
         self.old.is_some_and(|old| old.version > self.new.version)
     }
 }
 
 impl TableSnapshots {
     /// Takes new snapshots, and returns what has changed since the last ones. What a node has when it starts or restarts is no change.
-    pub(super) fn update(&mut self, run: &Simulation) -> TableDiff {
+    pub(super) fn update(&mut self, simulation: &Simulation) -> TableDiff {
         let (mut changes, mut forgotten) = (Vec::new(), Vec::new());
         self.0
-            .resize_with(run.members().len(), TableSnapshot::default);
-        for ((node, member), table) in run.members().iter().zip(&mut self.0) {
-            if std::mem::replace(&mut table.revision, member.revision) == member.revision {
+            .resize_with(simulation.members().len(), TableSnapshot::default);
+        for ((node, member), snapshot) in simulation.members().iter().zip(&mut self.0) {
+            if std::mem::replace(&mut snapshot.revision, member.revision) == member.revision {
                 continue;
             }
-            let owner = Some((node, member.node.incarnation()));
-            let is_same_incarnation = std::mem::replace(&mut table.owner, owner) == owner;
+            let incarnation = Some((node, member.node.incarnation()));
+            let is_same_incarnation =
+                std::mem::replace(&mut snapshot.incarnation, incarnation) == incarnation;
             let current_rows = || {
                 member.node.books().iter().map(|(origin, row)| News {
                     origin,
@@ -74,11 +76,11 @@ impl TableSnapshots {
                     version: row.version,
                 })
             };
-            if current_rows().eq(table.rows.iter().copied()) {
+            if current_rows().eq(snapshot.rows.iter().copied()) {
                 continue;
             }
-            let old_rows = std::mem::replace(&mut table.rows, current_rows().collect());
-            for &new in table
+            let old_rows = std::mem::replace(&mut snapshot.rows, current_rows().collect());
+            for &new in snapshot
                 .rows
                 .iter()
                 .filter(|new| is_same_incarnation && !old_rows.contains(new))
@@ -90,7 +92,7 @@ impl TableSnapshots {
                 changes.push(RowChange { node, new, old });
             }
             let is_gone = |old: &News| {
-                is_same_incarnation && table.rows.iter().all(|row| row.origin != old.origin)
+                is_same_incarnation && snapshot.rows.iter().all(|row| row.origin != old.origin)
             };
             forgotten.extend(old_rows.into_iter().filter(is_gone));
         }

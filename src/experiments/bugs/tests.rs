@@ -1,6 +1,6 @@
 //! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
 
-use super::case::{Action, ScenarioLine};
+use super::case::{Action, TimedAction};
 use super::*;
 use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
@@ -9,12 +9,12 @@ use crate::worker::job_runner;
 mod questions;
 
 const LINE_OF_THREE: &str = "set peers 0; set topology line; new 3";
-/// The second line of [`PUZZLE`] that returns.
+/// The lines of [`PUZZLE`] that have its bug.
 const PUZZLE_BUG: &str = "if known != () && m.version <= known.version { return; }
     this.books[m.port] = #{ book: m.payload, version: m.version };";
 
 /// A right protocol that repeats each row until the peer has acknowledged it.
-pub(super) const ACKS: &str = r#"fn on_start(book) {
+pub(super) const ACKING_SCRIPT: &str = r#"fn on_start(book) {
     this.todo = #{};
     for key in this.books.keys() { this.offer(key, ()); }
     wake(700, "retry");
@@ -47,26 +47,28 @@ fn on_message(m, from) {
 }"#;
 
 /// Returns the verdict on a scenario with a script.
-pub(super) fn verdict_of(code: &str, lines: &str) -> Result<Option<Bug>, String> {
-    Search::of_case(&format!("script mine\n```\n{code}\n```\n{lines}"))?.verdict()
+pub(super) fn check_scenario(code: &str, scenario: &str) -> Result<Option<Bug>, String> {
+    Search::of_case(&format!("script mine\n```\n{code}\n```\n{scenario}"))?.verdict()
 }
 
-pub(super) fn bug_in(code: &str, lines: &str) -> Bug {
-    verdict_of(code, lines).expect(lines).expect(lines)
+pub(super) fn bug_in(code: &str, scenario: &str) -> Bug {
+    check_scenario(code, scenario)
+        .expect(scenario)
+        .expect(scenario)
 }
 
 fn mended_puzzle() -> String {
     assert!(PUZZLE.contains(PUZZLE_BUG), "the puzzle has changed");
-    let right = "if known == () || m.version > known.version {
+    let fix = "if known == () || m.version > known.version {
         this.books[m.port] = #{ book: m.payload, version: m.version };
     }";
-    PUZZLE.replace(PUZZLE_BUG, right)
+    PUZZLE.replace(PUZZLE_BUG, fix)
 }
 
 #[test]
 fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(
-        verdict_of(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
+        check_scenario(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
         Ok(None)
     );
     let bug = bug_in(
@@ -90,8 +92,8 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
     assert_eq!(link.selected, Some(8001));
 
-    let again = Search::of_case(&bug.scenario_with(&mended_puzzle()));
-    assert_eq!(again.and_then(Search::verdict), Ok(None));
+    let recheck = Search::of_case(&bug.scenario_with(&mended_puzzle()));
+    assert_eq!(recheck.and_then(Search::verdict), Ok(None));
 }
 
 #[test]
@@ -117,27 +119,27 @@ fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
         "unlink 8001 8002",
         "hold 8001 -> 8002",
     ] {
-        let verdict = verdict_of(&mended_puzzle(), &format!("{LINE_OF_THREE}; {fault}"));
+        let verdict = check_scenario(&mended_puzzle(), &format!("{LINE_OF_THREE}; {fault}"));
         assert!(
             verdict.is_err_and(|why| why.starts_with("cannot tell")),
             "{fault}"
         );
     }
     // The TTL is too short for this line.
-    assert!(verdict_of(&mended_puzzle(), "set peers 0; set topology line; new 10").is_err());
+    assert!(check_scenario(&mended_puzzle(), "set peers 0; set topology line; new 10").is_err());
     assert_eq!(
-        verdict_of(&mended_puzzle(), &format!("{LINE_OF_THREE}; kill 8003")),
+        check_scenario(&mended_puzzle(), &format!("{LINE_OF_THREE}; kill 8003")),
         Ok(None)
     );
 }
 
 #[test]
 fn a_protocol_that_repairs_only_every_half_hour_is_not_accused() {
-    let rarely = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() \
+    let rare_timer = "fn on_start(book) { this.rounds = 0; }\nfn on_timer() \
         {\n    this.rounds += 1;\n    if this.rounds % 900 != 1 { return; }";
-    let code = mended_puzzle().replace("fn on_timer() {", rarely);
+    let code = mended_puzzle().replace("fn on_timer() {", rare_timer);
     assert_eq!(
-        verdict_of(&code, "new 2; message 1 of 8001 -> 8002 drop"),
+        check_scenario(&code, "new 2; message 1 of 8001 -> 8002 drop"),
         Ok(None)
     );
 }
@@ -148,25 +150,25 @@ fn a_node_that_has_emptied_its_table_at_a_restart_does_not_go_back() {
         "{}\nfn on_start(book) {{ this.books = #{{}}; this.books[this.port] = #{{ book: book, version: 1 }}; }}",
         mended_puzzle()
     );
-    let lines = "new 2; at 3s book 8002 \"Emma\"; at 10s freeze 8002
+    let scenario = "new 2; at 3s book 8002 \"Emma\"; at 10s freeze 8002
         at 11s kill 8001; at 11s restart 8001; at 12s send 8001 \
         {\"uuid\": \"a\", \"address\": \"127.0.0.1\", \"port\": 8002, \"version\": 1, \"ttl\": 1, \"payload\": \"Dune\"}
         at 30s thaw 8002";
-    assert_eq!(verdict_of(&code, lines), Ok(None));
+    assert_eq!(check_scenario(&code, scenario), Ok(None));
 }
 
 #[test]
 fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
     let greeting = "fn on_timer() { for peer in this.peers { send(peer, #{ kind: \"hi\" }); } }\nfn invariant() { true }";
-    assert_eq!(verdict_of(greeting, "new 2; run 20min"), Ok(None));
+    assert_eq!(check_scenario(greeting, "new 2; run 20min"), Ok(None));
     let echo = format!("{greeting}\nfn on_message(m, from) {{\n    send(from, m);\n}}");
     let bug = bug_in(&echo, "new 2");
     assert_eq!((bug.kind, bug.line), (BugKind::EndlessMessages, Some(4)));
 }
 
 /// Runs a scenario with a script as if it had been drawn.
-fn run_as_random(code: &str, lines: &str) -> (Trial, Verdict) {
-    let text = format!("script mine\n```\n{code}\n```\n{lines}");
+fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
+    let text = format!("script mine\n```\n{code}\n```\n{scenario}");
     let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
     let mut plan = plan.expect("a plan");
     plan.is_random = true;
@@ -177,12 +179,12 @@ fn run_as_random(code: &str, lines: &str) -> (Trial, Verdict) {
 
 #[test]
 fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
-    const HOARD: &str =
+    const MEMORY_HOG: &str =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
-    let (trial, verdict) = run_as_random(HOARD, "set topology star; new 13");
+    let (trial, verdict) = run_as_random(MEMORY_HOG, "set topology star; new 13");
     let mut tried = trial.tally(&verdict);
     for _ in 0..9 {
-        let (trial, verdict) = run_as_random(ACKS, "new 2");
+        let (trial, verdict) = run_as_random(ACKING_SCRIPT, "new 2");
         assert!(trial.tally(&verdict).is_telling());
         tried.add(&trial.tally(&verdict));
     }
@@ -194,7 +196,7 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
     );
 
     assert!(matches!(
-        run_as_random(HOARD, "new 8").1,
+        run_as_random(MEMORY_HOG, "new 8").1,
         Verdict::Failed(_)
     ));
     for wrong in [
@@ -210,7 +212,7 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
 
 #[test]
 fn a_right_protocol_with_a_large_table_passes() {
-    let (_, verdict) = run_as_random(ACKS, "set topology star; new 13");
+    let (_, verdict) = run_as_random(ACKING_SCRIPT, "set topology star; new 13");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
 }
 
@@ -243,8 +245,8 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
 fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
     use crate::protocol::{CustomProtocol, Host};
     #[derive(Clone, Debug)]
-    struct Zero;
-    impl CustomProtocol for Zero {
+    struct ZeroDelayTimer;
+    impl CustomProtocol for ZeroDelayTimer {
         fn name(&self) -> &'static str {
             "zero"
         }
@@ -255,12 +257,12 @@ fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
             node.set_timer(crate::base::time::Span::from_micros(0), 0);
         }
     }
-    let bug = crate::BugSearch::new(Zero)
+    let bug = crate::BugSearch::new(ZeroDelayTimer)
         .runs(1)
         .run()
         .expect_err("a bug");
     assert_eq!(bug.kind, BugKind::BusyTimers, "{bug}");
-    let mut room = crate::Room::new(1).with_protocol(Zero);
+    let mut room = crate::Room::new(1).with_protocol(ZeroDelayTimer);
     let why = room
         .tell("new 1; run 1s")
         .expect_err("a timer is dropped")
@@ -270,32 +272,32 @@ fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
 }
 
 /// Returns a script whose rounds count as much work and take little time: it looks at a long text so many times.
-fn laborious(times: u32) -> String {
+fn costly_script(iterations: u32) -> String {
     format!(
         r#"fn on_start(book) {{ this.text = "x"; this.text.pad(90000, "x"); }}
-        fn on_timer() {{ let text = this.text; for i in 0..{times} {{ text.is_empty(); }} }}"#
+        fn on_timer() {{ let text = this.text; for i in 0..{iterations} {{ text.is_empty(); }} }}"#
     )
 }
 
 #[test]
 fn a_run_that_takes_too_much_work_ends_without_a_verdict() {
-    let code = format!("{}\nfn invariant() {{ true }}", laborious(100));
+    let code = format!("{}\nfn invariant() {{ true }}", costly_script(100));
     let (_, verdict) = run_as_random(&code, "set gossip 1s; new 2; at 10m book 8001 \"Emma\"");
-    assert!(matches!(verdict, Verdict::Unclear), "{verdict:?}");
+    assert!(matches!(verdict, Verdict::Unjudged), "{verdict:?}");
 }
 
 #[test]
 fn a_laborious_protocol_is_judged_before_its_work_runs_out() {
     let code = format!(
         "{}\nfn on_message(m, from) {{ this.books[m.port] = m.row; }}",
-        laborious(15)
+        costly_script(15)
     );
     let bug = bug_in(&code, "set gossip 1s; new 2");
     assert!(bug.to_string().contains("never learns"), "{bug}");
 }
 
 #[test]
-fn endless_messages_are_compared_only_with_the_room_that_was_tried() {
+fn silence_is_claimed_only_of_the_room_that_was_tried() {
     let greeting = r#"fn on_timer() {
         if this.has_heard == true && this.has_greeted == true { return; }
         for peer in this.peers { send(peer, #{ kind: "hi" }); this.has_greeted = true; }
@@ -306,8 +308,8 @@ fn endless_messages_are_compared_only_with_the_room_that_was_tried() {
         greeting,
         "set topology complete; new 2; message 1 of 8001 -> 8002 drop",
     );
-    let observed = "A small room that was tried without faults fell silent.";
-    assert!(bug.to_string().ends_with(observed), "{bug}");
+    let expected_ending = "A small room that was tried without faults fell silent.";
+    assert!(bug.to_string().ends_with(expected_ending), "{bug}");
 }
 
 #[test]
@@ -340,7 +342,7 @@ fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
         include_str!("../../../tests/scripts/solution.rhai")
     );
     let late = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
-    assert_eq!(verdict_of(&code, late), Ok(None));
+    assert_eq!(check_scenario(&code, late), Ok(None));
 }
 
 #[test]
@@ -360,11 +362,11 @@ fn messages_that_multiply_by_timers_are_stopped_early() {
 #[test]
 fn endless_repeats_are_found_in_a_pair_although_three_nodes_never_fall_silent() {
     let ack = "send(from, #{ kind: \"ack\", key: m.key, version: m.row.version });";
-    let code = ACKS.replace(ack, "").replace(
+    let code = ACKING_SCRIPT.replace(ack, "").replace(
         "this.offer(m.key, from);",
         &format!("this.offer(m.key, from); {ack}"),
     );
-    assert_eq!(verdict_of(&code, "new 3"), Ok(None));
+    assert_eq!(check_scenario(&code, "new 3"), Ok(None));
     let bug = bug_in(&code, "new 2; message 2 of 8001 -> 8002 drop");
     assert_eq!(
         (bug.kind, bug.line),
@@ -389,8 +391,8 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         setting_indices: vec![0],
         topology_index: 0,
         node_count: 2,
-        lines: [Action::Messages(late), Action::Repick(2_000)]
-            .map(|action| ScenarioLine { at_ms: 0, action })
+        actions: [Action::Intercept(late), Action::Repick(2_000)]
+            .map(|action| TimedAction { at_ms: 0, action })
             .to_vec(),
         end_ms: 12_000,
     };
@@ -401,9 +403,9 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     else {
         panic!("the case does not fail");
     };
-    let verb = |(_, command): &(_, Command)| command.to_string()[..3].to_owned();
-    let verbs: Vec<String> = plan.commands.iter().map(verb).collect();
-    assert_eq!(verbs, ["scr", "new", "mes", "boo"]);
+    let prefix = |(_, command): &(_, Command)| command.to_string()[..3].to_owned();
+    let prefixes: Vec<String> = plan.commands.iter().map(prefix).collect();
+    assert_eq!(prefixes, ["scr", "new", "mes", "boo"]);
 }
 
 #[test]
@@ -417,14 +419,14 @@ fn the_largest_room_can_be_chosen() {
 
 #[test]
 fn a_search_uses_only_the_faults_that_were_chosen() {
-    for (place, name) in Faults::NAMES.into_iter().enumerate() {
+    for (index, name) in Faults::NAMES.into_iter().enumerate() {
         let faults = Faults::parse(name).expect(name);
         let search = Search::of_scenario("protocol anti-entropy", faults, 25, Seed(1));
         let tried = search.expect(name).finished().tried;
         let used: Vec<usize> = (0..Faults::NAMES.len())
-            .filter(|at| tried.faults[*at] > 0)
+            .filter(|index| tried.faults[*index] > 0)
             .collect();
-        assert_eq!(used, [place], "{name}");
+        assert_eq!(used, [index], "{name}");
     }
 }
 
@@ -467,13 +469,16 @@ fn workers_find_the_same_bug_in_any_order() {
         job.work
     };
     let shrinking = by_workers(search.clone()).shrinking();
-    let (theirs, ours) = (
+    let (from_workers, from_this_thread) = (
         by_workers(shrinking.expect("a failed run")),
         search.finished(),
     );
-    assert_eq!((&theirs.bug, &theirs.tried), (&ours.bug, &ours.tried));
+    assert_eq!(
+        (&from_workers.bug, &from_workers.tried),
+        (&from_this_thread.bug, &from_this_thread.tried)
+    );
     // Infect and die misses a node.
-    let explanation = ours.bug.expect("a bug").to_string();
+    let explanation = from_this_thread.bug.expect("a bug").to_string();
     assert!(
         explanation.contains("but the message is lost.") && explanation.contains("never learns"),
         "{explanation}"
@@ -485,16 +490,21 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
     let text =
         "set gossip 1s; loss 50%; protocol flooding over fixed; new 40; at 5s set ttl 1; run 9s";
     let search = Search::of_scenario(text, Faults::default(), 1, Seed(1)).expect(text);
-    let settings = search.subject.settings.iter().map(ToString::to_string);
-    let verbs: Vec<String> = settings.map(|line| line[..8].to_owned()).collect();
-    assert_eq!(verbs, ["set goss", "protocol"]);
+    let settings = search
+        .subject
+        .setup_commands
+        .iter()
+        .map(ToString::to_string);
+    let prefixes: Vec<String> = settings.map(|line| line[..8].to_owned()).collect();
+    assert_eq!(prefixes, ["set goss", "protocol"]);
     assert_eq!(
         (search.subject.round_ms, search.subject.nodes_max),
         (1_000, 40)
     );
     assert!(search.note().is_some());
-    let off = Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
-    let note = off.expect("a scenario").note();
+    let search_without_gossip =
+        Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
+    let note = search_without_gossip.expect("a scenario").note();
     assert!(note.is_some_and(|note| note.contains("not set gossip off")));
 
     let refused = Search::of_scenario("protocol push-sum", Faults::default(), 1, Seed(1));

@@ -1,11 +1,12 @@
 //! One run of a search, and the decision whether it shows a bug.
 //!
-//! After each step it looks for [`symptoms`], and once a round it decides whether the run has come to its [`ending`].
+//! A trial runs a [plan](Plan) in slices. After each slice it looks for [`symptoms`], and once a round it decides whether the run has
+//! come to its [`ending`].
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use super::fairness::spares_introducer;
+use super::fairness::is_fair_to_introducer;
 use super::plan::Plan;
 use super::report::BugKind;
 use super::subject::Subject;
@@ -27,9 +28,9 @@ mod tally;
 
 /// The most nodes of a room in which a script is to blame for reaching a limit. In a larger one, a right protocol that keeps a message
 /// for each peer and each favourite reaches it too.
-const SMALL_ROOM_MAX: usize = 8;
-/// The work of one step.
-const WORK_PER_STEP: u64 = 2_000;
+const SMALL_ROOM_NODES_MAX: usize = 8;
+/// The work of one slice.
+const WORK_PER_SLICE: u64 = 2_000;
 /// The messages after which any run ends.
 const MESSAGES_MAX: u64 = 5_000_000;
 /// The work after which any run ends: some ten seconds of a usual machine.
@@ -38,7 +39,7 @@ const RUN_WORK_MAX: u64 = 60_000_000;
 /// How long a trial waits for agreement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Patience {
-    /// Until it suspects that the nodes never agree. The number is a factor for the time that this usually takes.
+    /// Until it suspects that the nodes never agree: for so many times the usual rounds to suspicion.
     Short(u64),
     /// Until that is as good as certain.
     Full,
@@ -48,26 +49,26 @@ pub(super) enum Patience {
 #[derive(Debug)]
 pub(super) struct Trial {
     subject: Subject,
-    /// The commands of a random run may come earlier than they were drawn.
+    /// In a random run the last commands are moved forward if too many messages wait for frozen nodes.
     pub(super) plan: Plan,
     patience: Patience,
     pub(super) room: Room,
     /// For each command so far, whether it was accepted.
-    pub(super) was_accepted: Vec<bool>,
+    pub(super) command_acceptances: Vec<bool>,
     /// The time and the node of each new favourite.
-    pub(super) favourites: Vec<(SimTime, NodeId)>,
+    pub(super) favourite_picks: Vec<(SimTime, NodeId)>,
     entries_read: u64,
     chains: Chains,
     tables: TableSnapshots,
     round_ends_at: SimTime,
-    wait: WaitState,
+    wait_state: WaitState,
     /// The latest command, lost or duplicated message, or arrival of a delayed one, which may be still to come.
     last_disturbance_at: SimTime,
 }
 
-/// How far time has passed in a step.
-enum TimeOutcome {
-    Complete,
+/// How far time has passed in a slice.
+enum SliceEnd {
+    ReachedTarget,
     OutOfWork,
     /// An event has left the nodes in a wrong state.
     Failed(Failure),
@@ -80,23 +81,23 @@ impl Trial {
             subject: subject.clone(),
             plan,
             patience,
-            was_accepted: Vec::new(),
-            favourites: Vec::new(),
+            command_acceptances: Vec::new(),
+            favourite_picks: Vec::new(),
             entries_read: 0,
             chains: Chains::default(),
             tables: TableSnapshots::default(),
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),
-            wait: WaitState::default(),
+            wait_state: WaitState::default(),
             last_disturbance_at: SimTime::ZERO,
         }
     }
 
-    /// Takes a short step; returns the verdict once there is one.
+    /// Runs a short slice; returns the verdict once there is one.
     pub(super) fn advance(&mut self) -> Option<Verdict> {
-        let step_result = catch_unwind(AssertUnwindSafe(|| self.step()));
+        let step_result = catch_unwind(AssertUnwindSafe(|| self.run_slice()));
         let verdict = step_result.unwrap_or_else(|panic| {
             let symptom = Symptom::Panic(panic_text(&*panic).to_owned());
-            Some(Verdict::Failed(symptom.at(self.room.now())))
+            Some(Verdict::Failed(symptom.into_failure_at(self.room.now())))
         })?;
         let Verdict::Failed(failure) = verdict else {
             return Some(verdict);
@@ -107,17 +108,17 @@ impl Trial {
         {
             return Some(Verdict::Failed(suspected));
         }
-        let is_large = self.plan.is_random && self.room.members().len() > SMALL_ROOM_MAX;
-        let limit = self.reached_limit(&failure).filter(|_| is_large);
-        Some(limit.map_or(Verdict::Failed(failure), Verdict::Limited))
+        let is_large = self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
+        let limit_message = self.script_limit_message(&failure).filter(|_| is_large);
+        Some(limit_message.map_or(Verdict::Failed(failure), Verdict::ReachedScriptLimit))
     }
 
-    /// Returns the line and the text of a failure, if it is that the script has reached a limit of its memory or its room.
-    fn reached_limit(&self, failure: &Failure) -> Option<String> {
-        let Symptom::Mistake { entry } = failure.symptom else {
+    /// Returns the line and the text of a failure, if the script was stopped for using too much memory or sending too many messages.
+    fn script_limit_message(&self, failure: &Failure) -> Option<String> {
+        let Symptom::Mistake { entry_number } = failure.symptom else {
             return None;
         };
-        let EventKind::Noted { text, place } = &self.room.journal().get(entry)?.what else {
+        let EventKind::Noted { text, place } = &self.room.journal().get(entry_number)?.what else {
             return None;
         };
         let place = place.filter(|_| self.room.budget().is_stopped)?;
@@ -125,38 +126,39 @@ impl Trial {
     }
 
     /// Runs up to the next command, the deadline or the end of the round, or for a slice of work.
-    fn step(&mut self) -> Option<Verdict> {
-        let next_command = self.plan.commands.get(self.was_accepted.len());
+    fn run_slice(&mut self) -> Option<Verdict> {
+        let next_command = self.plan.commands.get(self.command_acceptances.len());
         let command_at = next_command
             .map(|(at, _)| *at)
             .filter(|at| *at <= self.round_ends_at);
         let deadline = self
-            .deadline()
+            .agreement_deadline()
             .filter(|at| self.room.now() < *at && *at < self.round_ends_at);
+        // There is a deadline only after the last command. Commands of time zero come before any event.
         let stop_at = command_at.or(deadline);
         let outcome = match stop_at {
-            Some(SimTime::ZERO) => TimeOutcome::Complete,
+            Some(SimTime::ZERO) => SliceEnd::ReachedTarget,
             _ => self.pass_time(stop_at.unwrap_or(self.round_ends_at)),
         };
-        let is_round_over = matches!(outcome, TimeOutcome::Complete) && stop_at.is_none();
-        let wrong_state = match outcome {
-            TimeOutcome::Failed(failure) => Some(failure),
-            TimeOutcome::Complete if command_at.is_some() => {
+        let is_round_over = matches!(outcome, SliceEnd::ReachedTarget) && stop_at.is_none();
+        let state_failure = match outcome {
+            SliceEnd::Failed(failure) => Some(failure),
+            SliceEnd::ReachedTarget if command_at.is_some() => {
                 if self.apply_next_command() {
-                    self.wrong_state()
+                    self.check_states()
                 } else if self.plan.is_random {
                     None
                 } else {
-                    return Some(Verdict::Unclear);
+                    return Some(Verdict::Unjudged);
                 }
             }
-            TimeOutcome::Complete | TimeOutcome::OutOfWork => None,
+            SliceEnd::ReachedTarget | SliceEnd::OutOfWork => None,
         };
-        if let Some(failure) = self.first_failure(wrong_state) {
+        if let Some(failure) = self.first_failure(state_failure) {
             return Some(Verdict::Failed(failure));
         }
         if self.messages_sent() > MESSAGES_MAX || self.room.work() > RUN_WORK_MAX {
-            return Some(Verdict::Unclear);
+            return Some(Verdict::Unjudged);
         }
         if !is_round_over {
             return None;
@@ -166,40 +168,41 @@ impl Trial {
     }
 
     /// Lets time pass up to a deadline, and looks at the nodes' states after each event.
-    fn pass_time(&mut self, deadline: SimTime) -> TimeOutcome {
-        let work_limit = self.room.work() + WORK_PER_STEP;
-        while self.room.simulation.step_until(deadline) {
-            self.note_delays();
-            if let Some(failure) = self.wrong_state() {
-                return TimeOutcome::Failed(failure);
+    fn pass_time(&mut self, until: SimTime) -> SliceEnd {
+        let work_limit = self.room.work() + WORK_PER_SLICE;
+        while self.room.simulation.step_until(until) {
+            self.extend_disturbance_by_delays();
+            if let Some(failure) = self.check_states() {
+                return SliceEnd::Failed(failure);
             }
             if self.room.work() >= work_limit {
-                return TimeOutcome::OutOfWork;
+                return SliceEnd::OutOfWork;
             }
         }
-        self.room.simulation.run_until(deadline, u64::MAX);
-        TimeOutcome::Complete
+        self.room.simulation.run_until(until, u64::MAX);
+        SliceEnd::ReachedTarget
     }
 
-    /// Returns whether the command was accepted.
+    /// Gives the next command unless it is unfair, and returns whether it was accepted.
     fn apply_next_command(&mut self) -> bool {
-        let index = self.was_accepted.len();
+        let index = self.command_acceptances.len();
         let (_, command) = &self.plan.commands[index];
-        let is_fair = !self.is_random_membership() || spares_introducer(&self.room, command);
+        let is_fair =
+            !self.is_random_membership_run() || is_fair_to_introducer(&self.room, command);
         // A command that panics is part of the case.
-        self.was_accepted.push(true);
-        self.was_accepted[index] = is_fair && self.room.simulation.apply(command).is_ok();
-        if self.was_accepted[index] {
+        self.command_acceptances.push(true);
+        self.command_acceptances[index] = is_fair && self.room.simulation.apply(command).is_ok();
+        if self.command_acceptances[index] {
             self.last_disturbance_at = self.last_disturbance_at.max(self.room.now());
-            self.note_delays();
+            self.extend_disturbance_by_delays();
             self.restart_wait();
         }
-        self.was_accepted[index]
+        self.command_acceptances[index]
     }
 
     /// Returns whether the search has made this run for the question who is alive.
-    fn is_random_membership(&self) -> bool {
-        self.plan.is_random && self.subject.asks_for_members()
+    fn is_random_membership_run(&self) -> bool {
+        self.plan.is_random && self.subject.has_members_question()
     }
 
     fn span_of_rounds(&self, rounds: u64) -> Span {
@@ -211,6 +214,7 @@ impl Trial {
     }
 }
 
+/// Returns whether a command has delayed a message. One that is held, or waits for a frozen node, has no time of arrival yet.
 fn is_delayed(flight: &Flight) -> bool {
     flight.is_touched && !flight.is_held() && !flight.waits()
 }

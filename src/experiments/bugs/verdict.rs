@@ -7,13 +7,14 @@ use crate::invariants::Invariant;
 use crate::message::NodeId;
 use crate::simulation::question::WrongAnswer;
 
+/// How a run has ended.
 #[derive(Clone, Debug)]
 pub(super) enum Verdict {
     Passed,
-    /// The nodes do not agree, but need not.
-    Unclear,
+    /// The nodes need not agree, a fault does not end, a command is refused, or the run takes too much work.
+    Unjudged,
     /// The room is too large for the limits of scripts, as this sentence says.
-    Limited(String),
+    ReachedScriptLimit(String),
     Failed(Failure),
 }
 
@@ -28,41 +29,41 @@ pub(super) struct Failure {
 #[derive(Clone, Debug)]
 pub(super) enum Symptom {
     /// The script has made the mistake in this entry of the log.
-    Mistake { entry: u64 },
+    Mistake { entry_number: u64 },
     /// A protocol in Rust has panicked with this text.
     Panic(String),
     /// A row is replaced by an older one.
-    OlderRow(RowChange),
-    /// The message with the number `first` has caused so many others.
-    Cascade { first: u64, caused: u64 },
+    OlderVersion(RowChange),
+    /// The message with the number `root_number` has caused so many others.
+    Cascade { root_number: u64, caused_count: u64 },
     /// Timers have sent so many messages that are all in flight.
     TooManyInFlight(u64),
     /// The messages of a round have grown to so many.
     TooManyInRound(u64),
     /// The rule of a test in Rust with this name is broken.
-    BrokenRule(String),
+    BrokenRustRule(String),
     /// The script's invariant is broken.
-    BrokenInvariant,
-    /// A rule of flooding is broken, which the script claims.
-    BrokenClaim(Invariant),
+    BrokenScriptInvariant,
+    /// A script that claims to follow the rules of flooding breaks this one.
+    BrokenFloodingRule(Invariant),
     /// Nothing has been learned for that long.
-    Stuck(Span),
+    Disagreement(Span),
     /// The answers to a script's question have not all become right, and not come closer for that long.
     WrongAnswers(Span),
     /// An answer is wrong in a way that no delay explains.
     ImpossibleAnswer(WrongAnswer),
     /// `fn answer()` has made a mistake.
     AnswerMistake,
-    /// A node is wrong so long after the last fault or request, which is longer than the user allows.
+    /// A node is wrong so long after the last fault or request, which is at least as long as the user allows.
     Late(Span),
     /// Messages have been sent for that long after all was known.
-    Chatter(Span),
+    NeverSilent(Span),
     /// The timers of this node fire without a pause.
     BusyTimers(NodeId),
 }
 
 impl Symptom {
-    pub(super) fn at(self, at: SimTime) -> Failure {
+    pub(super) fn into_failure_at(self, at: SimTime) -> Failure {
         Failure { at, symptom: self }
     }
 }
@@ -72,15 +73,15 @@ impl Failure {
         match self.symptom {
             Symptom::Mistake { .. } | Symptom::AnswerMistake => BugKind::Mistake,
             Symptom::Panic(_) => BugKind::Panic,
-            Symptom::OlderRow(_) => BugKind::OlderVersion,
+            Symptom::OlderVersion(_) => BugKind::OlderVersion,
             Symptom::Cascade { .. }
             | Symptom::TooManyInFlight(_)
             | Symptom::TooManyInRound(_)
-            | Symptom::Chatter(_) => BugKind::EndlessMessages,
-            Symptom::BrokenRule(_) | Symptom::BrokenInvariant | Symptom::BrokenClaim(_) => {
-                BugKind::Invariant
-            }
-            Symptom::Stuck(_) => BugKind::Disagreement,
+            | Symptom::NeverSilent(_) => BugKind::EndlessMessages,
+            Symptom::BrokenRustRule(_)
+            | Symptom::BrokenScriptInvariant
+            | Symptom::BrokenFloodingRule(_) => BugKind::Invariant,
+            Symptom::Disagreement(_) => BugKind::Disagreement,
             Symptom::WrongAnswers(_) => BugKind::WrongAnswers,
             Symptom::ImpossibleAnswer(_) => BugKind::ImpossibleAnswer,
             Symptom::Late(_) => BugKind::Late,

@@ -1,4 +1,4 @@
-//! Forks of a failed run with one small change: a condition of the script has the other result, or a message does not arrive.
+//! Forks of a failed run with one small change: a condition has the other result, a field keeps its value, or a message is lost.
 //!
 //! A change that makes the bug go away shows its cause. For conditions this is predicate switching, \[Zhang2006\].
 
@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::plan::Plan;
 use super::replay::{Replay, SentMessage};
-use super::source::{BUILT_IN_FIELDS, Source};
+use super::source::{BUILT_IN_FIELDS, ScriptSource};
 use super::subject::Subject;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -19,10 +19,10 @@ use crate::scenario::room::Room;
 /// The rounds after the faults for which a fork runs.
 const FORK_ROUNDS: u64 = 8;
 /// The work of all forks together.
-const WORK_MAX: u64 = 3_000_000;
+const ALL_FORKS_WORK_MAX: u64 = 3_000_000;
 /// The most conditions that are reversed.
 const CANDIDATES_MAX: usize = 200;
-/// The most arrivals whose changes are undone.
+/// The most changes of fields that are undone.
 const UNDONE_CHANGES_MAX: usize = 12;
 /// How often a condition is reversed in calls that are alike. Once is too little if the call picks a peer at random.
 const REVERSALS_PER_CONDITION: u32 = 3;
@@ -54,9 +54,9 @@ impl CriticalCondition {
         replay: &'a Replay,
     ) -> impl Iterator<Item = &'a SentMessage> {
         let is_new = move |forked: &&SentMessage| {
-            let mut originals = replay.sent_in(&replay.steps[self.step]);
-            !originals.any(|original| {
-                original.link() == forked.link() && original.flight.packet == forked.flight.packet
+            let mut sent_in_run = replay.sent_in(&replay.steps[self.step]);
+            !sent_in_run.any(|real| {
+                real.link() == forked.link() && real.flight.packet == forked.flight.packet
             })
         };
         self.fork.messages.values().filter(is_new)
@@ -66,19 +66,19 @@ impl CriticalCondition {
 /// What a fork does in its step that the run does not, the most telling first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Effect {
-    Stores,
+    ChangesState,
     Sends,
     /// Nothing that shows from outside.
     Invisible,
     /// It takes a message for one of another kind.
-    OtherKind,
+    ConfusesMessageKinds,
 }
 
 /// A condition in a step.
 struct Candidate {
     step: usize,
     condition: Condition,
-    /// Whether it still has that result at the end of the run, and so keeps the run as it is.
+    /// Whether it still has that result in the last rounds of the run, and so keeps the run as it is.
     is_lasting: bool,
 }
 
@@ -96,10 +96,11 @@ struct Reversal {
 }
 
 impl Reversal {
-    /// Returns a key that is lowest for the most likely cause. Those that do not last are alike, because the earliest is nearest to it.
+    /// Returns a key that is lowest for the most likely cause: lasting conditions by their effect, then those that do not last, then those
+    /// about the kind of a message. The middle ones all get the same key, so that they keep the order of their steps.
     fn rank(&self) -> (u8, Effect) {
         match self.critical.effect {
-            Effect::OtherKind => (2, Effect::OtherKind),
+            Effect::ConfusesMessageKinds => (2, Effect::ConfusesMessageKinds),
             effect if self.is_lasting => (0, effect),
             _ => (1, Effect::Invisible),
         }
@@ -120,7 +121,7 @@ impl<'a> WhatIf<'a> {
             subject,
             plan,
             replay,
-            work_left: Cell::new(WORK_MAX),
+            work_left: Cell::new(ALL_FORKS_WORK_MAX),
         }
     }
 
@@ -133,11 +134,11 @@ impl<'a> WhatIf<'a> {
         let candidates = self.candidates(steps);
         let forks_before_step =
             self.forks_before(candidates.iter().map(|candidate| candidate.step));
-        let reverse = |Candidate {
-                           step,
-                           condition,
-                           is_lasting,
-                       }| {
+        let try_reversal = |Candidate {
+                                step,
+                                condition,
+                                is_lasting,
+                            }| {
             let fork = self.reversed_fork(&forks_before_step[&step], condition)?;
             let mut critical = CriticalCondition {
                 step,
@@ -151,7 +152,8 @@ impl<'a> WhatIf<'a> {
                 is_lasting,
             })
         };
-        let mut reversals: Vec<Reversal> = candidates.into_iter().filter_map(reverse).collect();
+        let mut reversals: Vec<Reversal> =
+            candidates.into_iter().filter_map(try_reversal).collect();
         sort::sort_by_key(&mut reversals, Reversal::rank);
         let slow_arrivals: BTreeSet<usize> = self
             .replay
@@ -159,21 +161,23 @@ impl<'a> WhatIf<'a> {
             .filter_map(SentMessage::arrival_step)
             .collect();
         let helps = |critical: &CriticalCondition| {
-            let reaches_once =
-                || self.reaches_goal(&mut critical.fork.fork(), None, is_goal_reached);
+            let helps_if_reversed_once =
+                || self.run_and_check_goal(&mut critical.fork.fork(), None, is_goal_reached);
             // Any other change may help by chance. So it also has to help if it is made every time.
-            let reaches_always = || {
+            let helps_if_always_reversed = || {
                 critical.fork.room.script().is_some_and(|script| {
-                    script.with_reversed_condition(critical.condition, reaches_once)
+                    script.with_reversed_condition(critical.condition, helps_if_reversed_once)
                 })
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
-            let does_help = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
-                reaches_once() || reaches_always()
+            let reaches_goal = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
+                helps_if_reversed_once() || helps_if_always_reversed()
             } else {
-                reaches_once() && (critical.is_direct() || reaches_always())
+                helps_if_reversed_once() && (critical.is_direct() || helps_if_always_reversed())
             };
-            does_help && self.misses_goal(&forks_before_step[&critical.step], is_goal_reached)
+            reaches_goal
+                && self
+                    .unchanged_fork_misses_goal(&forks_before_step[&critical.step], is_goal_reached)
         };
         reversals
             .into_iter()
@@ -217,19 +221,23 @@ impl<'a> WhatIf<'a> {
                 .script()
                 .is_some_and(|script| script.with_field_kept(field, || fork.advance()));
             is_undone
-                && self.reaches_goal(&mut fork, None, is_goal_reached)
-                && self.misses_goal(&forks_before_step[step], is_goal_reached)
+                && self.run_and_check_goal(&mut fork, None, is_goal_reached)
+                && self.unchanged_fork_misses_goal(&forks_before_step[step], is_goal_reached)
         })
     }
 
-    /// Returns whether a fork without any change misses a goal. Answers that come and go may reach it by chance.
-    fn misses_goal(&self, fork_before: &Replay, is_goal_reached: &dyn Fn(&Room) -> bool) -> bool {
+    /// Returns whether a fork without any change misses a goal. Only answers can come and go, so without a question it always does.
+    fn unchanged_fork_misses_goal(
+        &self,
+        fork_before: &Replay,
+        is_goal_reached: &dyn Fn(&Room) -> bool,
+    ) -> bool {
         let mut fork = fork_before.fork();
         self.subject.question.is_none()
-            || fork.advance() && !self.reaches_goal(&mut fork, None, is_goal_reached)
+            || fork.advance() && !self.run_and_check_goal(&mut fork, None, is_goal_reached)
     }
 
-    /// Returns the conditions that are met in these steps, each a few times for each kind of call.
+    /// Returns the conditions that are evaluated in these steps, each a few times for each kind of call.
     fn candidates(&self, steps: impl Iterator<Item = usize>) -> Vec<Candidate> {
         let (replay, mut candidates) = (self.replay, Vec::new());
         let mut occurrences: BTreeMap<_, Occurrences> = BTreeMap::new();
@@ -248,11 +256,12 @@ impl<'a> WhatIf<'a> {
                 }
             }
         }
-        let recent = Span::from_millis(2 * FORK_ROUNDS * self.subject.round_ms);
+        let lasting_window = Span::from_millis(2 * FORK_ROUNDS * self.subject.round_ms);
         let candidate = |(step, call_kind, condition)| Candidate {
             step,
             condition,
-            is_lasting: replay.steps[occurrences[&(call_kind, condition)].last_step].at + recent
+            is_lasting: replay.steps[occurrences[&(call_kind, condition)].last_step].at
+                + lasting_window
                 > replay.room.now(),
         };
         candidates.into_iter().map(candidate).collect()
@@ -262,12 +271,12 @@ impl<'a> WhatIf<'a> {
         let stored_rows = |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
         let has_other_answer =
             critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
-        if self.tests_message_kind(critical.condition) {
-            Effect::OtherKind
+        if self.condition_checks_message_kind(critical.condition) {
+            Effect::ConfusesMessageKinds
         } else if stored_rows(&critical.fork, 0) > stored_rows(self.replay, critical.step)
             || has_other_answer
         {
-            Effect::Stores
+            Effect::ChangesState
         } else if critical.new_messages(self.replay).next().is_some() {
             Effect::Sends
         } else {
@@ -289,10 +298,10 @@ impl<'a> WhatIf<'a> {
                 .any(|send| send.port == to.port())
         };
         let silences = |condition: &Condition| {
-            !self.tests_message_kind(*condition)
+            !self.condition_checks_message_kind(*condition)
                 && script.with_reversed_condition(*condition, sends)
         };
-        // A rumor without any TTL does not leave its node, although the script sends it.
+        // No condition is to blame if the script does send: a rumor without any TTL does not leave its node.
         self.conditions(step)
             .into_iter()
             .find(silences)
@@ -303,37 +312,43 @@ impl<'a> WhatIf<'a> {
     pub(super) fn harmful_arrivals(
         &self,
         steps: impl Iterator<Item = usize>,
-        at: Option<SimTime>,
+        goal_at: Option<SimTime>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Vec<usize> {
-        let is_harmful = |(step, mut fork): (usize, Replay)| {
+        let step_if_harmful = |(step, mut fork): (usize, Replay)| {
             let (number, action) = (self.replay.steps[step].arrived_number?, MessageAction::Drop);
             fork.room
                 .simulation
                 .apply(&Command::Message { number, action })
                 .ok()?;
-            self.reaches_goal(&mut fork, at, is_goal_reached)
+            self.run_and_check_goal(&mut fork, goal_at, is_goal_reached)
                 .then_some(step)
         };
         self.forks_before(steps)
             .into_iter()
-            .filter_map(is_harmful)
+            .filter_map(step_if_harmful)
             .collect()
     }
 
     fn conditions(&self, step: usize) -> Vec<Condition> {
-        let call = self
+        let script_and_call = self
             .replay
             .room
             .script()
             .zip(self.replay.steps[step].call.as_ref());
-        call.map_or(Vec::new(), |(script, call)| script.trace(call).conditions)
+        script_and_call.map_or(Vec::new(), |(script, script_and_call)| {
+            script.trace(script_and_call).conditions
+        })
     }
 
     /// Returns whether the other result of a condition would take a message for one of another kind.
-    fn tests_message_kind(&self, condition: Condition) -> bool {
-        let source = self.replay.room.script().map(|script| Source::new(script));
-        source.is_some_and(|source| source.tests_message_kind(condition.line))
+    fn condition_checks_message_kind(&self, condition: Condition) -> bool {
+        let source = self
+            .replay
+            .room
+            .script()
+            .map(|script| ScriptSource::new(script));
+        source.is_some_and(|source| source.condition_checks_message_kind(condition.line))
     }
 
     /// Returns the run as it was before each of these steps.
@@ -356,19 +371,19 @@ impl<'a> WhatIf<'a> {
 
     /// Lets a fork run to an instant, or for some rounds after the last command, and returns whether it has reached a
     /// goal then, without a mistake.
-    fn reaches_goal(
+    fn run_and_check_goal(
         &self,
         fork: &mut Replay,
-        at: Option<SimTime>,
+        goal_at: Option<SimTime>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> bool {
         let last_command_at = self.plan.last_command_at();
         let horizon = Span::from_millis(
-            FORK_ROUNDS * self.subject.round_ms * self.subject.rounds_per_second(),
+            FORK_ROUNDS * self.subject.round_ms * self.subject.round_stretch_factor(),
         );
         let (work_before, work_left) = (fork.room.work(), self.work_left.get());
-        let has_finished = fork.skip_to(
-            at.unwrap_or(fork.room.now().max(last_command_at) + horizon),
+        let has_finished = fork.run_unrecorded_to(
+            goal_at.unwrap_or(fork.room.now().max(last_command_at) + horizon),
             work_left,
         );
         self.work_left

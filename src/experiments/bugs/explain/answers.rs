@@ -2,7 +2,7 @@
 //!
 //! A line is named only on evidence: it has made the answer wrong, or a fork in which it has another effect makes all answers right.
 
-use super::{CHAIN_MAX, Explainer, Slot};
+use super::{CHAIN_MESSAGES_MAX, Explainer, Slot};
 use crate::base::english::{counted, whole};
 use crate::base::time::Span;
 use crate::display::question::script::describe_with;
@@ -15,7 +15,7 @@ use crate::protocol::Answer;
 use crate::scenario::room::Room;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
-/// How a fork that reaches its goal ends.
+/// What would happen in a [fork](crate::experiments::bugs::what_if) that cures the bug.
 const ALL_RIGHT_CLAUSE: &str = "all answers would become right";
 
 /// The shortest rest of a run about which it is worth saying that an answer does not change.
@@ -24,7 +24,7 @@ const UNCHANGED_SPAN_MIN: Span = Span::from_secs(5);
 /// The part of an answer that is wrong.
 #[derive(Clone, Copy)]
 enum WrongItem {
-    DeadMember(NodeId),
+    ListedThoughDead(NodeId),
     MissingMember(NodeId),
     MissingValue(i64),
 }
@@ -33,7 +33,7 @@ impl WrongItem {
     fn from_flaw(flaw: &Flaw) -> Option<Self> {
         match flaw {
             Flaw::Members { missing, extra } => {
-                let dead = extra.first().copied().map(Self::DeadMember);
+                let dead = extra.first().copied().map(Self::ListedThoughDead);
                 dead.or(missing.first().copied().map(Self::MissingMember))
             }
             Flaw::Missing(values) => values.first().copied().map(Self::MissingValue),
@@ -45,7 +45,7 @@ impl WrongItem {
         let is_listed =
             |ports: &[u16], node: NodeId| node.port().is_some_and(|port| ports.contains(&port));
         match (self, answer) {
-            (Self::DeadMember(node), Answer::Ports(ports)) => is_listed(ports, node),
+            (Self::ListedThoughDead(node), Answer::Ports(ports)) => is_listed(ports, node),
             (Self::MissingMember(node), Answer::Ports(ports)) => !is_listed(ports, node),
             (Self::MissingValue(value), Answer::Values(values)) => !values.contains(&value),
             _ => false,
@@ -67,8 +67,8 @@ impl Explainer<'_> {
     }
 
     /// Returns `Ada lacks the value 3`.
-    fn describe(&self, wrong: &WrongAnswer) -> String {
-        describe_with(&self.replay.room, wrong, &|node| self.name(node))
+    fn wrong_answer_clause(&self, wrong: &WrongAnswer) -> String {
+        describe_with(&self.replay.room, wrong, &|node| self.node_name(node))
     }
 
     /// Narrates an answer that no delay explains, and returns the last sentence.
@@ -80,12 +80,16 @@ impl Explainer<'_> {
             .last()
             .filter(|step| step.node == Some(wrong.node))
         else {
-            return whole(&self.describe(&wrong));
+            return whole(&self.wrong_answer_clause(&wrong));
         };
         self.narrate_earlier_arrivals(wrong.node);
-        let lead_in = self.narrate_lead_up(self.decisive_step, wrong.node, CHAIN_MAX);
+        let lead_up_clause =
+            self.narrate_lead_up(self.decisive_step, wrong.node, CHAIN_MESSAGES_MAX);
         let citation = self.blame_line(self.line_that_changes_answer(step), ", because of");
-        format!("{lead_in}, {}{citation}.", self.describe(&wrong))
+        format!(
+            "{lead_up_clause}, {}{citation}.",
+            self.wrong_answer_clause(&wrong)
+        )
     }
 
     /// Narrates the last few messages that have changed a node's answer before the decisive step.
@@ -94,10 +98,10 @@ impl Explainer<'_> {
             .replay
             .answer_changes(node)
             .filter(|change| change.step < self.decisive_step);
-        let arrivals: Vec<u64> = changes
+        let arrived_numbers: Vec<u64> = changes
             .filter_map(|change| self.replay.steps[change.step].arrived_number)
             .collect();
-        for number in arrivals.into_iter().rev().take(CHAIN_MAX) {
+        for number in arrived_numbers.into_iter().rev().take(CHAIN_MESSAGES_MAX) {
             self.narrate_message(number, 0);
         }
     }
@@ -111,24 +115,24 @@ impl Explainer<'_> {
         let Some(finding) = finding else {
             return "answer() fails.".to_owned();
         };
-        let lead_in = self.narrate_last_event(Some(finding.node));
+        let lead_up_clause = self.narrate_last_event(Some(finding.node));
         let citation = self.blame_line(Some(finding.mistake.place.line), " at");
         whole(&format!(
-            "{lead_in}, answer() fails{citation}: {}",
+            "{lead_up_clause}, answer() fails{citation}: {}",
             finding.mistake.sentence
         ))
     }
 
-    /// Returns the last sentence about an answer that is wrong so long after the last fault.
-    pub(super) fn explain_late_answer(&mut self, delay: Span) -> String {
+    /// Narrates how an answer has become wrong, and returns the last sentence. Being slow is the fault of no single line.
+    pub(super) fn explain_late_answer(&mut self, time_limit: Span) -> String {
         let Some(wrong) = self.wrong_answer() else {
-            return format!("Some answers are wrong {delay} after the last fault or request.");
+            return format!("Some answers are wrong {time_limit} after the last fault or request.");
         };
-        self.narrate_relapse(&wrong);
+        self.narrate_turn_to_wrong(&wrong);
         (self.decisive_step, self.blamed_line) = (self.replay.steps.len().saturating_sub(1), None);
         format!(
-            "{} {delay} after the last fault or request.",
-            self.describe(&wrong) + ","
+            "{} {time_limit} after the last fault or request.",
+            self.wrong_answer_clause(&wrong) + ","
         )
     }
 
@@ -148,15 +152,15 @@ impl Explainer<'_> {
                 rough_duration(waited)
             );
         }
-        let relapse = self.narrate_relapse(&wrong);
+        let turning_step = self.narrate_turn_to_wrong(&wrong);
         if self.blamed_line.is_none() {
             let first_step = self
                 .replay
-                .last_intercepted_step()
-                .max(relapse.map_or(0, |step| step + 1));
+                .last_interception_step()
+                .max(turning_step.map_or(0, |step| step + 1));
             self.narrate_obstacle(&wrong, first_step);
         }
-        format!("{}. {still_wrong}", self.describe(&wrong))
+        format!("{}. {still_wrong}", self.wrong_answer_clause(&wrong))
     }
 
     /// Says that a node keeps dropping a living member and taking it back, if it does so after the last fault.
@@ -167,36 +171,36 @@ impl Explainer<'_> {
             return false;
         };
         // The log has what the polls have seen, also between the node's steps.
-        let is_drop = |entry: &Entry| {
+        let takes_for_dead = |entry: &Entry| {
             entry.node == wrong.node
                 && matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == member)
         };
-        let drop_steps: Vec<usize> = (replay.last_disturbance_step()..replay.steps.len())
+        let suspicion_steps: Vec<usize> = (replay.last_disturbance_step()..replay.steps.len())
             .filter(|index| {
                 replay.steps[*index]
                     .entries
                     .iter()
-                    .any(|(_, entry)| is_drop(entry))
+                    .any(|(_, entry)| takes_for_dead(entry))
             })
             .collect();
-        let [first_drop, _, ..] = drop_steps[..] else {
+        let [first_suspicion, _, ..] = suspicion_steps[..] else {
             return false;
         };
-        let (name, member) = (self.name(wrong.node), self.name(member));
+        let (name, member) = (self.node_name(wrong.node), self.node_name(member));
         let sentence =
             format!("{name} takes {member} for dead again and again, and for alive in between.");
         self.sentences
-            .insert(Slot::Effect.in_step(first_drop), sentence);
-        self.decisive_step = first_drop;
+            .insert(Slot::Effect.in_step(first_suspicion), sentence);
+        self.decisive_step = first_suspicion;
         true
     }
 
-    /// Narrates the step in which a node that was right about an item has become wrong about it, and returns that step.
-    fn narrate_relapse(&mut self, wrong: &WrongAnswer) -> Option<usize> {
+    /// Narrates the step in which a node's answer has turned wrong about an item, and returns that step. A command has its own sentence.
+    fn narrate_turn_to_wrong(&mut self, wrong: &WrongAnswer) -> Option<usize> {
         let (replay, item) = (self.replay, WrongItem::from_flaw(&wrong.flaw)?);
         // Until it crashes, a node is rightly listed.
         let first_step = match item {
-            WrongItem::DeadMember(node) => replay.crash_step(node)?,
+            WrongItem::ListedThoughDead(node) => replay.crash_step(node)?,
             _ => 0,
         };
         let mut changes = replay
@@ -206,7 +210,7 @@ impl Explainer<'_> {
             .find(|change| !item.is_wrong_in(change.before) && item.is_wrong_in(change.after))?
             .step;
         let (name, line) = (
-            self.name(wrong.node),
+            self.node_name(wrong.node),
             self.line_that_changes_answer(&replay.steps[step_index]),
         );
         let has_listed_before = || {
@@ -218,22 +222,27 @@ impl Explainer<'_> {
                 .any(|answer| item.is_wrong_in(answer))
         };
         let sentence = match item {
-            // A timeout does what it should, and an answer that reads the clock changes without any call.
-            WrongItem::MissingMember(node) => format!("{name} takes {} for dead.", self.name(node)),
-            // Nothing has told it of the crash, so it is right to believe the news.
-            WrongItem::DeadMember(node) if !has_listed_before() => {
-                let lead_in = self.narrate_lead_up(step_index, wrong.node, 1);
-                format!("{lead_in}, {name} first hears of {}.", self.name(node))
+            // No line is blamed: a timeout does what it should, and an answer that reads the clock changes without any call.
+            WrongItem::MissingMember(node) => {
+                format!("{name} takes {} for dead.", self.node_name(node))
             }
-            WrongItem::DeadMember(node) => {
-                let lead_in = self.narrate_lead_up(step_index, wrong.node, 1);
-                let (dead, citation) = (self.name(node), self.blame_line(line, ", at"));
-                format!("{lead_in}, {name} takes {dead} for alive again{citation}.")
+            // Nothing has told it of the crash, so it is right to believe the news.
+            WrongItem::ListedThoughDead(node) if !has_listed_before() => {
+                let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
+                format!(
+                    "{lead_up_clause}, {name} first hears of {}.",
+                    self.node_name(node)
+                )
+            }
+            WrongItem::ListedThoughDead(node) => {
+                let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
+                let (dead, citation) = (self.node_name(node), self.blame_line(line, ", at"));
+                format!("{lead_up_clause}, {name} takes {dead} for alive again{citation}.")
             }
             WrongItem::MissingValue(value) => {
-                let lead_in = self.narrate_lead_up(step_index, wrong.node, 1);
+                let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
                 format!(
-                    "{lead_in}, {name} loses the value {value}{}.",
+                    "{lead_up_clause}, {name} loses the value {value}{}.",
                     self.blame_line(line, ", at")
                 )
             }
@@ -253,23 +262,24 @@ impl Explainer<'_> {
             .messages
             .values()
             .find(|message| message.is_undelivered());
-        let after_fault =
+        let first_step_after_loss =
             undelivered.map_or(first_step, |message| first_step.max(message.step + 1));
         if let Some(change) = self
             .what_if
-            .harmful_change(after_fault..replay.steps.len(), &is_all_right)
+            .harmful_change(first_step_after_loss..replay.steps.len(), &is_all_right)
         {
             return self.narrate_harmful_change(&change, ALL_RIGHT_CLAUSE);
         }
-        let arrivals = (first_step..replay.steps.len())
+        let arrival_steps = (first_step..replay.steps.len())
             .filter(|step| replay.steps[*step].arrived_number.is_some());
-        let (calm_from, mut arrivals) = (replay.last_fault_step(), Vec::from_iter(arrivals));
+        let (first_calm_step, mut arrival_steps) =
+            (replay.last_fault_step(), Vec::from_iter(arrival_steps));
         // Those after the faults show best what keeps the run as it is.
-        let during_faults = arrivals.partition_point(|step| *step < calm_from);
-        arrivals.rotate_left(during_faults);
+        let arrivals_during_faults = arrival_steps.partition_point(|step| *step < first_calm_step);
+        arrival_steps.rotate_left(arrivals_during_faults);
         match self
             .what_if
-            .critical_condition(arrivals.into_iter(), &is_all_right)
+            .critical_condition(arrival_steps.into_iter(), &is_all_right)
         {
             Some(critical) if critical.is_direct() => self.narrate_ignored_message(&critical),
             _ => self.narrate_unchanged_answer(
@@ -286,11 +296,11 @@ impl Explainer<'_> {
         let Some(node) = self.replay.steps[step_index].node else {
             return;
         };
-        let lead_in = self.narrate_lead_up(step_index, node, 1);
+        let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
         let condition = self.blame_condition(critical.condition, step_index);
         self.sentences.insert(
             Slot::Effect.in_step(step_index),
-            format!("{lead_in}, {condition}. Otherwise {ALL_RIGHT_CLAUSE}."),
+            format!("{lead_up_clause}, {condition}. Otherwise {ALL_RIGHT_CLAUSE}."),
         );
         self.decisive_step = step_index;
     }
@@ -302,12 +312,12 @@ impl Explainer<'_> {
             .answer_changes(node)
             .last()
             .map_or(after_step, |change| change.step.max(after_step));
-        let observed = replay.room.now().since(self.time_of(after_step));
-        if observed < UNCHANGED_SPAN_MIN {
+        let unchanged_for = replay.room.now().since(self.time_of(after_step));
+        if unchanged_for < UNCHANGED_SPAN_MIN {
             return;
         }
         let is_arrival = |step: &&Step| step.node == Some(node) && step.arrived_number.is_some();
-        let (name, observed) = (self.name(node), rough_duration(observed));
+        let (name, unchanged_for) = (self.node_name(node), rough_duration(unchanged_for));
         let sentence = match replay
             .steps
             .iter()
@@ -315,9 +325,9 @@ impl Explainer<'_> {
             .filter(is_arrival)
             .count()
         {
-            0 => format!("In the next {observed} {name} gets no message."),
+            0 => format!("In the next {unchanged_for} {name} gets no message."),
             count => format!(
-                "In the next {observed} {name} gets {}, but the answer stays the same.",
+                "In the next {unchanged_for} {name} gets {}, but the answer stays the same.",
                 counted(count as u64, "message")
             ),
         };

@@ -1,6 +1,6 @@
 //! The sentences about a run's commands, and about the messages that they have stopped.
 
-use super::{Explainer, Position, Slot};
+use super::{Explainer, SentencePosition, Slot};
 use crate::base::english::{capital, plural};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Memory, Scope, Setting};
@@ -11,38 +11,39 @@ use crate::network::{Latency, LinkSetting};
 use crate::settings::{GOSSIP, PEERS, REPICK};
 
 /// If partitions and crashes stop so few messages, each of them may matter.
-const BLOCKED_MESSAGES_MAX: usize = 2;
+const NARRATED_BLOCKED_MAX: usize = 2;
 
-/// The latest sentence about new favourites of one node in a row.
+/// The latest sentence about new favourites, which grows while the same node gets more.
 struct FavouritesSentence {
     node: NodeId,
-    position: Position,
+    position: SentencePosition,
     count: u64,
 }
 
 impl Explainer<'_> {
-    /// Narrates the commands, and the messages that they have intercepted.
+    /// Narrates the commands, the new favourites that matter, and the messages that faults have hit.
     pub(super) fn narrate_commands(&mut self) {
         let replay = self.replay;
         let blocked = replay
             .messages
             .values()
             .filter(|message| message.is_blocked());
-        if blocked.clone().count() <= BLOCKED_MESSAGES_MAX {
+        if blocked.clone().count() <= NARRATED_BLOCKED_MAX {
             blocked.for_each(|message| self.narrate_message(message.flight.number, 0));
         }
-        let mut last_favourites = None;
-        for (index, step) in replay.steps.iter().enumerate() {
+        let mut last_favourites_sentence = None;
+        for (step_index, step) in replay.steps.iter().enumerate() {
             if let Some(news) = step
                 .new_favourite()
                 .filter(|news| step.command.is_some() || self.relevant_news.contains(news))
             {
-                last_favourites = Some(self.narrate_new_favourite(index, news, last_favourites));
+                last_favourites_sentence =
+                    Some(self.narrate_new_favourite(step_index, news, last_favourites_sentence));
             } else if let Some(command) = &step.command {
                 self.narrate_intercepted(command);
-                if let Some(sentence) = self.command_sentence(command, index) {
+                if let Some(sentence) = self.command_sentence(command, step_index) {
                     self.sentences
-                        .insert(Slot::Trigger.in_step(index), sentence);
+                        .insert(Slot::Trigger.in_step(step_index), sentence);
                 }
             }
         }
@@ -68,10 +69,10 @@ impl Explainer<'_> {
             self.sentences.remove(&earlier.position);
             count += earlier.count;
         }
-        let (name, book) = (self.name(node), self.versioned_title(news));
+        let (name, title) = (self.node_name(node), self.versioned_title(news));
         let sentence = match count {
-            1 => format!("{name} gets a new favourite, {book}."),
-            _ => format!("{name} gets {count} new favourites, of which the last is {book}."),
+            1 => format!("{name} gets a new favourite, {title}."),
+            _ => format!("{name} gets {count} new favourites, of which the last is {title}."),
         };
         self.sentences.insert(position, sentence);
         FavouritesSentence {
@@ -95,12 +96,12 @@ impl Explainer<'_> {
         }
     }
 
-    /// Returns the sentence for the command of a step, unless it only sets the room up.
-    fn command_sentence(&self, command: &Command, index: usize) -> Option<String> {
-        let (replay, step) = (self.replay, &self.replay.steps[index]);
+    /// Returns the sentence for the command of a step, unless it only sets the room up or intercepts messages.
+    fn command_sentence(&self, command: &Command, step_index: usize) -> Option<String> {
+        let (replay, step) = (self.replay, &self.replay.steps[step_index]);
         let nodes = replay.nodes_of(command);
-        let names = self.names(&nodes);
-        let previous = index
+        let names = self.node_names(&nodes);
+        let previous_command = step_index
             .checked_sub(1)
             .and_then(|previous| replay.steps[previous].command.as_ref());
         Some(match (command, &nodes[..]) {
@@ -117,45 +118,45 @@ impl Explainer<'_> {
             }
             (Command::Kill(_), [_]) => format!("{names} crashes."),
             (Command::Restart { memory, .. }, [_]) => {
-                let duration = self.outage_duration_phrase(index, |earlier| {
+                let after_phrase = self.outage_duration_phrase(step_index, |earlier| {
                     matches!(earlier, Command::Kill(_)) && replay.nodes_of(earlier) == nodes
                 });
                 match memory {
                     Memory::Books => format!(
-                        "{names} restarts{duration}, and has forgotten everything but the books and the peers."
+                        "{names} restarts{after_phrase}, and has forgotten everything but the books and the peers."
                     ),
                     Memory::Blank => {
-                        format!("{names} restarts{duration}, without the books and the peers.")
+                        format!("{names} restarts{after_phrase}, without the books and the peers.")
                     }
                     Memory::Amnesia => format!(
-                        "{names} restarts{duration}, without any memory, and counts versions from 1 again."
+                        "{names} restarts{after_phrase}, without any memory, and counts versions from 1 again."
                     ),
                 }
             }
             (Command::Link(..), [node, peers @ ..]) => {
-                let again = if matches!(previous, Some(Command::Restart { .. })) {
+                let again = if matches!(previous_command, Some(Command::Restart { .. })) {
                     " again"
                 } else {
                     ""
                 };
                 format!(
                     "{} is linked to {}{again}.",
-                    self.name(*node),
-                    self.names(peers)
+                    self.node_name(*node),
+                    self.node_names(peers)
                 )
             }
             (
                 Command::Links(
-                    LinkSetting::Latency(Some(Latency::Constant(time))),
+                    LinkSetting::Latency(Some(Latency::Constant(latency))),
                     Scope::Link(link),
                 ),
                 _,
             ) if link.both_ways => {
-                format!("The link between {names} is slow: its messages take {time}.")
+                format!("The link between {names} is slow: its messages take {latency}.")
             }
             (Command::Freeze(_), [_]) => format!("{names} freezes."),
             (Command::Thaw(_), [_]) => {
-                let duration = self.outage_duration_phrase(index, |earlier| {
+                let after_phrase = self.outage_duration_phrase(step_index, |earlier| {
                     matches!(earlier, Command::Freeze(_)) && replay.nodes_of(earlier) == nodes
                 });
                 match step.entries.first().map(|(_, entry)| &entry.what) {
@@ -164,28 +165,28 @@ impl Explainer<'_> {
                     }) => {
                         let waiting_messages =
                             plural(waiting.into(), "message that has", "messages that have");
-                        format!("{names} thaws{duration}, and gets {waiting_messages} waited.")
+                        format!("{names} thaws{after_phrase}, and gets {waiting_messages} waited.")
                     }
-                    _ => format!("{names} thaws{duration}."),
+                    _ => format!("{names} thaws{after_phrase}."),
                 }
             }
             (Command::Partition(groups), _) if groups.len() == 2 => {
                 let [first_side, second_side] =
-                    [0, 1].map(|side| self.names(&replay.find_nodes(&groups[side])));
+                    [0, 1].map(|side| self.node_names(&replay.find_nodes(&groups[side])));
                 format!("A partition separates {first_side} from {second_side}.")
             }
             (Command::Cut(link), &[from, to]) if !link.both_ways => {
                 format!(
                     "The link from {} to {} is cut.",
-                    self.name(from),
-                    self.name(to)
+                    self.node_name(from),
+                    self.node_name(to)
                 )
             }
             (Command::Heal(None), _) => {
-                let duration = self.outage_duration_phrase(index, |earlier| {
+                let after_phrase = self.outage_duration_phrase(step_index, |earlier| {
                     matches!(earlier, Command::Partition(_) | Command::Cut(_))
                 });
-                format!("The network heals{duration}.")
+                format!("The network heals{after_phrase}.")
             }
             (&Command::Set(Setting::Number(REPICK, period_us)), _) => match period_us {
                 0 => "The favourites stop changing.".to_owned(),
@@ -194,10 +195,10 @@ impl Explainer<'_> {
                     Span::from_micros(period_us)
                 ),
             },
-            (&Command::Set(Setting::Number(GOSSIP, round @ 1..)), _)
+            (&Command::Set(Setting::Number(GOSSIP, round_us @ 1..)), _)
                 if step.at == SimTime::ZERO =>
             {
-                format!("A round lasts {}.", Span::from_micros(round))
+                format!("A round lasts {}.", Span::from_micros(round_us))
             }
             (&Command::Set(Setting::Number(setting, _)), _)
                 if setting != PEERS && step.at == SimTime::ZERO =>
@@ -210,7 +211,7 @@ impl Explainer<'_> {
         })
     }
 
-    /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it, unless that is none.
+    /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it. Empty if no time has passed.
     fn outage_duration_phrase(
         &self,
         end_step: usize,

@@ -1,7 +1,7 @@
-//! The sentences about the condition of a script that keeps news from a node: what it prevents, and how it came to have its result.
+//! The sentences about the condition or the change of a field that keeps news from a node.
 
 use super::disagreement::Gap;
-use super::{Explainer, Position, Slot};
+use super::{Explainer, SentencePosition, Slot};
 use crate::experiments::bugs::replay::SentMessage;
 use crate::experiments::bugs::tables::News;
 use crate::experiments::bugs::what_if::{CriticalCondition, HarmfulChange};
@@ -10,41 +10,47 @@ use crate::protocol::script::Call;
 use crate::protocol::script::values::brief;
 
 /// The most characters that a value may have as JSON in order to be shown.
-const VALUE_CHARS_MAX: usize = 40;
+const VALUE_JSON_CHARS_MAX: usize = 40;
 /// Enough for such a value as a script writes it, with `#{` and spaces.
-const WRITTEN_CHARS_MAX: usize = 4 * VALUE_CHARS_MAX;
+const VALUE_RHAI_CHARS_MAX: usize = 4 * VALUE_JSON_CHARS_MAX;
 
 impl Explainer<'_> {
+    /// Narrates a condition as "Ada does not answer, because…" if what it prevents shows from outside, and else as "…is true. Otherwise…".
+    /// A condition about the kind of a message gets the second form: what the other result would send is an accident.
     pub(super) fn narrate_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
         let (step_index, step) = (critical.step, &self.replay.steps[critical.step]);
         let (node, arrived) = (
             step.node.unwrap_or(gap.lacking),
             self.replay.arrived_in(step),
         );
-        let stuck_field = self.narrate_stuck_field(critical, node).unwrap_or_default();
-        let (name, condition) = (
-            self.name(node),
-            self.blame_condition(critical.condition, step_index) + &stuck_field,
+        let stuck_field_clause = self.narrate_stuck_field(critical, node).unwrap_or_default();
+        let (name, condition_clause) = (
+            self.node_name(node),
+            self.blame_condition(critical.condition, step_index) + &stuck_field_clause,
         );
         self.decisive_step = step_index;
-        let tests_message_kind = self
+        let checks_message_kind = self
             .source
             .as_ref()
-            .is_some_and(|source| source.tests_message_kind(critical.condition.line));
+            .is_some_and(|source| source.condition_checks_message_kind(critical.condition.line));
         let Some(omission) = self
             .omission_clause(gap, critical)
-            .filter(|_| !tests_message_kind)
+            .filter(|_| !checks_message_kind)
         else {
-            let lead_in = self.narrate_lead_up(step_index, node, 1);
-            let (lacking, news) = (self.name(gap.lacking), self.book_with_owner(gap.news));
-            let sentence =
-                format!("{lead_in}, {condition}. Otherwise {lacking} would learn {news}.");
+            let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
+            let (lacking, news) = (
+                self.node_name(gap.lacking),
+                self.title_with_origin(gap.news),
+            );
+            let sentence = format!(
+                "{lead_up_clause}, {condition_clause}. Otherwise {lacking} would learn {news}."
+            );
             self.sentences
                 .insert(Slot::Effect.in_step(step_index), sentence);
             return;
         };
 
-        let (position, opening) = match (arrived, &step.call) {
+        let (position, lead_up_clause) = match (arrived, &step.call) {
             (Some(message), _) if self.arrives_uneventfully(message, step_index) => {
                 let again = if self.repeats_news(message, gap.news) {
                     " again"
@@ -52,7 +58,7 @@ impl Explainer<'_> {
                     ""
                 };
                 (
-                    Position::of_sending(message),
+                    SentencePosition::of_sending(message),
                     format!("{}{again}, but", self.sending_clause(message)),
                 )
             }
@@ -65,10 +71,10 @@ impl Explainer<'_> {
                 self.narrate_lead_up(step_index, node, 1) + ",",
             ),
         };
-        self.leading_sentence = Some(position);
+        self.lead_up_position = Some(position);
         self.sentences.insert(
             position,
-            format!("{opening} {name} {omission}, because {condition}."),
+            format!("{lead_up_clause} {name} {omission}, because {condition_clause}."),
         );
     }
 
@@ -76,7 +82,7 @@ impl Explainer<'_> {
     fn arrives_uneventfully(&self, message: &SentMessage, arrival_step: usize) -> bool {
         let steps_in_flight = &self.replay.steps[message.step + 1..=arrival_step];
         self.fault_clause(message, 0).is_none()
-            && message.original.is_none()
+            && message.duplicate_of.is_none()
             && steps_in_flight.iter().all(|step| step.command.is_none())
             && !self
                 .sentences
@@ -91,18 +97,19 @@ impl Explainer<'_> {
                     .arrival_step()
                     .is_some_and(|step| Some(step) < message.arrival_step())
         };
-        self.replay.carries_news(message, news)
+        self.replay.carries_or_teaches(message, news)
             && self
                 .messages_with_news(news, message.flight.to)
                 .any(has_arrived_before)
     }
 
-    /// Returns what a node does in the run and not in the fork, or the other way round, if that shows from outside.
+    /// Returns what a node does in the fork and omits in the run, if that shows from outside.
     fn omission_clause(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
         let (replay, fork, news) = (self.replay, &critical.fork, gap.news);
         let step = &replay.steps[critical.step];
         let arrived = replay.arrived_in(step);
-        let has_heard = arrived.is_some_and(|message| replay.carries_news(message, news));
+        let arrived_has_news =
+            arrived.is_some_and(|message| replay.carries_or_teaches(message, news));
         if fork
             .steps
             .first()?
@@ -110,39 +117,39 @@ impl Explainer<'_> {
             .any(|learned| learned == news)
             && step.node == Some(gap.lacking)
         {
-            return Some(if has_heard {
+            return Some(if arrived_has_news {
                 "ignores it".to_owned()
             } else {
-                format!("does not store {}", self.book_with_owner(news))
+                format!("does not store {}", self.title_with_origin(news))
             });
         }
         let mut only_in_fork = critical.new_messages(replay);
         let unsent =
             only_in_fork.find(|message| [gap.lacking, gap.holder].contains(&message.flight.to))?;
         let (to, message_name) = (
-            self.name(unsent.flight.to),
+            self.node_name(unsent.flight.to),
             self.message_name(&unsent.flight.packet),
         );
-        let (has_news, favourite) = (
-            fork.shows_news(unsent, news),
-            self.book_as_sent_by(news, unsent.from),
+        let (unsent_has_news, favourite) = (
+            fork.visibly_carries(unsent, news),
+            self.title_as_sent_by(news, unsent.from),
         );
-        let is_answer = arrived.is_some_and(|message| message.from == unsent.flight.to);
+        let is_reply = arrived.is_some_and(|message| message.from == unsent.flight.to);
         let is_silent = replay
             .sent_in(step)
             .all(|message| message.link() != unsent.link());
         let sends_similar = replay
             .sent_in(step)
             .any(|message| message.has_same_link_and_kind(unsent));
-        if sends_similar && has_news && unsent.flight.packet.rumor().is_none() {
+        if sends_similar && unsent_has_news && unsent.flight.packet.rumor().is_none() {
             Some(format!(
                 "leaves {favourite} out of the {message_name} for {to}"
             ))
-        } else if has_news && has_heard {
+        } else if unsent_has_news && arrived_has_news {
             Some(format!("does not pass it on to {to}"))
-        } else if is_answer && is_silent {
+        } else if is_reply && is_silent {
             Some("does not answer".to_owned())
-        } else if has_news {
+        } else if unsent_has_news {
             Some(format!("does not send {favourite} to {to}"))
         } else {
             (!sends_similar).then(|| format!("does not send {to} {message_name}"))
@@ -156,21 +163,22 @@ impl Explainer<'_> {
             step: step_index,
             field,
         }: &HarmfulChange,
-        alternative: &str,
+        outcome_without_change: &str,
     ) {
         let step = &self.replay.steps[*step_index];
         let Some(node) = step.node else { return };
         let value = self
             .trace(step)
             .and_then(|trace| trace.state.get(field).cloned());
-        let change = match value.filter(|value| value.to_string().len() <= VALUE_CHARS_MAX) {
-            Some(value) => format!("becomes {}", brief(&value, WRITTEN_CHARS_MAX)),
-            None => "changes".to_owned(),
-        };
-        let lead_in = self.narrate_lead_up(*step_index, node, 1);
+        let change_phrase =
+            match value.filter(|value| value.to_string().len() <= VALUE_JSON_CHARS_MAX) {
+                Some(value) => format!("becomes {}", brief(&value, VALUE_RHAI_CHARS_MAX)),
+                None => "changes".to_owned(),
+            };
+        let lead_up_clause = self.narrate_lead_up(*step_index, node, 1);
         let citation = self.blame_line(self.changing_line(step, field), ", at");
         let sentence = format!(
-            "{lead_in}, this.{field} {change}{citation}. Without that change, {alternative}."
+            "{lead_up_clause}, this.{field} {change_phrase}{citation}. Without that change, {outcome_without_change}."
         );
         self.sentences
             .insert(Slot::Effect.in_step(*step_index), sentence);
@@ -194,17 +202,18 @@ impl Explainer<'_> {
         let state_after = self.trace(&steps[critical.step])?.state;
         let source = self.source.as_ref()?;
         let (field, value) = source
-            .fields_in_condition(critical.condition.line)
-            .filter(|field| source.is_variable(field))
+            .custom_fields_in_condition(critical.condition.line)
+            .filter(|field| source.is_changed_by_several_lines(field))
             .find_map(|field| {
                 let value = state_after.get(field)?;
                 let mut later_calls =
                     calls().filter(|(step_index, _)| *step_index >= critical.step);
                 let is_stuck =
                     later_calls.all(|(_, call)| call.field(field).as_ref() == Some(value));
-                (is_stuck && value.to_string().len() <= VALUE_CHARS_MAX).then_some((field, value))
+                (is_stuck && value.to_string().len() <= VALUE_JSON_CHARS_MAX)
+                    .then_some((field, value))
             })?;
-        let value_text = brief(value, WRITTEN_CHARS_MAX);
+        let value_text = brief(value, VALUE_RHAI_CHARS_MAX);
         let had_other_value = |(step_index, call): &(usize, &Call)| {
             *step_index < critical.step && call.field(field).as_ref() != Some(value)
         };
@@ -212,9 +221,10 @@ impl Explainer<'_> {
             && call.function != "on_start"
             && self.trace(&steps[step_index])?.state.get(field) == Some(value)
         {
-            let lead_in = self.narrate_lead_up(step_index, node, 1);
+            let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
             let citation = self.blame_line(self.changing_line(&steps[step_index], field), ", at");
-            let sentence = format!("{lead_in}, this.{field} becomes {value_text}{citation}.");
+            let sentence =
+                format!("{lead_up_clause}, this.{field} becomes {value_text}{citation}.");
             self.sentences
                 .insert(Slot::Effect.in_step(step_index), sentence);
         }

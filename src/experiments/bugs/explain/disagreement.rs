@@ -3,7 +3,7 @@
 //! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it
 //! there, or else says what the two nodes [keep doing](super::steady_state).
 
-use super::{CHAIN_MAX, Explainer, Position, Slot};
+use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition, Slot};
 use crate::base::english::plural;
 use crate::base::sort;
 use crate::base::time::Span;
@@ -24,12 +24,12 @@ pub(super) struct Gap {
 }
 
 impl Gap {
-    fn is_closed(self, run: &Simulation) -> bool {
-        run.holds_newest(self.lacking, self.news.origin)
+    fn is_closed(self, simulation: &Simulation) -> bool {
+        simulation.holds_newest(self.lacking, self.news.origin)
     }
 
     /// Returns whether a node learns the news in a step, or makes it.
-    fn is_learned_in(self, node: NodeId, step: &Step) -> bool {
+    fn is_news_learned_in(self, node: NodeId, step: &Step) -> bool {
         step.node == Some(node)
             && step
                 .learned_news()
@@ -59,22 +59,23 @@ impl MissingNews {
     }
 
     /// Returns the step in which the first of the holders gets the news; `None` if one has it from the start.
-    fn first_held_in(&self, steps: &[Step]) -> Option<usize> {
+    fn first_holding_step(&self, steps: &[Step]) -> Option<usize> {
         let news = self.first_gap().news;
         if news.version == 1 && self.gap_at_holder(Some(news.origin)).is_some() {
             return None;
         }
         steps.iter().position(|step| {
             self.gap_at_holder(step.node)
-                .is_some_and(|gap| gap.is_learned_in(gap.holder, step))
+                .is_some_and(|gap| gap.is_news_learned_in(gap.holder, step))
         })
     }
 
     /// Returns whether a step is at the node that lacks the news, or at a holder and not about something else.
     fn concerns(&self, step: &Step, replay: &Replay) -> bool {
         let Gap { news, lacking, .. } = self.first_gap();
-        let is_relevant =
-            |message: &SentMessage| message.from == lacking || replay.carries_news(message, news);
+        let is_relevant = |message: &SentMessage| {
+            message.from == lacking || replay.carries_or_teaches(message, news)
+        };
         step.node == Some(lacking)
             || self.gap_at_holder(step.node).is_some()
                 && replay.arrived_in(step).is_none_or(is_relevant)
@@ -82,10 +83,11 @@ impl MissingNews {
 }
 
 /// Returns the missing favourite with the highest version; `None` if none is missing, or no peer has it.
-fn find_missing_news(run: &Simulation) -> Option<MissingNews> {
-    let (nodes, mut missing) = (living_nodes(run), Vec::new());
+fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
+    let (nodes, mut gap_groups) = (living_nodes(simulation), Vec::new());
+    let mut origins_lacked = 0_u64;
     for &origin in &nodes {
-        let Some((book, version)) = run.favourite_of(origin) else {
+        let Some((book, version)) = simulation.favourite_of(origin) else {
             continue;
         };
         let news = News {
@@ -93,30 +95,32 @@ fn find_missing_news(run: &Simulation) -> Option<MissingNews> {
             book,
             version,
         };
-        let (holders, lacking): (Vec<NodeId>, Vec<NodeId>) = nodes
+        let (holders, lacking_nodes): (Vec<NodeId>, Vec<NodeId>) = nodes
             .iter()
-            .partition(|node| run.holds_newest(**node, origin));
-        for lacking in lacking {
+            .partition(|node| simulation.holds_newest(**node, origin));
+        origins_lacked += u64::from(!lacking_nodes.is_empty());
+        for lacking in lacking_nodes {
             let peers = holders
                 .iter()
-                .filter(|holder| run.can_tell(**holder, lacking));
-            missing.push(Vec::from_iter(peers.map(|&holder| Gap {
+                .filter(|holder| simulation.can_tell(**holder, lacking));
+            gap_groups.push(Vec::from_iter(peers.map(|&holder| Gap {
                 news,
                 lacking,
                 holder,
             })));
         }
     }
-    // The later versions are those that the case was made for.
-    sort::sort_by_key(&mut missing, |gaps| {
+    // A later version comes from a command, and shrinking has left only the commands that the bug needs.
+    sort::sort_by_key(&mut gap_groups, |gaps| {
         std::cmp::Reverse(gaps.first().map(|gap| gap.news.version))
     });
-    let other_count = missing.len().checked_sub(1)? as u64;
-    let gaps = missing.swap_remove(0);
+    let other_count = origins_lacked.checked_sub(1)?;
+    let gaps = gap_groups.swap_remove(0);
     (!gaps.is_empty()).then_some(MissingNews { gaps, other_count })
 }
 
 impl<'a> Explainer<'a> {
+    /// Narrates how far one missing favourite comes, and returns the last sentence.
     pub(super) fn explain_disagreement(&mut self, waited: Span) -> String {
         let replay = self.replay;
         let Some(missing) = find_missing_news(&replay.room) else {
@@ -124,32 +128,36 @@ impl<'a> Explainer<'a> {
         };
         let gap = missing.first_gap();
         (self.relevant_news, self.decisive_step) = (vec![gap.news], replay.last_fault_step());
-        let learned_in = replay
+        let learning_step = replay
             .steps
             .iter()
-            .rposition(|step| gap.is_learned_in(gap.lacking, step));
-        let lacking_from = learned_in.map(|step| self.narrate_forgetting(gap, step));
+            .rposition(|step| gap.is_news_learned_in(gap.lacking, step));
+        let first_lacking_step = learning_step.map(|step| self.narrate_forgetting(gap, step));
         if !self.try_narrate_own_row_overwritten(gap.news) {
             // Before the last interception, any change would also change which messages the commands hit.
-            let bounds = [
-                Some(replay.last_intercepted_step()),
-                lacking_from,
-                missing.first_held_in(&replay.steps),
+            let earliest_steps = [
+                Some(replay.last_interception_step()),
+                first_lacking_step,
+                missing.first_holding_step(&replay.steps),
             ];
             self.narrate_where_news_stops(
                 &missing,
-                bounds.into_iter().flatten().max().unwrap_or_default(),
+                earliest_steps
+                    .into_iter()
+                    .flatten()
+                    .max()
+                    .unwrap_or_default(),
             );
         }
-        self.missing_news_sentence(gap, learned_in.is_some(), waited, missing.other_count)
+        self.missing_news_sentence(gap, learning_step.is_some(), waited, missing.other_count)
     }
 
     /// Narrates how far the news comes, and looks for the reason from a step on.
     fn narrate_where_news_stops(&mut self, missing: &MissingNews, first_step: usize) {
         let (replay, steps) = (self.replay, &self.replay.steps);
         let Gap { news, lacking, .. } = missing.first_gap();
-        let calm_from = replay.last_fault_step().max(first_step);
-        let critical = self.find_critical_condition(missing, first_step, calm_from);
+        let first_calm_step = replay.last_fault_step().max(first_step);
+        let critical = self.find_critical_condition(missing, first_step, first_calm_step);
         let critical_step = critical.as_ref().map(|critical| critical.step);
         let undelivered = self
             .messages_with_news(news, lacking)
@@ -157,12 +165,12 @@ impl<'a> Explainer<'a> {
 
         // Of several holders, the explanation follows the one that has most to do with the bug.
         let sender = |message: Option<&SentMessage>| message.map(|message| message.from);
-        let involved = [
+        let holder_candidates = [
             critical_step.and_then(|index| steps[index].node),
             critical_step.and_then(|index| sender(replay.arrived_in(&steps[index]))),
             sender(undelivered),
         ];
-        let gap = involved
+        let gap = holder_candidates
             .into_iter()
             .find_map(|node| missing.gap_at_holder(node))
             .unwrap_or(missing.first_gap());
@@ -170,31 +178,32 @@ impl<'a> Explainer<'a> {
         if let Some(message) = undelivered {
             self.narrate_undelivered(message, news);
         }
-        self.narrate_stale_answer(gap, critical_step);
+        self.narrate_stale_reply(gap, critical_step);
 
         // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
-        let after_loss = undelivered.map_or(replay.last_intercepted_step(), |message| {
-            first_step.max(message.step + 1)
-        });
-        let candidate_steps =
-            (after_loss..steps.len()).filter(|index| missing.concerns(&steps[*index], replay));
+        let first_step_after_loss = undelivered
+            .map_or(replay.last_interception_step(), |message| {
+                first_step.max(message.step + 1)
+            });
+        let candidate_steps = (first_step_after_loss..steps.len())
+            .filter(|index| missing.concerns(&steps[*index], replay));
         let change = self
             .what_if
-            .harmful_change(candidate_steps, &|run| gap.is_closed(run));
+            .harmful_change(candidate_steps, &|simulation| gap.is_closed(simulation));
         match (
             change.filter(|change| Some(change.step) != critical_step),
             critical,
         ) {
             (Some(change), _) => {
-                let alternative = format!(
+                let outcome_without_change = format!(
                     "{} would learn {}",
-                    self.name(lacking),
-                    self.book_with_owner(news)
+                    self.node_name(lacking),
+                    self.title_with_origin(news)
                 );
-                self.narrate_harmful_change(&change, &alternative);
+                self.narrate_harmful_change(&change, &outcome_without_change);
             }
             (None, Some(critical)) => self.narrate_critical_condition(gap, &critical),
-            (None, None) => self.narrate_steady_state(gap, calm_from),
+            (None, None) => self.narrate_steady_state(gap, first_calm_step),
         }
         self.narrate_wrong_row(gap);
     }
@@ -204,23 +213,25 @@ impl<'a> Explainer<'a> {
         &self,
         missing: &MissingNews,
         first_step: usize,
-        calm_from: usize,
+        first_calm_step: usize,
     ) -> Option<CriticalCondition> {
         let (replay, gap) = (self.replay, missing.first_gap());
         // A slow link may matter far from where the news stops.
         let slow_arrivals = replay
             .messages_on_slow_links()
-            .filter(|message| replay.carries_news(message, gap.news))
+            .filter(|message| replay.carries_or_teaches(message, gap.news))
             .filter_map(SentMessage::arrival_step);
-        let steps_at_gap = (calm_from..replay.steps.len())
-            .chain((first_step..calm_from).rev())
+        let steps_at_gap = (first_calm_step..replay.steps.len())
+            .chain((first_step..first_calm_step).rev())
             .filter(|index| missing.concerns(&replay.steps[*index], replay));
         self.what_if
-            .critical_condition(slow_arrivals.chain(steps_at_gap), &|run| gap.is_closed(run))
+            .critical_condition(slow_arrivals.chain(steps_at_gap), &|simulation| {
+                gap.is_closed(simulation)
+            })
     }
 
     /// Returns the last sentence about a favourite that is missing so long after the last fault.
-    pub(super) fn explain_late_favourite(&mut self, delay: Span) -> String {
+    pub(super) fn explain_late_favourite(&mut self, time_limit: Span) -> String {
         let Some(Gap {
             news,
             lacking,
@@ -228,14 +239,14 @@ impl<'a> Explainer<'a> {
         }) = find_missing_news(&self.replay.room).map(|missing| missing.first_gap())
         else {
             return format!(
-                "Some favourites are missing {delay} after the last fault or new favourite."
+                "Some favourites are missing {time_limit} after the last fault or new favourite."
             );
         };
         self.relevant_news = vec![news];
         self.narrate_path_of_news(holder, news, self.replay.steps.len());
         format!(
-            "{} has not learned that {}, {delay} after the last fault or new favourite.",
-            self.name(lacking),
+            "{} has not learned that {}, {time_limit} after the last fault or new favourite.",
+            self.node_name(lacking),
             self.likes_clause(news)
         )
     }
@@ -248,7 +259,7 @@ impl<'a> Explainer<'a> {
     ) -> impl Iterator<Item = &'a SentMessage> + use<'a> {
         let replay = self.replay;
         let has_news = move |message: &&SentMessage| {
-            message.flight.to == to && replay.carries_news(message, news)
+            message.flight.to == to && replay.carries_or_teaches(message, news)
         };
         replay.messages.values().filter(has_news)
     }
@@ -259,9 +270,9 @@ impl<'a> Explainer<'a> {
         Gap { news, lacking, .. }: Gap,
         has_known: bool,
         waited: Span,
-        other_missing: u64,
+        other_count: u64,
     ) -> String {
-        let (name, likes) = (self.name(lacking), self.likes_clause(news));
+        let (name, likes) = (self.node_name(lacking), self.likes_clause(news));
         let member = self.replay.room.members().get(lacking);
         let belief = match member.and_then(|member| member.node.books().get(news.origin)) {
             Some(row) => {
@@ -281,36 +292,40 @@ impl<'a> Explainer<'a> {
             }
             None => format!("{name} never learns that {likes}"),
         };
-        let other_missing = match other_missing {
+        let others_clause = match other_count {
             0 => String::new(),
             _ => format!(
                 "; {} missing somewhere too",
-                plural(other_missing, "other favourite is", "other favourites are")
+                plural(other_count, "other favourite is", "other favourites are")
             ),
         };
         format!(
-            "{belief}, even after {} without a fault{other_missing}.",
+            "{belief}, even after {} without a fault{others_clause}.",
             rough_duration(waited)
         )
     }
 
     /// Narrates how a node has learned the news in a step, and lost it again. Returns the step after that.
-    fn narrate_forgetting(&mut self, Gap { news, lacking, .. }: Gap, learned_in: usize) -> usize {
+    fn narrate_forgetting(
+        &mut self,
+        Gap { news, lacking, .. }: Gap,
+        learning_step: usize,
+    ) -> usize {
         let steps = &self.replay.steps;
         self.narrate_path_of_news(lacking, news, steps.len());
         let is_forgotten_in = |index: &usize| {
             steps[*index].node == Some(lacking) && steps[*index].forgotten.contains(&news)
         };
         // Otherwise it is a restart, which has a sentence of its own.
-        let Some(step) = (learned_in..steps.len()).find(is_forgotten_in) else {
-            return learned_in + 1;
+        let Some(step) = (learning_step..steps.len()).find(is_forgotten_in) else {
+            return learning_step + 1;
         };
-        let lead_in = self.narrate_lead_up(step, lacking, 1);
+        let lead_up_clause = self.narrate_lead_up(step, lacking, 1);
         let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, news) = (self.name(lacking), self.book_with_owner(news));
+        let (name, news) = (self.node_name(lacking), self.title_with_origin(news));
         self.sentences.insert(
             Slot::Effect.in_step(step),
-            format!("{lead_in}, {name} forgets {news}{citation}."),
+            format!("{lead_up_clause}, {name} forgets {news}{citation}."),
         );
         self.decisive_step = step;
         step + 1
@@ -334,11 +349,12 @@ impl<'a> Explainer<'a> {
         let Some((index, row)) = last_stored.filter(is_wrong) else {
             return;
         };
-        let (lead_in, earlier_blame) = (self.narrate_lead_up(index, lacking, 1), self.blamed_line);
+        let (lead_up_clause, earlier_blame) =
+            (self.narrate_lead_up(index, lacking, 1), self.blamed_line);
         let citation = self.blame_line(self.changing_line(&steps[index], "books"), ", at");
         let sentence = format!(
-            "{lead_in}, {} stores that {}{citation}.",
-            self.name(lacking),
+            "{lead_up_clause}, {} stores that {}{citation}.",
+            self.node_name(lacking),
             self.likes_clause(row)
         );
         self.sentences.insert(Slot::Effect.in_step(index), sentence);
@@ -347,42 +363,43 @@ impl<'a> Explainer<'a> {
 
     /// Says that a script has replaced the news in the row of its own node, which no card shows. Returns whether it has.
     fn try_narrate_own_row_overwritten(&mut self, news: News) -> bool {
-        let (steps, port) = (&self.replay.steps, news.origin.to_string());
+        let (steps, row_key) = (&self.replay.steps, news.origin.to_string());
         let own_version_in = |(index, step): (usize, &Step)| {
             let call = step
                 .call
                 .as_ref()
                 .filter(|_| step.node == Some(news.origin))?;
-            Some((index, call.field("books")?[&port]["version"].as_u64()?))
+            Some((index, call.field("books")?[&row_key]["version"].as_u64()?))
         };
+        // A call has the state before its step, so the guilty step is the last one that still has the news.
         let versions: Vec<(usize, u64)> = steps
             .iter()
             .enumerate()
             .filter_map(own_version_in)
             .collect();
-        let last_with_news = versions
+        let last_index_with_news = versions
             .iter()
             .rposition(|(_, version)| *version == news.version);
         let Some(&[(step, _), (_, next_version), ..]) =
-            last_with_news.map(|index| &versions[index..])
+            last_index_with_news.map(|index| &versions[index..])
         else {
             return false;
         };
         if next_version > news.version {
             return false;
         }
-        let lead_in = self.narrate_lead_up(step, news.origin, 1);
+        let lead_up_clause = self.narrate_lead_up(step, news.origin, 1);
         let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, book) = (self.name(news.origin), self.versioned_title(news));
+        let (name, book) = (self.node_name(news.origin), self.versioned_title(news));
         let sentence = format!(
-            "{lead_in}, {name}'s own row goes back from {book} to version {next_version}{citation}."
+            "{lead_up_clause}, {name}'s own row goes back from {book} to version {next_version}{citation}."
         );
         self.sentences.insert(Slot::Effect.in_step(step), sentence);
         self.decisive_step = step;
         true
     }
 
-    /// Narrates a message with the news that does not arrive, and its repeats that a partition or a crash stops.
+    /// Narrates a message with the news that does not arrive, and its retries that a partition or a crash stops.
     fn narrate_undelivered(&mut self, undelivered: &SentMessage, news: News) {
         self.narrate_message(undelivered.flight.number, 0);
         self.decisive_step = undelivered.step;
@@ -397,38 +414,42 @@ impl<'a> Explainer<'a> {
         if let [_, .., last] = retries[..]
             && retries.iter().all(|message| message.is_blocked())
         {
-            let (from, retry_count) = (self.name(undelivered.from), retries.len());
+            let (from, retry_count) = (self.node_name(undelivered.from), retries.len());
             let sentence =
                 format!("{from} sends it {retry_count} more times, but it never arrives.");
             self.sentences
-                .entry(Position::of_sending(last))
+                .entry(SentencePosition::of_sending(last))
                 .or_insert(sentence);
         }
     }
 
-    /// Narrates an answer to a message from before the news, if the news would get through without that answer. That goes without
-    /// saying in the step whose condition has a sentence.
-    fn narrate_stale_answer(&mut self, gap: Gap, narrated_step: Option<usize>) {
+    /// Narrates a reply to a message from before the news, if the news would get through without it. The sentence leaves that out if the
+    /// reply arrives in the critical step, whose own sentence says it.
+    fn narrate_stale_reply(&mut self, gap: Gap, critical_step: Option<usize>) {
         let replay = self.replay;
-        let Some(learned_in) = replay
+        let Some(learning_step) = replay
             .steps
             .iter()
-            .position(|step| gap.is_learned_in(gap.holder, step))
+            .position(|step| gap.is_news_learned_in(gap.holder, step))
         else {
             return;
         };
         let is_stale = |message: &&SentMessage| {
             message.link() == (gap.lacking, gap.holder)
-                && message.arrival_step() > Some(learned_in)
+                && message.arrival_step() > Some(learning_step)
                 && replay
-                    .request_of(message)
-                    .is_some_and(|request| request.step < learned_in)
+                    .message_replied_to(message)
+                    .is_some_and(|earlier| earlier.step < learning_step)
         };
-        let stale = replay.messages.values().filter(is_stale).take(CHAIN_MAX);
+        let stale = replay
+            .messages
+            .values()
+            .filter(is_stale)
+            .take(CHAIN_MESSAGES_MAX);
         let harmful = self.what_if.harmful_arrivals(
             stale.filter_map(SentMessage::arrival_step),
             None,
-            &|run| gap.is_closed(run),
+            &|simulation| gap.is_closed(simulation),
         );
         let Some((&step, Some(message))) = harmful
             .first()
@@ -437,15 +458,15 @@ impl<'a> Explainer<'a> {
             return;
         };
         self.narrate_message(message.flight.parent, 0);
-        let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
+        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking));
         let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
             "Only now {holder} gets {message_name} from {lacking}, the answer to the earlier message."
         );
-        if narrated_step != Some(step) {
+        if critical_step != Some(step) {
             sentence += &format!(
                 " Without it, {lacking} would learn {}.",
-                self.book_with_owner(gap.news)
+                self.title_with_origin(gap.news)
             );
         }
         self.sentences.insert(Slot::Trigger.in_step(step), sentence);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{CHAIN_MAX, Explainer, Position, Slot};
+use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition, Slot};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span};
 use crate::experiments::bugs::replay::SentMessage;
@@ -12,11 +12,11 @@ use crate::protocol::script::Budget;
 
 impl<'a> Explainer<'a> {
     /// Narrates a message that causes ever more.
-    pub(super) fn explain_cascade(&mut self, first: u64, caused: u64) -> String {
+    pub(super) fn explain_cascade(&mut self, root_number: u64, caused_count: u64) -> String {
         let messages = &self.replay.messages;
         // The longest chain shows how it goes on.
-        let mut depths = BTreeMap::from([(first, 0_u32)]);
-        for (number, message) in messages.range(first + 1..) {
+        let mut depths = BTreeMap::from([(root_number, 0_u32)]);
+        for (number, message) in messages.range(root_number + 1..) {
             if let Some(depth) = depths.get(&message.flight.parent) {
                 depths.insert(*number, depth + 1);
             }
@@ -36,8 +36,10 @@ impl<'a> Explainer<'a> {
                 .iter()
                 .any(|message| message.has_same_link_and_kind(chain[*index]))
         };
-        let first_repeat = (1..chain.len()).find(is_repeat).unwrap_or(CHAIN_MAX);
-        chain.truncate(first_repeat.min(2 * CHAIN_MAX) + 1);
+        let first_repeat = (1..chain.len())
+            .find(is_repeat)
+            .unwrap_or(CHAIN_MESSAGES_MAX);
+        chain.truncate(first_repeat.min(2 * CHAIN_MESSAGES_MAX) + 1);
         for (index, message) in chain.iter().enumerate() {
             let message = self
                 .replay
@@ -47,16 +49,16 @@ impl<'a> Explainer<'a> {
             let fault = self.fault_clause(message, 0).unwrap_or_default();
             let sentence = format!("{prefix}{}{fault}.", self.sending_clause(message));
             self.sentences
-                .insert(Position::of_sending(message), sentence);
+                .insert(SentencePosition::of_sending(message), sentence);
             self.decisive_step = message.step;
         }
         let line = chain
             .last()
-            .and_then(|message| self.line_that_sent(message));
+            .and_then(|message| self.sending_line_of(message));
         let citation = self.blame_line(line, ", by");
         format!(
             "So it goes on{citation}: the first of these messages alone causes more than {} others.",
-            grouped(caused - 1)
+            grouped(caused_count - 1)
         )
     }
 
@@ -64,17 +66,18 @@ impl<'a> Explainer<'a> {
     pub(super) fn explain_growth(&mut self, count: u64, where_phrase: &str, at: SimTime) -> String {
         let replay = self.replay;
         // A chain that comes back to where it was shows how it goes on.
-        let mut chains = replay.messages.values().map(|last| {
+        let mut cycles = replay.messages.values().map(|last| {
             let parent = |message: &&SentMessage| replay.messages.get(&message.flight.parent);
             let chain: Vec<&SentMessage> = std::iter::successors(Some(last), parent)
-                .take(2 * CHAIN_MAX)
+                .take(2 * CHAIN_MESSAGES_MAX)
                 .collect();
-            let first_repeat = chain[1..]
+            let like_ancestor_index = chain[1..]
                 .iter()
                 .position(|message| message.has_same_link_and_kind(last))?;
-            Some((last, first_repeat + 2))
+            // The length includes both ends.
+            Some((last, like_ancestor_index + 2))
         });
-        let last_sent_by_timer = || {
+        let last_without_cause = || {
             Some((
                 replay
                     .messages
@@ -83,12 +86,12 @@ impl<'a> Explainer<'a> {
                 0,
             ))
         };
-        let example = chains.find_map(|chain| chain).or_else(last_sent_by_timer);
+        let example = cycles.find_map(|chain| chain).or_else(last_without_cause);
         if let Some((last, length @ 1..)) = example {
             self.narrate_chain(last.flight.number, length);
             self.decisive_step = last.step;
         }
-        let line = example.and_then(|(last, _)| self.line_that_sent(last));
+        let line = example.and_then(|(last, _)| self.sending_line_of(last));
         let (citation, count) = (self.blame_line(line, ", by"), counted(count, "message"));
         format!(
             "The nodes send more and more{citation}: after {at} there are {count} {where_phrase}."
@@ -96,7 +99,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// Narrates a message that is sent for ever.
-    pub(super) fn explain_chatter(&mut self, waited: Span) -> String {
+    pub(super) fn explain_never_silent(&mut self, waited: Span) -> String {
         let replay = self.replay;
         let last = replay
             .messages
@@ -105,25 +108,25 @@ impl<'a> Explainer<'a> {
         let Some(last) = last.or(replay.messages.values().next_back()) else {
             return "The nodes never stop sending.".to_owned();
         };
-        let calm_from = replay.last_fault_step();
+        let first_calm_step = replay.last_fault_step();
         let mut repeats = replay
             .messages
             .values()
             .filter(|message| message.has_same_link_and_kind(last));
         let first = repeats
-            .find(|message| message.step > calm_from)
+            .find(|message| message.step > first_calm_step)
             .unwrap_or(last);
-        let (from, to) = (self.name(first.from), self.name(first.flight.to));
+        let (from, to) = (self.node_name(first.from), self.node_name(first.flight.to));
         self.narrate_message(first.flight.number, 0);
         self.decisive_step = first.step;
-        let citation = self.blame_line(self.line_that_sent(first), ", by");
+        let citation = self.blame_line(self.sending_line_of(first), ", by");
         match (replay.reply_to(first), first.arrival_step()) {
             (Some(reply), _) => self.narrate_message(reply.flight.number, 0),
-            (None, Some(step)) if self.is_ever_answered(first) => {
-                let prefix = self.blame_silence(step, first.from);
+            (None, Some(step)) if self.is_kind_ever_replied_to(first) => {
+                let reason = self.blame_silence(step, first.from);
                 self.sentences.insert(
                     Slot::Effect.in_step(step),
-                    format!("{to} does not answer{prefix}."),
+                    format!("{to} does not answer{reason}."),
                 );
                 self.decisive_step = step;
             }
@@ -143,7 +146,7 @@ impl<'a> Explainer<'a> {
             .steps
             .last()
             .and_then(|step| self.trace(step)?.timer_line);
-        let (citation, name) = (self.blame_line(line, ", by"), self.name(node));
+        let (citation, name) = (self.blame_line(line, ", by"), self.node_name(node));
         let (timers, pause) = (grouped(Budget::BUSY_TIMERS.into()), Budget::TIMER_PAUSE);
         format!(
             "{name} keeps setting timers{citation}: {timers} fire in a row, less than {pause} apart."
@@ -151,17 +154,21 @@ impl<'a> Explainer<'a> {
     }
 
     /// Returns the line that has sent a message.
-    pub(super) fn line_that_sent(&self, message: &SentMessage) -> Option<usize> {
+    pub(super) fn sending_line_of(&self, message: &SentMessage) -> Option<usize> {
         self.sending_line(&self.replay.steps[message.step], message.flight.to)
     }
 
-    /// Returns whether any message of this kind gets an answer, among questions or among answers.
-    pub(super) fn is_ever_answered(&self, message: &'a SentMessage) -> bool {
+    /// Returns whether any message of this kind gets a reply. Those that are replies themselves count apart from the others.
+    pub(super) fn is_kind_ever_replied_to(&self, message: &'a SentMessage) -> bool {
         let replay = self.replay;
-        let role =
-            |message: &'a SentMessage| (message.kind(), replay.request_of(message).is_some());
+        let kind_and_is_reply = |message: &'a SentMessage| {
+            (message.kind(), replay.message_replied_to(message).is_some())
+        };
         let mut messages = replay.messages.values();
-        messages.any(|other| role(other) == role(message) && replay.reply_to(other).is_some())
+        messages.any(|other| {
+            kind_and_is_reply(other) == kind_and_is_reply(message)
+                && replay.reply_to(other).is_some()
+        })
     }
 
     /// Returns `, because the condition in line 13 is true`, if one keeps a step from sending a node anything.

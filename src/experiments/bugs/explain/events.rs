@@ -1,6 +1,6 @@
 //! The explanations of bugs that show in one event: a mistake, a panic, a broken rule, an older version.
 
-use super::{CHAIN_MAX, Explainer, Position};
+use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition};
 use crate::base::english::whole;
 use crate::base::text::quoted;
 use crate::base::time::SimTime;
@@ -13,50 +13,61 @@ use crate::message::NodeId;
 use crate::protocol::script::Finding;
 use crate::scenario::room::Room;
 
-/// The most messages of which it is tried whether a broken rule depends on them.
+/// The most messages that are dropped in forks, to see whether a broken rule depends on them.
 const CAUSES_TRIED_MAX: usize = 40;
 
 impl Explainer<'_> {
     /// Narrates what has led to the last event, which is at a node if one is given. Returns how a sentence about that event begins.
     pub(super) fn narrate_last_event(&mut self, node: Option<NodeId>) -> String {
         match node.or(self.replay.steps.last().and_then(|step| step.node)) {
-            Some(node) => self.narrate_lead_up(self.decisive_step, node, CHAIN_MAX),
+            Some(node) => self.narrate_lead_up(self.decisive_step, node, CHAIN_MESSAGES_MAX),
             None => format!("After {}", self.replay.room.now()),
         }
     }
 
     /// Narrates the mistake in an entry of the log, and returns the last sentence.
-    pub(super) fn explain_mistake(&mut self, entry: u64) -> String {
-        let entry = self.replay.room.journal().get(entry);
-        let lead_in = self.narrate_last_event(entry.map(|entry| entry.node));
+    pub(super) fn explain_mistake(&mut self, entry_number: u64) -> String {
+        let entry = self.replay.room.journal().get(entry_number);
+        let lead_up_clause = self.narrate_last_event(entry.map(|entry| entry.node));
         let Some(EventKind::Noted { text, place }) = entry.map(|entry| &entry.what) else {
-            return format!("{lead_in}, the script fails.");
+            return format!("{lead_up_clause}, the script fails.");
         };
         let citation = self.blame_line(place.map(|place| place.line), " at");
-        whole(&format!("{lead_in}, the script fails{citation}: {text}"))
+        whole(&format!(
+            "{lead_up_clause}, the script fails{citation}: {text}"
+        ))
     }
 
-    pub(super) fn explain_broken_rule(
+    /// Narrates the messages that have broken a rule of a test in Rust, and returns the last sentence.
+    pub(super) fn explain_broken_rust_rule(
         &mut self,
         name: &str,
         at: SimTime,
         subject: &Subject,
     ) -> String {
-        let lead_in = self.narrate_last_event(None);
+        let lead_up_clause = self.narrate_last_event(None);
         self.narrate_causes(at, subject);
-        format!("{lead_in}, the rule {} no longer holds.", quoted(name))
+        format!(
+            "{lead_up_clause}, the rule {} no longer holds.",
+            quoted(name)
+        )
     }
 
-    pub(super) fn explain_broken_invariant(&mut self, at: SimTime, subject: &Subject) -> String {
+    /// Does the same for a script's `fn invariant()`.
+    pub(super) fn explain_broken_script_invariant(
+        &mut self,
+        at: SimTime,
+        subject: &Subject,
+    ) -> String {
         let finding = self.replay.room.broken_invariant();
-        let lead_in = self.narrate_last_event(finding.map(|finding| finding.node));
+        let lead_up_clause = self.narrate_last_event(finding.map(|finding| finding.node));
         self.narrate_causes(at, subject);
         let Some(Finding { mistake, .. }) = finding else {
-            return format!("{lead_in}, the rule is broken.");
+            return format!("{lead_up_clause}, the rule is broken.");
         };
         let (line, reason) = (mistake.place.line, mistake.sentence.trim_end_matches('.'));
         self.blamed_line = Some(line);
-        format!("{lead_in}, the rule at line {line} is broken: {reason}.")
+        format!("{lead_up_clause}, the rule at line {line} is broken: {reason}.")
     }
 
     /// Narrates the last few other messages without which all rules would still hold at an instant.
@@ -64,36 +75,39 @@ impl Explainer<'_> {
         let replay = self.replay;
         let is_unnarrated = |step: &usize| {
             let message = replay.arrived_in(&replay.steps[*step]);
-            message
-                .is_some_and(|message| !self.sentences.contains_key(&Position::of_sending(message)))
+            message.is_some_and(|message| {
+                !self
+                    .sentences
+                    .contains_key(&SentencePosition::of_sending(message))
+            })
         };
         let steps = (0..self.decisive_step)
             .rev()
             .filter(is_unnarrated)
             .take(CAUSES_TRIED_MAX);
-        let do_rules_hold =
+        let all_rules_hold =
             |room: &Room| room.broken_invariant().is_none() && subject.broken_rule(room).is_none();
-        let causes = self
+        let cause_steps = self
             .what_if
-            .harmful_arrivals(steps, Some(at), &do_rules_hold);
-        for number in causes
+            .harmful_arrivals(steps, Some(at), &all_rules_hold);
+        for number in cause_steps
             .iter()
             .rev()
-            .take(CHAIN_MAX)
+            .take(CHAIN_MESSAGES_MAX)
             .filter_map(|step| replay.steps[*step].arrived_number)
         {
             self.narrate_message(number, 0);
         }
     }
 
-    /// Narrates a script that breaks a rule of flooding, although it claims these.
-    pub(super) fn explain_broken_claim(&mut self, rule: Invariant) -> String {
+    /// Narrates how a script breaks a rule of flooding that it claims to follow, and returns the last sentence.
+    pub(super) fn explain_broken_flooding_rule(&mut self, rule: Invariant) -> String {
         let (replay, last_step) = (self.replay, self.replay.steps.last());
-        let forwarding = last_step.and_then(|forwarding| {
+        let forwarding = last_step.and_then(|step| {
             Some((
-                forwarding.node?,
-                replay.arrived_in(forwarding)?,
-                replay.sent_in(forwarding).next()?,
+                step.node?,
+                replay.arrived_in(step)?,
+                replay.sent_in(step).next()?,
             ))
         });
         let Some((node, arrived, message)) = forwarding else {
@@ -101,11 +115,14 @@ impl Explainer<'_> {
         };
         let ttl =
             |message: &SentMessage| message.flight.packet.rumor().map_or(0, |rumor| rumor.ttl);
-        let id = |message: &SentMessage| message.flight.packet.rumor().map(|rumor| rumor.uuid);
-        let is_earlier = |other: &&SentMessage| {
-            other.from == node && other.step < message.step && id(other) == id(message)
+        let rumor_uuid =
+            |message: &SentMessage| message.flight.packet.rumor().map(|rumor| rumor.uuid);
+        let is_earlier_forward = |other: &&SentMessage| {
+            other.from == node
+                && other.step < message.step
+                && rumor_uuid(other) == rumor_uuid(message)
         };
-        let manner = match replay.messages.values().find(is_earlier) {
+        let manner = match replay.messages.values().find(is_earlier_forward) {
             _ if rule == Invariant::Ttl => format!(
                 "with TTL {}, although it came with TTL {}",
                 ttl(message),
@@ -117,29 +134,30 @@ impl Explainer<'_> {
             }
             None => "with far too many others".to_owned(),
         };
-        let (lead_in, name) = (
+        let (lead_up_clause, name) = (
             self.narrate_lead_up(self.decisive_step, node, 2),
-            self.name(node),
+            self.node_name(node),
         );
-        let citation = self.blame_line(self.line_that_sent(message), ", at");
+        let citation = self.blame_line(self.sending_line_of(message), ", at");
         format!(
-            "{lead_in}, {name} passes it on {manner}{citation}. That breaks a rule of flooding, which the script claims."
+            "{lead_up_clause}, {name} passes it on {manner}{citation}. That breaks a rule of flooding, which the script claims."
         )
     }
 
+    /// Narrates how both versions have come to a node, and returns the last sentence.
     pub(super) fn explain_older_version(
         &mut self,
         RowChange {
             node,
-            new: stored,
+            new: older_news,
             old,
         }: RowChange,
     ) -> String {
-        let (last_step, newer) = (self.replay.steps.last(), old.unwrap_or(stored));
-        self.relevant_news = vec![stored, newer];
+        let (last_step, newer) = (self.replay.steps.last(), old.unwrap_or(older_news));
+        self.relevant_news = vec![older_news, newer];
         self.narrate_path_of_news(node, newer, self.decisive_step);
         // A timer may store what has arrived before.
-        for news in [stored, newer]
+        for news in [older_news, newer]
             .into_iter()
             .filter(|_| last_step.is_some_and(|step| step.arrived_number.is_none()))
         {
@@ -153,9 +171,12 @@ impl Explainer<'_> {
         }
         let line = last_step.and_then(|step| self.changing_line(step, "books"));
         let citation = self.blame_line(line, " at");
-        let (newer, older) = (self.book_with_owner(newer), self.versioned_title(stored));
-        let lead_in = self.narrate_lead_up(self.decisive_step, node, 2);
-        format!("{lead_in}, {newer} is replaced by the older {older}{citation}.")
+        let (newer, older) = (
+            self.title_with_origin(newer),
+            self.versioned_title(older_news),
+        );
+        let lead_up_clause = self.narrate_lead_up(self.decisive_step, node, 2);
+        format!("{lead_up_clause}, {newer} is replaced by the older {older}{citation}.")
     }
 
     /// Narrates the messages that have led to a step of a node, up to so many, and returns how a sentence about that step begins.
@@ -165,7 +186,7 @@ impl Explainer<'_> {
         node: NodeId,
         messages_max: usize,
     ) -> String {
-        let (name, Some(step)) = (self.name(node), self.replay.steps.get(step)) else {
+        let (name, Some(step)) = (self.node_name(node), self.replay.steps.get(step)) else {
             return "At the start".to_owned();
         };
         match (self.replay.arrived_in(step), &step.call) {

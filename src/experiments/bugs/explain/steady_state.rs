@@ -1,7 +1,7 @@
 //! The sentences about what a node that lacks news and a peer that has it keep doing, or no longer do.
 
 use super::disagreement::Gap;
-use super::{CHAIN_MAX, Explainer, Position, Slot};
+use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition, Slot};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::experiments::bugs::replay::{MessageKind, SentMessage, Step};
@@ -20,18 +20,20 @@ struct ExchangeKind<'a> {
 
 impl<'a> Explainer<'a> {
     /// Says why news does not cross a gap after a step.
-    pub(super) fn narrate_steady_state(&mut self, gap: Gap, calm_from: usize) {
-        let first_arrived = |to| {
+    pub(super) fn narrate_steady_state(&mut self, gap: Gap, first_calm_step: usize) {
+        let telling_arrival_at = |to| {
             let arrivals = || {
                 self.messages_with_news(gap.news, to)
                     .filter(|message| message.arrival_step().is_some())
             };
             arrivals()
-                .find(|message| message.arrival_step() >= Some(calm_from))
+                .find(|message| message.arrival_step() >= Some(first_calm_step))
                 .or(arrivals().next())
         };
-        let (first_to_lacking, first_to_holder) =
-            (first_arrived(gap.lacking), first_arrived(gap.holder));
+        let (first_to_lacking, first_to_holder) = (
+            telling_arrival_at(gap.lacking),
+            telling_arrival_at(gap.holder),
+        );
         let had_no_effect = |message: &&SentMessage| {
             self.replay
                 .learned_from(message)
@@ -43,11 +45,12 @@ impl<'a> Explainer<'a> {
         let has_holder_sent_it = self
             .messages_with_news(gap.news, gap.lacking)
             .any(|message| message.from == gap.holder);
+        // The holder is at fault if it has never passed the news on, or does not do so again after the faults.
         let first_to_holder = first_to_holder.filter(|message| {
             gap.holder != gap.news.origin
-                && (!has_holder_sent_it || message.arrival_step() > Some(calm_from))
+                && (!has_holder_sent_it || message.arrival_step() > Some(first_calm_step))
         });
-        if first_to_holder.is_some_and(|message| self.try_narrate_not_forwarded(message, gap)) {
+        if first_to_holder.is_some_and(|message| self.try_narrate_faulty_forwarding(message, gap)) {
             return;
         }
         let last_narrated = self
@@ -55,7 +58,7 @@ impl<'a> Explainer<'a> {
             .keys()
             .next_back()
             .map(|position| position.step);
-        let after_step = calm_from
+        let after_step = first_calm_step
             .max(self.decisive_step)
             .max(last_narrated.unwrap_or_default());
         let kinds = self.exchange_kinds();
@@ -84,11 +87,12 @@ impl<'a> Explainer<'a> {
             _ => true,
         };
         for message in messages().filter(may_bring_news) {
-            let first =
-                std::iter::successors(Some(message), |message| replay.request_of(message)).last();
-            let kind = first.map(|first| ExchangeKind {
-                opened_by: first.kind(),
-                is_pull: first.from == message.flight.to,
+            let opening_message =
+                std::iter::successors(Some(message), |message| replay.message_replied_to(message))
+                    .last();
+            let kind = opening_message.map(|opening_message| ExchangeKind {
+                opened_by: opening_message.kind(),
+                is_pull: opening_message.from == message.flight.to,
             });
             kinds.extend(kind.filter(|kind| !kinds.contains(kind)));
         }
@@ -105,8 +109,8 @@ impl<'a> Explainer<'a> {
         let is_opening = move |message: &&SentMessage| {
             message.from == from
                 && message.kind() == kind.opened_by
-                && replay.request_of(message).is_none()
-                && message.original.is_none()
+                && replay.message_replied_to(message).is_none()
+                && message.duplicate_of.is_none()
         };
         replay.messages.values().filter(is_opening)
     }
@@ -130,15 +134,18 @@ impl<'a> Explainer<'a> {
         let first = repeats[0];
         let exchange = std::iter::successors(Some(first), |message| replay.reply_to(message));
         // Of a built-in protocol, the request and its reply are enough.
-        let is_narrated = |(index, message): &(usize, &SentMessage)| {
+        let is_worth_a_clause = |(index, message): &(usize, &SentMessage)| {
             *index < 2 || matches!(message.flight.packet, Packet::Custom(..))
         };
-        let exchange = exchange.take(CHAIN_MAX).enumerate().filter(is_narrated);
+        let exchange = exchange
+            .take(CHAIN_MESSAGES_MAX)
+            .enumerate()
+            .filter(is_worth_a_clause);
         let exchange: Vec<&SentMessage> = exchange.map(|(_, message)| message).collect();
         let last = exchange[exchange.len() - 1];
         let clause = |message: &&SentMessage| {
             let (from, description) = (
-                self.name(message.from),
+                self.node_name(message.from),
                 self.message_name(&message.flight.packet),
             );
             if message.flight.number != first.flight.number {
@@ -146,25 +153,29 @@ impl<'a> Explainer<'a> {
             } else if message.flight.packet.rumor().is_some() {
                 self.sending_clause(message)
             } else {
-                format!("{from} sends {} {description}", self.name(to))
+                format!("{from} sends {} {description}", self.node_name(to))
             }
         };
         let clauses = joined(&exchange.iter().map(clause).collect::<Vec<_>>(), "and");
-        let news = self.book_with_owner(gap.news);
-        let unanswered_in = last
+        let news_phrase = self.title_with_origin(gap.news);
+        let unanswered_step = last
             .arrival_step()
-            .filter(|_| replay.reply_to(last).is_none() && self.is_ever_answered(last));
-        let reason = unanswered_in.map(|step| self.blame_silence(step, last.from));
-        self.decisive_step = unanswered_in.unwrap_or(last.step);
+            .filter(|_| replay.reply_to(last).is_none() && self.is_kind_ever_replied_to(last));
+        let reason = unanswered_step.map(|step| self.blame_silence(step, last.from));
+        self.decisive_step = unanswered_step.unwrap_or(last.step);
         let ending = match reason {
-            // An answer need not be answered.
+            // Silence after a reply is normal, unless a condition is seen to cause it.
             Some(reason) if exchange.len() == 1 || !reason.is_empty() => {
-                format!("{} does not answer{reason}", self.name(last.flight.to))
+                format!("{} does not answer{reason}", self.node_name(last.flight.to))
             }
-            _ => format!("that never brings {news} to {}", self.name(gap.lacking)),
+            _ => format!(
+                "that never brings {news_phrase} to {}",
+                self.node_name(gap.lacking)
+            ),
         };
         let sentence = format!("Again and again {clauses}, but {ending}.");
-        self.sentences.insert(Position::of_sending(first), sentence);
+        self.sentences
+            .insert(SentencePosition::of_sending(first), sentence);
         true
     }
 
@@ -180,7 +191,7 @@ impl<'a> Explainer<'a> {
             if kind.is_pull {
                 message.step > after_step
             } else {
-                replay.carries_news(message, gap.news)
+                replay.carries_or_teaches(message, gap.news)
             }
         };
         let messages: Vec<&SentMessage> = self
@@ -197,18 +208,23 @@ impl<'a> Explainer<'a> {
         let description = if kind.is_pull {
             self.message_name(&first.flight.packet)
         } else {
-            self.book_as_sent_by(gap.news, from)
+            self.title_as_sent_by(gap.news, from)
         };
-        let citation = self.blame_line(self.line_that_sent(first), ", at");
-        let (from, receivers, to) = (self.name(from), self.names(&receivers), self.name(to));
+        let citation = self.blame_line(self.sending_line_of(first), ", at");
+        let (from, receivers, to) = (
+            self.node_name(from),
+            self.node_names(&receivers),
+            self.node_name(to),
+        );
         let sentence =
             format!("{from} sends {description} to {receivers}{citation}, but never to {to}.");
-        self.sentences.insert(Position::of_sending(first), sentence);
+        self.sentences
+            .insert(SentencePosition::of_sending(first), sentence);
         self.decisive_step = first.step;
         true
     }
 
-    /// Says that no exchange begins across the gap any more.
+    /// Says that no exchange begins across the gap any more. Without a kind of exchange, it is the holder that would have to begin.
     fn narrate_silence(&mut self, gap: Gap, kind: Option<ExchangeKind<'a>>, after_step: usize) {
         let (replay, (from, to)) = (
             self.replay,
@@ -220,38 +236,39 @@ impl<'a> Explainer<'a> {
                 .values()
                 .filter(|message| message.link() == (from, to))
         };
-        let last = kind.and_then(|kind| {
+        let last_opening = kind.and_then(|kind| {
             self.opening_messages(from, kind)
                 .filter(|message| message.flight.to == to)
                 .last()
         });
-        let (opener, partner) = (self.name(from), self.name(to));
-        let after_step = after_step.max(last.map_or(0, |message| message.step));
-        let silence = match last {
+        let (opener, partner) = (self.node_name(from), self.node_name(to));
+        let after_step = after_step.max(last_opening.map_or(0, |message| message.step));
+        let silence = match last_opening {
             _ if on_link().next().is_none() => format!("{opener} never sends {partner} anything"),
             _ if on_link().all(|message| message.step <= after_step) => {
                 format!("From then on {opener} sends {partner} nothing")
             }
-            Some(last) if last.flight.packet.rumor().is_none() => {
+            Some(last_opening) if last_opening.flight.packet.rumor().is_none() => {
                 format!(
                     "From then on {opener} sends {partner} no {}",
-                    self.message_name(&last.flight.packet)
+                    self.message_name(&last_opening.flight.packet)
                 )
             }
             _ if !kind.is_some_and(|kind| kind.is_pull)
-                && !on_link().any(|message| replay.carries_news(message, gap.news)) =>
+                && !on_link().any(|message| replay.carries_or_teaches(message, gap.news)) =>
             {
                 format!(
                     "{opener} never sends {} to {partner}",
-                    self.book_as_sent_by(gap.news, from)
+                    self.title_as_sent_by(gap.news, from)
                 )
             }
             _ => format!(
                 "From then on {opener} does not send {} to {partner}",
-                self.book_as_sent_by(gap.news, from)
+                self.title_as_sent_by(gap.news, from)
             ),
         };
-        let reason = if last.is_some_and(|message| self.has_timer_chain_ended_with(message)) {
+        let reason = if last_opening.is_some_and(|message| self.has_timer_chain_ended_with(message))
+        {
             ": on_wake has set no new timer"
         } else {
             ""
@@ -284,9 +301,9 @@ impl<'a> Explainer<'a> {
         };
         let step = &self.replay.steps[arrival_step];
         self.narrate_path_of_news(message.from, news, message.step);
-        let (lead_in, name) = (
+        let (lead_up_clause, name) = (
             self.narrate_lead_up(arrival_step, lacking, 1),
-            self.name(lacking),
+            self.node_name(lacking),
         );
         let wrong_row = step.learned_news().find(|row| {
             row.version == news.version && (row.origin == news.origin || row.book == news.book)
@@ -295,7 +312,7 @@ impl<'a> Explainer<'a> {
             Some(stored) => {
                 let citation = self.blame_line(self.changing_line(step, "books"), ", at");
                 format!(
-                    "{lead_in}, {name} stores instead that {}{citation}.",
+                    "{lead_up_clause}, {name} stores instead that {}{citation}.",
                     self.likes_clause(stored)
                 )
             }
@@ -304,11 +321,11 @@ impl<'a> Explainer<'a> {
                 match member.and_then(|member| member.node.books().get(news.origin)) {
                     Some(row) if row.version >= news.version => {
                         format!(
-                            "{lead_in}, {name} does not store it, having version {} already.",
+                            "{lead_up_clause}, {name} does not store it, having version {} already.",
                             row.version
                         )
                     }
-                    _ => format!("{lead_in}, {name} does not store it."),
+                    _ => format!("{lead_up_clause}, {name} does not store it."),
                 }
             }
         };
@@ -317,8 +334,8 @@ impl<'a> Explainer<'a> {
         self.decisive_step = arrival_step;
     }
 
-    /// Says that a node hears the news and does not pass it on, if nodes pass on such messages at all. Returns whether they do.
-    fn try_narrate_not_forwarded(&mut self, message: &SentMessage, gap: Gap) -> bool {
+    /// Says that a node hears the news and does not pass it on as it is. Returns false if nodes never pass on such messages anyway.
+    fn try_narrate_faulty_forwarding(&mut self, message: &SentMessage, gap: Gap) -> bool {
         let (replay, Some(step)) = (self.replay, message.arrival_step()) else {
             return false;
         };
@@ -349,7 +366,7 @@ impl<'a> Explainer<'a> {
         } else {
             " again"
         };
-        let (holder, lacking) = (self.name(gap.holder), self.name(gap.lacking));
+        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking));
         let forwarded = replay
             .sent_in(&replay.steps[step])
             .filter(|other| other.kind() == message.kind());
@@ -359,7 +376,7 @@ impl<'a> Explainer<'a> {
             .find(|other| other.flight.to == gap.lacking)
         {
             Some(altered) => {
-                let citation = self.blame_line(self.line_that_sent(altered), ", at");
+                let citation = self.blame_line(self.sending_line_of(altered), ", at");
                 format!("then {}{citation}", self.sending_clause(altered))
             }
             None if forwarded.is_empty() || !reason.is_empty() => {
@@ -368,10 +385,10 @@ impl<'a> Explainer<'a> {
             None => {
                 let receivers: Vec<NodeId> =
                     forwarded.iter().map(|other| other.flight.to).collect();
-                let citation = self.blame_line(self.line_that_sent(forwarded[0]), ", at");
+                let citation = self.blame_line(self.sending_line_of(forwarded[0]), ", at");
                 format!(
                     "{holder} passes it on only to {}{citation}, not to {lacking}",
-                    self.names(&receivers)
+                    self.node_names(&receivers)
                 )
             }
         };
@@ -380,7 +397,7 @@ impl<'a> Explainer<'a> {
             self.sending_clause(message)
         );
         self.sentences
-            .insert(Position::of_sending(message), sentence);
+            .insert(SentencePosition::of_sending(message), sentence);
         self.decisive_step = step;
         true
     }

@@ -1,7 +1,7 @@
-//! Tests of explanations: a right protocol with one change, a scenario that shows the bug, and the sentences that lead to it.
+//! Tests of explanations: a right protocol with a few changes, a scenario that shows the bug, and the sentences that lead to it.
 
 use crate::experiments::bugs::Search;
-use crate::experiments::bugs::tests::{ACKS, bug_in, verdict_of};
+use crate::experiments::bugs::tests::{ACKING_SCRIPT, bug_in, check_scenario};
 
 /// A right protocol that asks a peer for newer rows once a second, unless it still waits for an answer.
 const PULL: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
@@ -31,17 +31,27 @@ fn on_message(m, from) {
     }
 }"#;
 
-const NEWS: &str = "new 2; at 3s book 8001 \"Emma\"";
+const ONE_NEW_FAVOURITE: &str = "new 2; at 3s book 8001 \"Emma\"";
 
+/// Asserts that a script with some replacements fails in a scenario, and that the explanation has all the expected parts.
 #[track_caller]
-fn assert_explains(right: &str, changes: &[(&str, &str)], lines: &str, parts: &[&str]) {
-    let change = |code: String, (from, to): &(&str, &str)| {
+fn assert_explains(
+    script: &str,
+    replacements: &[(&str, &str)],
+    scenario: &str,
+    expected_parts: &[&str],
+) {
+    let replace = |code: String, (from, to): &(&str, &str)| {
         assert!(code.contains(from), "{from}");
         code.replace(from, to)
     };
-    let explanation = bug_in(&changes.iter().fold(right.to_owned(), change), lines).to_string();
+    let explanation = bug_in(
+        &replacements.iter().fold(script.to_owned(), replace),
+        scenario,
+    )
+    .to_string();
     assert!(
-        parts.iter().all(|part| explanation.contains(part)),
+        expected_parts.iter().all(|part| explanation.contains(part)),
         "{explanation}"
     );
 }
@@ -65,7 +75,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
     assert_explains(
         PULL,
         &[("version > (m.have[key] ?? 0)", "version == 1")],
-        NEWS,
+        ONE_NEW_FAVOURITE,
         &[
             "Kiran leaves Emma (version 2) out of the \"rows\" for Ivo, because the condition in line 16 ",
         ],
@@ -73,10 +83,24 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
     assert_explains(
         PULL,
         &[("version > known.version", "version > known.version + 1")],
-        NEWS,
+        ONE_NEW_FAVOURITE,
         &[
             "Ivo ignores it, because the condition in line 24 (`if known == () || m.rows[key].version > known.version + 1`) is false.",
         ],
+    );
+}
+
+#[test]
+fn a_favourite_that_two_nodes_lack_is_one_favourite() {
+    let only_first_versions = [("version > (m.have[key] ?? 0)", "version == 1")];
+    let one = "new 3; at 3s book 8001 \"Emma\"";
+    assert_explains(PULL, &only_first_versions, one, &["without a fault."]);
+    let two = format!("{one}; at 3s book 8002 \"Dune\"");
+    assert_explains(
+        PULL,
+        &only_first_versions,
+        &two,
+        &["; 1 other favourite is missing somewhere too."],
     );
 }
 
@@ -98,7 +122,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
                 "have != m.have",
             ),
         ],
-        NEWS,
+        ONE_NEW_FAVOURITE,
         &["because the condition in line 16 "],
     );
 }
@@ -151,7 +175,7 @@ fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
 fn a_row_that_is_lost_again_is_told_with_its_line() {
     let expiry = "fn on_timer() {\n    if this.port == \"8001\" && now() > 20000 { this.books.remove(\"8002\"); }\n}\nfn on_news";
     assert_explains(
-        ACKS,
+        ACKING_SCRIPT,
         &[("fn on_news", expiry)],
         "new 2; run 30s",
         &[
@@ -172,7 +196,7 @@ fn a_row_that_is_lost_again_is_told_with_its_line() {
 #[test]
 fn an_old_answer_that_ends_the_repeats_is_told() {
     assert_explains(
-        ACKS,
+        ACKING_SCRIPT,
         &[(" && open.row.version <= m.version", "")],
         "new 2; at 100ms book 8001 \"Emma\"; at 100ms cut 8001 -> 8002; at 200ms heal",
         &[
@@ -186,7 +210,7 @@ fn an_old_answer_that_ends_the_repeats_is_told() {
 #[test]
 fn repeats_that_a_partition_stops_are_counted() {
     assert_explains(
-        ACKS,
+        ACKING_SCRIPT,
         &[(
             "for m in this.todo.values()",
             "if now() > 2500 { return; } for m in this.todo.values()",
@@ -202,13 +226,13 @@ fn repeats_that_a_partition_stops_are_counted() {
 #[test]
 fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
     assert_explains(
-        ACKS,
+        ACKING_SCRIPT,
         &[("open != () && ", "")],
         "new 2; message 1 of 8002 -> 8001 duplicate",
         &["When Ivo gets Kiran's answer to the other copy too, the script fails at line 22"],
     );
     assert_explains(
-        ACKS,
+        ACKING_SCRIPT,
         &[(
             "] = m.row;",
             "] = #{ book: \"Emma\", version: m.row.version };",
@@ -230,32 +254,36 @@ fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
 #[test]
 fn a_ttl_that_is_too_short_is_told() {
     let code = include_str!("../../../../tests/bugs/ttl-falls-twice.rhai");
-    let line = "set peers 0; set topology line";
-    let blamed = "does not pass it on to Sembene, because the condition in line 17 ";
-    assert_explains(code, &[], &format!("{line}; new 6"), &[blamed]);
-    let short = Search::of_case(&format!("set ttl 1; {line}; new 3")).and_then(Search::verdict);
-    let explanation = short.expect("a verdict").expect("a bug").to_string();
+    let line_topology = "set peers 0; set topology line";
+    let expected = "does not pass it on to Sembene, because the condition in line 17 ";
+    assert_explains(code, &[], &format!("{line_topology}; new 6"), &[expected]);
+    let short_ttl_verdict =
+        Search::of_case(&format!("set ttl 1; {line_topology}; new 3")).and_then(Search::verdict);
+    let explanation = short_ttl_verdict
+        .expect("a verdict")
+        .expect("a bug")
+        .to_string();
     for part in [
         "2. The room has the setting `set ttl 1`.",
         ", because its TTL is used up.",
     ] {
         assert!(explanation.contains(part), "{explanation}");
     }
-    let early = [("m.ttl <= 2", "m.ttl <= 6")];
+    let stop_at_ttl_6 = [("m.ttl <= 2", "m.ttl <= 6")];
     assert_explains(
         code,
-        &early,
-        &format!("{line}; new 4"),
+        &stop_at_ttl_6,
+        &format!("{line_topology}; new 4"),
         &["is true for TTL 6."],
     );
 }
 
 #[test]
 fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
-    let right = include_str!("../../../../tests/scripts/solution.rhai");
-    let claimed = format!("{right}\nconst FLOODS = true;");
-    let parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
-    assert_explains(&claimed, &[("m.ttl -= 1;", "")], "new 3", &parts);
+    let script = include_str!("../../../../tests/scripts/solution.rhai");
+    let claimed = format!("{script}\nconst FLOODS = true;");
+    let expected_parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
+    assert_explains(&claimed, &[("m.ttl -= 1;", "")], "new 3", &expected_parts);
     assert_explains(
         &claimed,
         &[("this.seen.push(m.uuid);", "")],
@@ -263,20 +291,20 @@ fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
         &["passes it on a second time"],
     );
     assert_eq!(
-        verdict_of(&right.replace("m.ttl -= 1;", ""), "new 3"),
+        check_scenario(&script.replace("m.ttl -= 1;", ""), "new 3"),
         Ok(None)
     );
 }
 
 #[test]
 fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
-    let right = include_str!("../../../../tests/scripts/solution.rhai");
+    let script = include_str!("../../../../tests/scripts/solution.rhai");
     let amnesia = "at 3s kill 8001; at 3s restart 8001 amnesia; at 3s link 8001 8002";
-    let lines = format!("new 2; book 8001 \"Emma\"; {amnesia}");
+    let scenario = format!("new 2; book 8001 \"Emma\"; {amnesia}");
     assert_explains(
-        right,
+        script,
         &[],
-        &lines,
+        &scenario,
         &[
             "Ivo stores that Kiran likes Emma (version 2)",
             "Ivo ignores it, because the condition in line ",
@@ -286,8 +314,8 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 
 #[test]
 fn a_flood_that_goes_wrong_without_any_condition_is_told() {
-    let right = include_str!("../../../../tests/scripts/solution.rhai");
-    let (star, line) = (
+    let script = include_str!("../../../../tests/scripts/solution.rhai");
+    let (star, line_topology) = (
         "set peers 0; set topology star; new 4",
         "set peers 0; set topology line; new 3",
     );
@@ -296,7 +324,7 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
         "{ send(peer, m); break; }\n    }",
     )];
     assert_explains(
-        right,
+        script,
         &only_first,
         star,
         &[
@@ -304,21 +332,21 @@ fn a_flood_that_goes_wrong_without_any_condition_is_told() {
             ", not to Daphne.",
         ],
     );
-    let renamed = [(
+    let claims_as_own = [(
         "m.ttl -= 1;",
         "m.ttl -= 1; m.port = this.port; m.version = 0;",
     )];
     assert_explains(
-        right,
-        &renamed,
-        line,
+        script,
+        &claims_as_own,
+        line_topology,
         &["but then Ivo tells Alba \"I like The Selfish Gene (version 0)\", at line 21"],
     );
     let wrong_row = [("this.books[m.port] = #{", "this.books[from] = #{")];
     assert_explains(
-        right,
+        script,
         &wrong_row,
-        line,
+        line_topology,
         &["Alba stores instead that Ivo likes The Selfish Gene (version 1), at line 16"],
     );
 }
@@ -375,19 +403,19 @@ fn an_outage_is_told_with_its_duration() {
 }
 
 #[test]
-fn links_that_are_added_later_are_not_denied() {
+fn the_topology_holds_only_at_first_if_links_are_added_later() {
     let code = include_str!("../../../../tests/bugs/last-wins.rhai");
-    let late = "new 3; message 1 of 8001 -> 8002 delay 9s; at 2s book 8001 \"Emma\"";
+    let delayed_message = "new 3; message 1 of 8001 -> 8002 delay 9s; at 2s book 8001 \"Emma\"";
     assert_explains(
         code,
         &[],
-        &format!("set topology line; {late}"),
+        &format!("set topology line; {delayed_message}"),
         &["1. At first Kiran, Ivo and Alba form a line"],
     );
     assert_explains(
         code,
         &[],
-        &format!("set peers 0; set topology line; {late}"),
+        &format!("set peers 0; set topology line; {delayed_message}"),
         &["1. Kiran, Ivo and Alba form a line"],
     );
 }

@@ -18,12 +18,12 @@ const NAMED_NODES_MAX: usize = 9;
 const SHOWN_BYTES_MAX: usize = 12;
 
 impl Explainer<'_> {
-    pub(super) fn name(&self, node: NodeId) -> String {
+    pub(super) fn node_name(&self, node: NodeId) -> String {
         capital(&self.replay.room.directory().label(node))
     }
 
-    pub(super) fn names(&self, nodes: &[NodeId]) -> String {
-        let names: Vec<String> = nodes.iter().map(|node| self.name(*node)).collect();
+    pub(super) fn node_names(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<String> = nodes.iter().map(|node| self.node_name(*node)).collect();
         joined(&names, "and")
     }
 
@@ -37,26 +37,26 @@ impl Explainer<'_> {
     pub(super) fn likes_clause(&self, news: News) -> String {
         format!(
             "{} likes {}",
-            self.name(news.origin),
+            self.node_name(news.origin),
             self.versioned_title(news)
         )
     }
 
     /// Returns `Ada's Dune (version 2)`.
-    pub(super) fn book_with_owner(&self, news: News) -> String {
+    pub(super) fn title_with_origin(&self, news: News) -> String {
         format!(
             "{}'s {}",
-            self.name(news.origin),
+            self.node_name(news.origin),
             self.versioned_title(news)
         )
     }
 
     /// Returns `Ada's Dune (version 2)`, or `Dune (version 2)` if Ada is the sender.
-    pub(super) fn book_as_sent_by(&self, news: News, node: NodeId) -> String {
-        if node == news.origin {
+    pub(super) fn title_as_sent_by(&self, news: News, sender: NodeId) -> String {
+        if sender == news.origin {
             self.versioned_title(news)
         } else {
-            self.book_with_owner(news)
+            self.title_with_origin(news)
         }
     }
 
@@ -72,17 +72,17 @@ impl Explainer<'_> {
         };
         let arrived = self.replay.arrived_in(&self.replay.steps[step]);
         let rumor = arrived.and_then(|message| message.flight.packet.rumor());
-        let ttl = rumor
-            .filter(|_| source.tests_ttl(line))
+        let ttl_phrase = rumor
+            .filter(|_| source.condition_reads_ttl(line))
             .map(|rumor| format!(" for TTL {}", rumor.ttl));
         format!(
             "the condition in {} is {is_true}{}",
             source.cite_condition(line),
-            ttl.unwrap_or_default()
+            ttl_phrase.unwrap_or_default()
         )
     }
 
-    /// Notes the line that decides, and cites it after some words: `, at line 13`.
+    /// Notes the line that is to blame, in place of any earlier one, and cites it after a connective: `, at line 13`.
     pub(super) fn blame_line(&mut self, line: Option<usize>, connective: &str) -> String {
         self.blamed_line = line;
         let citation = self
@@ -93,7 +93,7 @@ impl Explainer<'_> {
         citation.map_or(String::new(), |citation| format!("{connective} {citation}"))
     }
 
-    /// Returns the number of nodes that the topology has linked at the start, if one command has created them.
+    /// Returns the number of nodes that the topology has linked, if the first command that creates nodes is the only `new N`.
     pub(super) fn initial_node_count(&self) -> Option<usize> {
         let mut commands = self
             .replay
@@ -115,23 +115,26 @@ impl Explainer<'_> {
 
     /// Returns the first sentence: the nodes of the start, and their links.
     pub(super) fn room_sentence(&self) -> String {
-        let run = &self.replay.room;
+        let room = &self.replay.room;
         let Some(count) = self.initial_node_count() else {
-            return format!("The room has {}.", self.names_or_count(run.members().ids()));
+            return format!(
+                "The room has {}.",
+                self.names_or_count(room.members().ids())
+            );
         };
-        let nodes = &run.members().ids()[..count.min(run.members().len())];
+        let nodes = &room.members().ids()[..count.min(room.members().len())];
         let first_id = nodes.first().map_or(0, |id| id.0.into());
-        let link_count = run
+        let link_count = room
             .topology()
-            .links(nodes.len() as u32, run.seed(), first_id)
+            .links(nodes.len() as u32, room.seed(), first_id)
             .len();
         let topology_sentence = self.topology_sentence(nodes, link_count);
-        let peer_count: usize = run
+        let directed_link_count: usize = room
             .members()
             .values()
             .map(|member| member.node.peers().len())
             .sum();
-        if peer_count > 2 * link_count && !run.choice().knows_everybody() {
+        if directed_link_count > 2 * link_count && !room.choice().knows_everybody() {
             format!("At first {topology_sentence}")
         } else {
             topology_sentence
@@ -140,24 +143,24 @@ impl Explainer<'_> {
 
     fn names_or_count(&self, nodes: &[NodeId]) -> String {
         match nodes.len() {
-            ..=NAMED_NODES_MAX => self.names(nodes),
+            ..=NAMED_NODES_MAX => self.node_names(nodes),
             count => format!("{count} nodes"),
         }
     }
 
     /// Returns a sentence about nodes that the topology has joined by so many links.
     fn topology_sentence(&self, nodes: &[NodeId], link_count: usize) -> String {
-        let (run, names) = (&self.replay.room, self.names_or_count(nodes));
+        let (room, names) = (&self.replay.room, self.names_or_count(nodes));
         let is_complete = link_count * 2 == nodes.len() * nodes.len().saturating_sub(1);
-        match run.topology() {
+        match room.topology() {
             _ if nodes.len() == 2 => format!("{names} are peers."),
-            _ if is_complete || run.choice().knows_everybody() => {
+            _ if is_complete || room.choice().knows_everybody() => {
                 format!("{names} are all peers of each other.")
             }
             Topology::Line => format!("{names} form a line: only neighbours are peers."),
             Topology::Star => format!(
                 "{names} form a star, with {} in the middle.",
-                self.name(nodes[0])
+                self.node_name(nodes[0])
             ),
             Topology::Random(_) if link_count > nodes.len() => {
                 format!(
@@ -172,18 +175,21 @@ impl Explainer<'_> {
         }
     }
 
-    /// Returns the name of a message.
+    /// Returns what a message is called: its name, or for a rumor the favourite in it.
     pub(super) fn message_name(&self, packet: &Packet) -> String {
         match packet {
             Packet::Custom(_, packet) => quoted(&packet.name),
-            Packet::Rumor(_, rumor) => self.book_with_owner(News::from_rumor(rumor)),
+            Packet::Rumor(_, rumor) => self.title_with_origin(News::from_rumor(rumor)),
             packet => Narrator::of(&self.replay.room).said(packet),
         }
     }
 
     /// Returns `Ada sends Ivo "ack"`, without what becomes of the message.
     pub(super) fn sending_clause(&self, message: &SentMessage) -> String {
-        let (from, to) = (self.name(message.from), self.name(message.flight.to));
+        let (from, to) = (
+            self.node_name(message.from),
+            self.node_name(message.flight.to),
+        );
         let packet = &message.flight.packet;
         let only_news = match packet.rumors() {
             [only_news] => Some(News::from_rumor(only_news)),
@@ -191,7 +197,7 @@ impl Explainer<'_> {
         };
         let mut news = self.relevant_news.iter().copied();
         let news = news
-            .find(|news| self.replay.carries_news(message, *news))
+            .find(|news| self.replay.carries_or_teaches(message, *news))
             .or(only_news);
         let quotation = news.map(|news| {
             if news.origin == message.from {
@@ -222,10 +228,15 @@ impl Explainer<'_> {
         }
     }
 
-    /// Returns what happens to a message on its way, if anything does; `repeats` is the number of later ones that the same fault hits.
-    pub(super) fn fault_clause(&self, message: &SentMessage, repeats: u64) -> Option<String> {
-        let to = self.name(message.flight.to);
-        let (subject, is_or_are, arrive_verb) = match repeats {
+    /// Returns what happens to a message on its way, if anything does; `further_hit_count` is the number of later ones
+    /// that the same fault hits.
+    pub(super) fn fault_clause(
+        &self,
+        message: &SentMessage,
+        further_hit_count: u64,
+    ) -> Option<String> {
+        let to = self.node_name(message.flight.to);
+        let (noun_phrase, is_or_are, arrive_verb) = match further_hit_count {
             0 => ("the message".to_owned(), "is", "arrives"),
             1 => (
                 format!("this message and the next to {to}"),
@@ -233,33 +244,35 @@ impl Explainer<'_> {
                 "arrive",
             ),
             _ => (
-                format!("this message and the next {repeats} to {to}"),
+                format!("this message and the next {further_hit_count} to {to}"),
                 "are",
                 "arrive",
             ),
         };
         Some(
-            match (message.outcome(), message.delay, message.is_duplicated) {
+            match (message.outcome(), message.delay, message.has_duplicate) {
                 (Some(DeliveryOutcome::Cut), ..) => match self.later_fault_name(message) {
                     Some(fault) => {
-                        format!(", but {subject} {is_or_are} lost in the {fault} that follows")
+                        format!(", but {noun_phrase} {is_or_are} lost in the {fault} that follows")
                     }
-                    None => format!(", but {subject} cannot get through"),
+                    None => format!(", but {noun_phrase} cannot get through"),
                 },
                 (Some(DeliveryOutcome::ReceiverDead), None, _) => {
                     format!(", but {to} has crashed and never gets it")
                 }
                 (Some(DeliveryOutcome::Lost), _, false) => {
-                    format!(", but {subject} {is_or_are} lost")
+                    format!(", but {noun_phrase} {is_or_are} lost")
                 }
                 (_, Some(delay), true) => {
-                    format!(", and {subject} {arrive_verb} twice, the second time {delay} later")
+                    format!(
+                        ", and {noun_phrase} {arrive_verb} twice, the second time {delay} later"
+                    )
                 }
                 (_, Some(delay), false) => {
-                    format!(", but {subject} {is_or_are} delayed by {delay}")
+                    format!(", but {noun_phrase} {is_or_are} delayed by {delay}")
                 }
                 (Some(DeliveryOutcome::Lost), None, true) | (_, None, false) => return None,
-                (_, None, true) => format!(", and {subject} {arrive_verb} twice"),
+                (_, None, true) => format!(", and {noun_phrase} {arrive_verb} twice"),
             },
         )
     }
@@ -277,8 +290,8 @@ impl Explainer<'_> {
             Some(Command::Cut(_)) => Some("cut"),
             _ => None,
         };
-        let ended_in = message.delivery?.step;
-        let (before, after) = self.replay.steps[..ended_in].split_at(message.step);
+        let delivery_step = message.delivery?.step;
+        let (before, after) = self.replay.steps[..delivery_step].split_at(message.step);
         let was_whole = before
             .iter()
             .rfind(changes_links)
@@ -297,25 +310,27 @@ impl Explainer<'_> {
             .replay
             .original_message(message.flight.number)
             .unwrap_or(message);
-        let from = self.name(message.from);
+        let from = self.node_name(message.from);
         match (
-            original.is_duplicated,
+            original.has_duplicate,
             message.delay.is_some(),
-            message.original.is_some(),
+            message.duplicate_of.is_some(),
         ) {
             (true, true, _) => format!("the late copy of {from}'s message"),
             (true, false, true) if original.delay.is_none() => {
                 format!("the second copy of {from}'s message")
             }
             (false, true, _) => format!("the late message from {from}"),
-            _ if self.is_second_answer(message) => format!("{from}'s answer to the other copy too"),
+            _ if self.is_reply_to_second_copy(message) => {
+                format!("{from}'s answer to the other copy too")
+            }
             _ => format!("that message from {from}"),
         }
     }
 
     /// Returns whether a message answers a copy of one whose other copy was answered before.
-    fn is_second_answer(&self, message: &SentMessage) -> bool {
-        let request_number = |message: &SentMessage| {
+    fn is_reply_to_second_copy(&self, message: &SentMessage) -> bool {
+        let replied_to_number = |message: &SentMessage| {
             Some(
                 self.replay
                     .original_message(message.flight.parent)?
@@ -325,13 +340,13 @@ impl Explainer<'_> {
         };
         let is_earlier_reply = |other: &SentMessage| {
             other.flight.parent != message.flight.parent
-                && request_number(other) == request_number(message)
+                && replied_to_number(other) == replied_to_number(message)
                 && other.has_same_link_and_kind(message)
                 && other
                     .arrival_step()
                     .is_some_and(|step| Some(step) < message.arrival_step())
         };
-        self.replay.request_of(message).is_some()
+        self.replay.message_replied_to(message).is_some()
             && self.replay.messages.values().any(is_earlier_reply)
     }
 }

@@ -3,13 +3,13 @@
 use serde_json::Value;
 
 /// A node's favourite as a script would write it.
-pub(super) struct Row<'a> {
+pub(super) struct SoughtRow<'a> {
     pub(super) port: &'a str,
     pub(super) title: &'a str,
     pub(super) version: u64,
 }
 
-impl Row<'_> {
+impl SoughtRow<'_> {
     /// Returns whether a message has this row. Data without any port is about its sender.
     pub(super) fn is_in_message(&self, data: &Value, is_from_origin: bool) -> bool {
         self.is_in(data, is_from_origin && !mentions_any_port(data))
@@ -31,6 +31,7 @@ impl Row<'_> {
                 .iter()
                 .any(|(_, value)| value.as_str() == Some(text))
         };
+        // A TTL may equal the version by chance.
         let has_version = entries
             .iter()
             .any(|(key, value)| *key != "ttl" && value.as_u64() == Some(self.version));
@@ -38,6 +39,7 @@ impl Row<'_> {
         if is_about_port && has_text(self.title) && has_version {
             return true;
         }
+        // A named field is about the same node as its map. An item of a list, or the value of another port, need not be.
         let implies_port = |key: &str| {
             key == self.port || is_about_port && key.parse::<u16>().is_err() && !key.is_empty()
         };
@@ -47,15 +49,15 @@ impl Row<'_> {
     }
 }
 
-/// Returns whether data has a port of a search's room, 8001 to 8099, as a text or a key.
+/// Returns whether a text or a key in data looks like a port of a search's room: four characters that begin with 80.
 fn mentions_any_port(data: &Value) -> bool {
-    let is_port = |text: &str| text.len() == 4 && text.starts_with("80");
+    let looks_like_port = |text: &str| text.len() == 4 && text.starts_with("80");
     match data {
-        Value::String(text) => is_port(text),
+        Value::String(text) => looks_like_port(text),
         Value::Array(items) => items.iter().any(mentions_any_port),
         Value::Object(fields) => fields
             .iter()
-            .any(|(key, value)| is_port(key) || mentions_any_port(value)),
+            .any(|(key, value)| looks_like_port(key) || mentions_any_port(value)),
         _ => false,
     }
 }

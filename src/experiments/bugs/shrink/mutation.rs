@@ -1,19 +1,19 @@
-//! Random cases that may be smaller than a given one. They lead on where every single change hides the bug.
+//! Random cases that may be smaller than a given one. They help where every single change hides the bug.
 
 use super::smaller::{renumbered, without_node};
-use crate::experiments::bugs::case::{Action, Case, Interception, NodeIndex, ScenarioLine};
-use crate::experiments::bugs::faults::Fault;
+use crate::experiments::bugs::case::{Action, Case, Interception, NodeIndex, TimedAction};
+use crate::experiments::bugs::faults::FaultKind;
 use crate::experiments::bugs::generator::{CaseBuilder, Draws, random_case};
 use crate::experiments::bugs::report::BugKind;
 use crate::experiments::bugs::subject::Subject;
 use crate::scenario::file::SEED;
 
-/// Returns a random case that may be smaller: a new one, or the best with random changes.
-pub(super) fn mutated(
+/// Returns a random case that may be smaller: a new one, or the best with random changes. `None` if it has become too long.
+pub(super) fn random_candidate(
     best: &Case,
-    kind: BugKind,
+    bug_kind: BugKind,
     subject: &Subject,
-    faults: &[Fault],
+    faults: &[FaultKind],
     draws: &mut Draws,
 ) -> Option<Case> {
     if best.node_count > 2 && draws.one_in(5) {
@@ -22,8 +22,9 @@ pub(super) fn mutated(
         return Some(random_case(subject, faults, node_count, draws));
     }
     let mut case = best.clone();
-    let last_at_ms = case.lines.last().map_or(0, |line| line.at_ms);
-    case.end_ms = match kind {
+    let last_at_ms = case.actions.last().map_or(0, |timed| timed.at_ms);
+    // A bug that shows by waiting needs no more time than its last action. Any other may come a little later after a change.
+    case.end_ms = match bug_kind {
         BugKind::Disagreement | BugKind::WrongAnswers | BugKind::Late => {
             last_at_ms + 4 * subject.round_ms
         }
@@ -48,27 +49,29 @@ pub(super) fn mutated(
         case = with_nodes_swapped(&case, a, b);
     }
     for _ in 0..draws.pick(&[0, 1, 1, 2, 3]) {
-        if !case.lines.is_empty() {
-            let index = draws.between(1, case.lines.len() as u64) as usize - 1;
-            case.lines.remove(index);
+        if !case.actions.is_empty() {
+            let index = draws.between(1, case.actions.len() as u64) as usize - 1;
+            case.actions.remove(index);
         }
     }
     let shift_ms = draws.pick(&[0, 1]) * draws.between(0, 2 * subject.round_ms);
-    for line in &mut case.lines {
-        shift_and_jitter(line, shift_ms, subject.round_ms, draws);
+    for timed in &mut case.actions {
+        shift_and_jitter(timed, shift_ms, subject.round_ms, draws);
     }
-    let added_kinds: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
+    // An index beyond the faults stands for a new favourite or a request.
+    let added_fault_indices: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
         .map(|_| draws.between(0, faults.len() as u64))
         .collect();
     let mut builder = CaseBuilder::new(subject, case, draws);
-    for index in added_kinds {
+    for index in added_fault_indices {
         match faults.get(index as usize) {
-            Some(fault) => builder.add_fault(*fault),
-            None => builder.add_news(),
+            Some(fault) => builder.add_one_fault(*fault),
+            None => builder.add_input(),
         }
     }
     let case = builder.finish();
-    // One that is as long may still lose a line that has no effect, or be simpler.
+    // It has to be a line shorter, except one time in three: one that is as long may still lose an action that has no
+    // effect, or be simpler.
     let line_count_max = best.removable_line_count()
         - usize::from(!draws.one_in(3)).min(best.removable_line_count());
     (has_fewer_nodes || case.removable_line_count() <= line_count_max).then_some(case)
@@ -87,14 +90,14 @@ fn with_nodes_swapped(case: &Case, a: NodeIndex, b: NodeIndex) -> Case {
     renumbered(case, &|node| Some(counterpart(node)))
 }
 
-/// Makes a line later, and may change its numbers a little.
-fn shift_and_jitter(line: &mut ScenarioLine, shift_ms: u64, round_ms: u64, draws: &mut Draws) {
+/// Makes an action later, and may change its numbers a little.
+fn shift_and_jitter(timed: &mut TimedAction, shift_ms: u64, round_ms: u64, draws: &mut Draws) {
     let is_jittered = draws.one_in(2);
     let mut jittered =
         |value: u64, spread: u64| (value + draws.between(0, 2 * spread)).saturating_sub(spread);
     let step_ms = if round_ms >= 500 { 50 } else { 1 };
-    match &mut line.action {
-        Action::Messages(fault) if is_jittered => {
+    match &mut timed.action {
+        Action::Intercept(fault) if is_jittered => {
             fault.first = jittered(fault.first, 1 + fault.first / 4).max(1);
             fault.count = jittered(fault.count, 1 + fault.count / 2).max(1);
             if let Interception::Delayed(delay_ms) = &mut fault.interception {
@@ -103,10 +106,10 @@ fn shift_and_jitter(line: &mut ScenarioLine, shift_ms: u64, round_ms: u64, draws
                     .max(step_ms);
             }
         }
-        Action::Messages(_) | Action::Lag(..) => {}
+        Action::Intercept(_) | Action::SlowLink(..) => {}
         _ if is_jittered => {
-            line.at_ms = jittered(line.at_ms + shift_ms, round_ms / 2).next_multiple_of(step_ms);
+            timed.at_ms = jittered(timed.at_ms + shift_ms, round_ms / 2).next_multiple_of(step_ms);
         }
-        _ => line.at_ms = (line.at_ms + shift_ms).next_multiple_of(step_ms),
+        _ => timed.at_ms = (timed.at_ms + shift_ms).next_multiple_of(step_ms),
     }
 }

@@ -6,15 +6,16 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::experiments::bugs::case::{
-    Action, Case, Interception, MessageFault, NodeIndex, ScenarioLine, TITLES, node_id,
+    Action, Case, Interception, MessageFault, NodeIndex, TITLES, TimedAction, node_id,
 };
 use crate::experiments::bugs::subject::Subject;
 use crate::message::NodeId;
 use crate::scenario::file::SEED;
 
-/// The most lines of a case of which pairs are left out, and of one in which the faults of single links are merged.
-const PAIRS_LINES_MAX: usize = 12;
-const MERGES_LINES_MAX: usize = 30;
+/// In a longer case there are too many pairs of actions to leave out.
+const ACTIONS_MAX_FOR_PAIRS: usize = 12;
+/// In a longer case the faults of all links are merged at once, and not link by link.
+const ACTIONS_MAX_FOR_MERGES: usize = 30;
 
 /// Returns a copy of a case with a change.
 fn edited(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
@@ -23,15 +24,15 @@ fn edited(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
     case
 }
 
-/// Returns the case without all its lines, without each half, each quarter and so on. Of a long case the finer ones are left for later.
-pub(super) fn fewer_lines(case: &Case) -> Vec<Case> {
+/// Returns cases without all its actions, without each half, each quarter and so on. Of a long case the finer ones are left for later.
+pub(super) fn fewer_actions(case: &Case) -> Vec<Case> {
     const CASES_MAX: usize = 300;
-    let (mut cases, line_count) = (Vec::new(), case.lines.len());
-    let mut chunk_length = line_count;
+    let (mut cases, action_count) = (Vec::new(), case.actions.len());
+    let mut chunk_length = action_count;
     while chunk_length > 0 && cases.len() < CASES_MAX {
-        for from in (0..line_count).step_by(chunk_length).rev() {
-            let chunk = from..line_count.min(from + chunk_length);
-            cases.push(edited(case, |case| drop(case.lines.drain(chunk))));
+        for from in (0..action_count).step_by(chunk_length).rev() {
+            let chunk = from..action_count.min(from + chunk_length);
+            cases.push(edited(case, |case| drop(case.actions.drain(chunk))));
         }
         chunk_length = if chunk_length == 1 {
             0
@@ -42,17 +43,17 @@ pub(super) fn fewer_lines(case: &Case) -> Vec<Case> {
     cases
 }
 
-/// Returns the case with other indices for its nodes, and without the lines about nodes that get none.
+/// Returns the case with other indices for its nodes, and without the actions about nodes that get none.
 pub(super) fn renumbered(case: &Case, new_index: &dyn Fn(NodeIndex) -> Option<NodeIndex>) -> Case {
-    let renumber_line = |line: &ScenarioLine| {
-        Some(ScenarioLine {
-            action: line.action.renumbered(new_index)?,
-            ..*line
+    let renumber = |timed: &TimedAction| {
+        Some(TimedAction {
+            action: timed.action.renumbered(new_index)?,
+            ..*timed
         })
     };
-    let lines = case.lines.iter().filter_map(renumber_line).collect();
+    let actions = case.actions.iter().filter_map(renumber).collect();
     Case {
-        lines,
+        actions,
         ..case.clone()
     }
 }
@@ -62,7 +63,7 @@ pub(super) fn without_node(case: &Case, removed: NodeIndex) -> Case {
     edited(&renumbered(case, &new_index), |case| case.node_count -= 1)
 }
 
-/// Returns the case with fewer nodes, simpler links, or without a line that sets up the room.
+/// Returns cases with fewer nodes, simpler links, a joining node as one of the first, or without a line that sets up the room.
 pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     let mut cases = Vec::new();
     for node_count in [
@@ -80,14 +81,15 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         }
     }
     if case.node_count > 2 {
-        cases.extend(faulty_pair_rooms(case));
-        // In a large room the nodes that no line names are alike.
-        let is_named = |node: &NodeIndex| without_node(case, *node).lines != case.lines;
+        cases.extend(rooms_of_faulty_link(case));
+        // In a large room the nodes that no action names are alike.
+        let is_named = |node: &NodeIndex| without_node(case, *node).actions != case.actions;
         let removable = (0..case.node_count)
             .rev()
             .filter(|node| *node == case.node_count - 1 || is_named(node));
         cases.extend(removable.map(|node| without_node(case, node)));
         let without_last = without_node(case, case.node_count - 1);
+        // The three simplest topologies.
         cases.extend((0..3).map(|topology_index| Case {
             topology_index,
             ..without_last.clone()
@@ -100,14 +102,14 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
             index.map(|index| edited(&without_last, |case| case.setting_indices.push(index))),
         );
     }
-    // A node that joins may do as one of the first.
+    // A node that joins may as well be one of the first.
     if let Some(index) = case
-        .lines
+        .actions
         .iter()
-        .position(|line| matches!(line.action, Action::Join(_)))
+        .position(|timed| matches!(timed.action, Action::Join(_)))
     {
         cases.push(edited(case, |case| {
-            case.lines.remove(index);
+            case.actions.remove(index);
             case.node_count += 1;
         }));
     }
@@ -122,20 +124,21 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if case
         .setting_indices
         .iter()
-        .any(|setting| Some(*setting) == subject.no_new_peers_index)
+        .any(|setting_index| Some(*setting_index) == subject.no_new_peers_index)
     {
         cases.push(edited(case, |case| {
             case.setting_indices
-                .retain(|setting| Some(*setting) != subject.no_new_peers_index);
+                .retain(|setting_index| Some(*setting_index) != subject.no_new_peers_index);
         }));
     }
     cases
 }
 
-/// Returns the two nodes of the first link with faults as a room. Their news is there sooner, so it also has these faults from the start.
-fn faulty_pair_rooms(case: &Case) -> Vec<Case> {
-    let link = case.lines.iter().find_map(|line| match line.action {
-        Action::Messages(fault) => Some(<[NodeIndex; 2]>::from(fault.link)),
+/// Returns the two nodes of the first link with faults as a room, twice. In such a room news crosses that link in earlier messages, so
+/// in the second case each fault also hits all messages before its own.
+fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
+    let link = case.actions.iter().find_map(|timed| match timed.action {
+        Action::Intercept(fault) => Some(<[NodeIndex; 2]>::from(fault.link)),
         _ => None,
     });
     let Some(link) = link else { return Vec::new() };
@@ -149,8 +152,8 @@ fn faulty_pair_rooms(case: &Case) -> Vec<Case> {
         })
     };
     let from_the_start = edited(&pair, |case| {
-        for line in &mut case.lines {
-            if let Action::Messages(fault) = &mut line.action {
+        for timed in &mut case.actions {
+            if let Action::Intercept(fault) = &mut timed.action {
                 (fault.first, fault.count) = (1, fault.first + fault.count - 1);
             }
         }
@@ -158,12 +161,12 @@ fn faulty_pair_rooms(case: &Case) -> Vec<Case> {
     vec![pair, from_the_start]
 }
 
-/// Returns the case with the faults of one kind on a link as one line, which also hits the messages between them: for all links at once,
-/// for each link, and for each two lines that follow each other on a link.
+/// Returns cases with the faults of one kind on a link as one action, which also hits the messages between them: for all links at once,
+/// for each link, and for each two actions that follow each other on a link.
 pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
     let mut groups: Vec<Vec<MessageFault>> = Vec::new();
-    for line in &case.lines {
-        let Action::Messages(fault) = line.action else {
+    for timed in &case.actions {
+        let Action::Intercept(fault) = timed.action else {
             continue;
         };
         let is_same_link_and_kind = |group: &&mut Vec<MessageFault>| {
@@ -180,16 +183,16 @@ pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
         .iter_mut()
         .for_each(|group| sort::sort_by_key(group, |fault| fault.first));
     let merge = |case: &mut Case, group: &[MessageFault]| {
-        case.lines.retain(
-            |line| !matches!(line.action, Action::Messages(fault) if group.contains(&fault)),
+        case.actions.retain(
+            |timed| !matches!(timed.action, Action::Intercept(fault) if group.contains(&fault)),
         );
         let covering_both = |one: MessageFault, other: &MessageFault| MessageFault {
             count: one.count.max(other.first + other.count - one.first),
             interception: one.interception.max(other.interception),
             ..one
         };
-        let action = Action::Messages(group[1..].iter().fold(group[0], covering_both));
-        case.lines.insert(0, ScenarioLine { at_ms: 0, action });
+        let action = Action::Intercept(group[1..].iter().fold(group[0], covering_both));
+        case.actions.insert(0, TimedAction { at_ms: 0, action });
     };
     let mut cases = Vec::new();
     if groups.len() > 1 {
@@ -197,7 +200,7 @@ pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
             groups.iter().for_each(|group| merge(case, group));
         }));
     }
-    if case.lines.len() <= MERGES_LINES_MAX {
+    if case.actions.len() <= ACTIONS_MAX_FOR_MERGES {
         let pairs = groups.iter().flat_map(|group| group.windows(2));
         let parts = groups.iter().map(Vec::as_slice).chain(pairs);
         cases.extend(parts.map(|part| edited(case, |case| merge(case, part))));
@@ -205,33 +208,33 @@ pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
     cases
 }
 
-/// Returns the case without two of its lines.
-pub(super) fn without_two_lines(case: &Case) -> Vec<Case> {
-    let line_count = if case.lines.len() <= PAIRS_LINES_MAX {
-        case.lines.len()
-    } else {
-        0
-    };
-    let pairs = (0..line_count)
-        .flat_map(|first| (first + 1..line_count).map(move |second| [second, first]));
+/// Returns cases without two of its actions.
+pub(super) fn without_two_actions(case: &Case) -> Vec<Case> {
+    let action_count = case.actions.len();
+    if action_count > ACTIONS_MAX_FOR_PAIRS {
+        return Vec::new();
+    }
+    // The later action goes first, so that the other keeps its index.
+    let pairs = (0..action_count)
+        .flat_map(|first| (first + 1..action_count).map(move |second| [second, first]));
     let without = |pair: [usize; 2]| {
         edited(case, |case| {
             for index in pair {
-                case.lines.remove(index);
+                case.actions.remove(index);
             }
         })
     };
     pairs.map(without).collect()
 }
 
-/// Returns the case with two lines that let the favourites change for a while, in place of many single changes.
+/// Returns cases with two actions that let the favourites change for a while, in place of many single changes.
 pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
-    let is_book = |line: &&ScenarioLine| matches!(line.action, Action::Book(..));
+    let is_book = |timed: &&TimedAction| matches!(timed.action, Action::NewFavourite(..));
     let book_times: Vec<u64> = case
-        .lines
+        .actions
         .iter()
         .filter(is_book)
-        .map(|line| line.at_ms)
+        .map(|timed| timed.at_ms)
         .collect();
     let [first, _, .., last] = book_times[..] else {
         return Vec::new();
@@ -244,74 +247,76 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
         round_ms,
     ];
     let periods = periods.map(|period_ms| period_ms.next_multiple_of(100).max(100));
-    let spans = periods.into_iter().flat_map(|period_ms| {
+    let periods_and_spans = periods.into_iter().flat_map(|period_ms| {
         (0..4).map(move |extra| (period_ms, (book_count + extra) * period_ms))
     });
     let replaced = |(period_ms, span)| {
         edited(case, |case| {
-            case.lines.retain(|line| !is_book(&line));
-            let repick = |(at_ms, period_ms)| ScenarioLine {
+            case.actions.retain(|timed| !is_book(&timed));
+            let repick = |(at_ms, period_ms)| TimedAction {
                 at_ms,
                 action: Action::Repick(period_ms),
             };
-            case.lines
+            case.actions
                 .extend([(first, period_ms), (first + span, 0)].map(repick));
         })
     };
-    spans.map(replaced).collect()
+    periods_and_spans.map(replaced).collect()
 }
 
-/// Returns the case with the last few of the favourites that have changed by themselves, of all nodes or of one, as single lines.
-pub(super) fn without_repick(case: &Case, favourites: &[ScenarioLine]) -> Vec<Case> {
-    let is_repick = |line: &ScenarioLine| matches!(line.action, Action::Repick(_));
+/// Returns cases with the last few of the favourites that have changed by themselves, of all nodes or of one, as single actions.
+pub(super) fn with_repick_as_favourites(case: &Case, favourites: &[TimedAction]) -> Vec<Case> {
+    let is_repick = |timed: &TimedAction| matches!(timed.action, Action::Repick(_));
     let mut cases = Vec::new();
-    let owners = (0..case.node_count).map(Some).chain([None]);
-    for owner in owners.filter(|_| case.lines.iter().any(is_repick)) {
-        let is_of_owner = |line: &&ScenarioLine| {
-            owner
-                .is_none_or(|node| matches!(line.action, Action::Book(reader, _) if reader == node))
+    let origins = (0..case.node_count).map(Some).chain([None]);
+    for origin in origins.filter(|_| case.actions.iter().any(is_repick)) {
+        let is_of_origin = |timed: &&TimedAction| {
+            origin.is_none_or(
+                |node| matches!(timed.action, Action::NewFavourite(reader, _) if reader == node),
+            )
         };
         for count in 1..=3 {
             cases.push(edited(case, |case| {
-                case.lines
-                    .retain(|line| !is_repick(line) && !matches!(line.action, Action::Book(..)));
-                let last = favourites.iter().rev().filter(is_of_owner).take(count);
-                case.lines.extend(last);
+                case.actions.retain(|timed| {
+                    !is_repick(timed) && !matches!(timed.action, Action::NewFavourite(..))
+                });
+                let last = favourites.iter().rev().filter(is_of_origin).take(count);
+                case.actions.extend(last);
             }));
         }
     }
     cases
 }
 
-/// Returns the line that gives a node a new favourite at about that time.
-pub(super) fn favourite_line(&(at, node): &(SimTime, NodeId)) -> Option<ScenarioLine> {
+/// Returns the action that gives a node a new favourite at about that time.
+pub(super) fn favourite_action(&(at, node): &(SimTime, NodeId)) -> Option<TimedAction> {
     let (at_ms, node) = (
         at.as_micros() / 1_000,
         NodeIndex::try_from(node.0.checked_sub(node_id(0).0)?).ok()?,
     );
-    let action = Action::Book(node, at_ms as usize % TITLES.len());
-    Some(ScenarioLine { at_ms, action })
+    let action = Action::NewFavourite(node, at_ms as usize % TITLES.len());
+    Some(TimedAction { at_ms, action })
 }
 
-/// Returns the case with something earlier, shorter or rounder.
+/// Returns cases with something earlier, shorter or rounder.
 pub(super) fn smaller_numbers(case: &Case, round_ms: u64) -> Vec<Case> {
     // Times and the numbers of messages depend on each other, so they shrink together first.
     let mut cases = [8, 3, 2].map(|divisor| scaled_down(case, divisor)).to_vec();
-    for (index, &line) in case.lines.iter().enumerate() {
+    for (index, &timed) in case.actions.iter().enumerate() {
         cases.extend(with_shorter_pause(case, index, round_ms));
-        let mut variants: Vec<ScenarioLine> = smaller_times(line.at_ms, round_ms)
-            .map(|at_ms| ScenarioLine { at_ms, ..line })
+        let mut variants: Vec<TimedAction> = smaller_times(timed.at_ms, round_ms)
+            .map(|at_ms| TimedAction { at_ms, ..timed })
             .collect();
-        if let Action::Messages(fault) = line.action {
+        if let Action::Intercept(fault) = timed.action {
             let actions = smaller_faults(fault, round_ms)
                 .into_iter()
-                .map(Action::Messages);
-            variants.extend(actions.map(|action| ScenarioLine { action, ..line }));
+                .map(Action::Intercept);
+            variants.extend(actions.map(|action| TimedAction { action, ..timed }));
         }
         cases.extend(
             variants
                 .into_iter()
-                .map(|variant| edited(case, |case| case.lines[index] = variant)),
+                .map(|variant| edited(case, |case| case.actions[index] = variant)),
         );
     }
     cases
@@ -319,9 +324,11 @@ pub(super) fn smaller_numbers(case: &Case, round_ms: u64) -> Vec<Case> {
 
 /// Returns the case with all times, delays and numbers of first messages divided.
 fn scaled_down(case: &Case, divisor: u64) -> Case {
-    let scale = |line: &mut ScenarioLine| {
-        line.at_ms = (line.at_ms / divisor).next_multiple_of(100).min(line.at_ms);
-        if let Action::Messages(fault) = &mut line.action {
+    let scale = |timed: &mut TimedAction| {
+        timed.at_ms = (timed.at_ms / divisor)
+            .next_multiple_of(100)
+            .min(timed.at_ms);
+        if let Action::Intercept(fault) = &mut timed.action {
             fault.first = fault.first.div_ceil(divisor);
             if let Interception::Delayed(delay_ms) = &mut fault.interception {
                 *delay_ms = (*delay_ms / divisor)
@@ -330,23 +337,23 @@ fn scaled_down(case: &Case, divisor: u64) -> Case {
             }
         }
     };
-    edited(case, |case| case.lines.iter_mut().for_each(scale))
+    edited(case, |case| case.actions.iter_mut().for_each(scale))
 }
 
-/// Returns the case with a line and all after it earlier by whole rounds, which keep the timers in step with the commands.
+/// Returns cases with an action and all after it earlier by whole rounds, which keep the timers in step with the commands.
 fn with_shorter_pause(case: &Case, index: usize, round_ms: u64) -> impl Iterator<Item = Case> {
     let previous_ms = index
         .checked_sub(1)
-        .map_or(0, |previous| case.lines[previous].at_ms);
-    let pause_rounds = (case.lines[index].at_ms - previous_ms) / round_ms;
+        .map_or(0, |previous| case.actions[previous].at_ms);
+    let pause_rounds = (case.actions[index].at_ms - previous_ms) / round_ms;
     let shifts = [pause_rounds, pause_rounds / 2, 1]
         .into_iter()
         .filter(move |rounds| (1..=pause_rounds).contains(rounds));
     shifts.map(move |rounds| {
         edited(case, |case| {
-            case.lines[index..]
+            case.actions[index..]
                 .iter_mut()
-                .for_each(|line| line.at_ms -= rounds * round_ms);
+                .for_each(|timed| timed.at_ms -= rounds * round_ms);
         })
     })
 }
@@ -370,11 +377,11 @@ fn smaller_times(time_ms: u64, round_ms: u64) -> impl Iterator<Item = u64> {
 /// Returns faults that hit fewer or earlier messages than one, or delay them less.
 fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
     let mut faults = Vec::new();
-    for spared in [fault.count - 1, fault.count / 2, 1] {
-        if (1..fault.count).contains(&spared) {
-            let count = fault.count - spared;
+    for spared_count in [fault.count - 1, fault.count / 2, 1] {
+        if (1..fault.count).contains(&spared_count) {
+            let count = fault.count - spared_count;
             faults.extend(
-                [fault.first, fault.first + spared].map(|first| MessageFault {
+                [fault.first, fault.first + spared_count].map(|first| MessageFault {
                     first,
                     count,
                     ..fault
@@ -397,24 +404,25 @@ fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
     faults
 }
 
-/// Returns the case without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
+/// Returns cases without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
 /// its test runs every scenario, and those of a script with a question, whose timeouts are made for the length of its rounds.
 pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
-    let is_needed = |setting: usize| {
-        subject.rust_protocol.is_some()
+    let is_needed = |setting_index: usize| {
+        subject.new_rust_simulation.is_some()
             || subject.question.is_some()
             || matches!(
-                subject.settings[setting],
+                subject.setup_commands[setting_index],
                 Command::Protocol(_) | Command::Script { .. }
             )
     };
     let settings = case
         .setting_indices
         .iter()
-        .filter(|setting| !is_needed(**setting));
+        .filter(|setting_index| !is_needed(**setting_index));
     let without = |removed: &usize| {
         edited(case, |case| {
-            case.setting_indices.retain(|setting| setting != removed);
+            case.setting_indices
+                .retain(|setting_index| setting_index != removed);
         })
     };
     settings.map(without).collect()
@@ -426,9 +434,9 @@ mod tests {
 
     #[test]
     fn the_faults_of_a_link_are_merged_by_kind() {
-        let line = |link, first, count, interception| ScenarioLine {
+        let timed = |link, first, count, interception| TimedAction {
             at_ms: 0,
-            action: Action::Messages(MessageFault {
+            action: Action::Intercept(MessageFault {
                 link,
                 first,
                 count,
@@ -440,20 +448,20 @@ mod tests {
             setting_indices: Vec::new(),
             topology_index: 0,
             node_count: 2,
-            lines: vec![
-                line((0, 1), 9, 2, Interception::Lost),
-                line((1, 0), 1, 8, Interception::Delayed(50)),
-                line((0, 1), 5, 1, Interception::Duplicated),
-                line((0, 1), 2, 3, Interception::Lost),
-                line((1, 0), 3, 1, Interception::Delayed(70)),
+            actions: vec![
+                timed((0, 1), 9, 2, Interception::Lost),
+                timed((1, 0), 1, 8, Interception::Delayed(50)),
+                timed((0, 1), 5, 1, Interception::Duplicated),
+                timed((0, 1), 2, 3, Interception::Lost),
+                timed((1, 0), 3, 1, Interception::Delayed(70)),
             ],
             end_ms: 0,
         };
         let merged = [
-            line((1, 0), 1, 8, Interception::Delayed(70)),
-            line((0, 1), 2, 9, Interception::Lost),
-            line((0, 1), 5, 1, Interception::Duplicated),
+            timed((1, 0), 1, 8, Interception::Delayed(70)),
+            timed((0, 1), 2, 9, Interception::Lost),
+            timed((0, 1), 5, 1, Interception::Duplicated),
         ];
-        assert_eq!(with_merged_faults(&case)[0].lines, merged);
+        assert_eq!(with_merged_faults(&case)[0].actions, merged);
     }
 }

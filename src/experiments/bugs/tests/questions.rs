@@ -1,10 +1,10 @@
 //! Tests of the search in scripts that name their question.
 
-use super::{bug_in, run_as_random, verdict_of};
+use super::{bug_in, check_scenario, run_as_random};
 use crate::experiments::bugs::*;
 use crate::protocol::Question;
 
-/// A right counter.
+/// A right counter. Its `this.rounds` is a field that messages change and that must not be blamed.
 const COUNTER: &str = r#"const QUESTION = "sum";
 fn on_start(book) { this.counts = #{}; this.rounds = 0; }
 fn on_request(request) { this.counts[this.port] = (this.counts[this.port] ?? 0) + request.value; }
@@ -86,7 +86,7 @@ fn right_solutions_pass_after_requests_crashes_and_joins() {
 
 #[test]
 fn the_first_node_crashes_only_when_the_others_no_longer_need_it() {
-    let accepted = |lines| run_as_random(HEARTBEATS, lines).0.was_accepted;
+    let accepted = |scenario| run_as_random(HEARTBEATS, scenario).0.command_acceptances;
     assert_eq!(accepted("new 3; kill 8001"), [true, true, false]);
     assert_eq!(
         accepted("new 3; at 9s kill 8001; at 10s new late"),
@@ -96,12 +96,12 @@ fn the_first_node_crashes_only_when_the_others_no_longer_need_it() {
 
 #[test]
 fn a_sum_that_is_too_high_is_a_bug_at_once_with_the_line_that_adds() {
-    let adding = replaced(
+    let double_counting = replaced(
         COUNTER,
         "max(this.counts[port] ?? 0, m.counts[port])",
         "(this.counts[port] ?? 0) + m.counts[port]",
     );
-    let bug = bug_in(&adding, "new 2; request 8001 7");
+    let bug = bug_in(&double_counting, "new 2; request 8001 7");
     assert_eq!(
         (bug.kind, bug.line),
         (BugKind::ImpossibleAnswer, Some(7)),
@@ -116,13 +116,13 @@ fn a_sum_that_is_too_high_is_a_bug_at_once_with_the_line_that_adds() {
 
 #[test]
 fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
-    let once = r#"const QUESTION = "set";
+    let sends_once = r#"const QUESTION = "set";
         fn on_start(book) { this.values = []; }
         fn on_request(request) { this.add(request.value); }
         fn on_message(m, from) { if m.value !in this.values { this.add(m.value); } }
         fn add(value) { this.values.push(value); for peer in this.peers { send(peer, #{ kind: "value", value: value }); } }
         fn answer() { this.values }"#;
-    let bug = finished_search(once, Faults::parse("loss").expect("loss"), 50)
+    let bug = finished_search(sends_once, Faults::parse("loss").expect("loss"), 50)
         .bug
         .expect("a bug");
     assert_eq!(
@@ -138,19 +138,19 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
     assert_eq!(
         Search::of_case(&bug.scenario)
             .and_then(Search::verdict)
-            .map(|again| again.map(|bug| bug.kind)),
+            .map(|rechecked_bug| rechecked_bug.map(|bug| bug.kind)),
         Ok(Some(bug.kind))
     );
 }
 
 #[test]
 fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
-    let forgets = "this.heard[this.port] = now();
+    let expiry_code = "this.heard[this.port] = now();
     for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
-    let ghosts = replaced(HEARTBEATS, "this.heard[this.port] = now();", forgets);
+    let resurrecting = replaced(HEARTBEATS, "this.heard[this.port] = now();", expiry_code);
     // The others hear the last heartbeat at different times, and so take turns in forgetting it.
     let bug = bug_in(
-        &ghosts,
+        &resurrecting,
         "set gossip 1s; new 3; at 5s cut 8003 -> 8002; at 5s cut 8001 -> 8002; at 9s kill 8003; at 12s heal",
     );
     assert_eq!(
@@ -182,7 +182,7 @@ fn the_line_that_first_hears_of_a_dead_member_is_not_blamed() {
 }
 
 #[test]
-fn a_timeout_that_is_too_short_is_not_taken_for_silence() {
+fn a_timeout_that_is_too_short_is_told_as_flapping() {
     let code = HEARTBEATS.replace("this.answer().filter", "this.heard.keys().filter");
     for timeout in ["700", "850"] {
         let explanation =
@@ -215,12 +215,15 @@ fn a_mistake_in_the_answer_is_told_with_its_line() {
 fn lateness_counts_from_the_end_of_the_last_fault() {
     let delayed = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
     assert_eq!(
-        verdict_of(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
+        check_scenario(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
         Ok(None)
     );
-    let crash = "new 3; at 9s kill 8003\n# expect: no bug within";
-    assert_eq!(verdict_of(HEARTBEATS, &format!("{crash} 12s")), Ok(None));
-    let bug = bug_in(HEARTBEATS, &format!("{crash} 4s"));
+    let crash_expecting_no_bug_within = "new 3; at 9s kill 8003\n# expect: no bug within";
+    assert_eq!(
+        check_scenario(HEARTBEATS, &format!("{crash_expecting_no_bug_within} 12s")),
+        Ok(None)
+    );
+    let bug = bug_in(HEARTBEATS, &format!("{crash_expecting_no_bug_within} 4s"));
     assert_eq!(bug.kind, BugKind::Late);
     assert!(
         bug.to_string()
@@ -229,8 +232,11 @@ fn lateness_counts_from_the_end_of_the_last_fault() {
     );
     assert!(bug.scenario.ends_with("# expect: no bug within 4s\n"));
     assert!(
-        verdict_of(HEARTBEATS, &format!("{crash} reason"))
-            .is_err_and(|why| why.contains("is no time"))
+        check_scenario(
+            HEARTBEATS,
+            &format!("{crash_expecting_no_bug_within} reason")
+        )
+        .is_err_and(|why| why.contains("is no time"))
     );
 }
 
@@ -274,9 +280,10 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
 
 #[test]
 fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
-    let lines = "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
+    let scenario =
+        "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
     let flood = include_str!("../../../../tests/scripts/solution.rhai");
-    let explanation = bug_in(flood, lines).to_string();
+    let explanation = bug_in(flood, scenario).to_string();
     assert!(
         explanation.contains("is slow: its messages take 1s.") && explanation.contains("this.seen"),
         "{explanation}"

@@ -2,7 +2,9 @@
 
 use super::{Patience, Trial, is_delayed};
 use crate::base::time::SimTime;
-use crate::experiments::bugs::fairness::{HOPS_MAX, all_know_all, has_to_agree, living_nodes};
+use crate::experiments::bugs::fairness::{
+    HOPS_MAX, all_know_all, is_agreement_expected, living_nodes,
+};
 use crate::experiments::bugs::subject::RoundsToSilence;
 use crate::experiments::bugs::verdict::{Failure, Symptom, Verdict};
 use crate::network::Flight;
@@ -13,43 +15,44 @@ use crate::simulation::question::POLL_PERIOD;
 /// messages are still in flight, and so start a storm that is not the protocol's fault.
 const WAITING_MESSAGES_MAX: usize = 400;
 /// Messages multiply if their number has grown by a fifth in each of so many rounds without a fault, and is large.
-const GROWING_ROUNDS: u32 = 2;
+const GROWING_ROUNDS_MIN: u32 = 2;
 
 /// A random run ends early if nothing has disturbed its agreement for so many rounds after the last command.
-const AGREED_ROUNDS: u64 = 20;
+const ROUNDS_TO_END_EARLY: u64 = 20;
 /// The rounds for which all answers have to stay right. A dead member can come back long after it was dropped.
 const STEADY_ROUNDS: u64 = 3;
-const STEADY_ROUNDS_OF_MEMBERS: u64 = 30;
+const STEADY_ROUNDS_FOR_MEMBERSHIP: u64 = 30;
 
 /// The rounds without a fault and without progress after which a room is suspected of never agreeing.
-const SUSPECT_ROUNDS: u64 = 30;
+const ROUNDS_TO_SUSPICION: u64 = 30;
 /// The rounds without a message after which a room has fallen silent.
 const SILENT_ROUNDS: u64 = 12;
-/// The suspicion is certain after so many rounds, and so many more for each pair of nodes. A protocol may be slow because it sends little,
-/// so one that has sent very many messages, or worked very much, gets fewer rounds.
-const CERTAIN_ROUNDS: u64 = 3_000;
-const CERTAIN_ROUNDS_PER_PAIR: u64 = 100;
+/// The suspicion is certain after so many rounds, and so many more for each pair of nodes.
+const ROUNDS_TO_CERTAINTY: u64 = 3_000;
+const ROUNDS_TO_CERTAINTY_PER_PAIR: u64 = 100;
+/// A protocol may be slow because it sends little. One that has sent so many messages, or worked so much, gets fewer rounds.
 const BUSY_MESSAGES: u64 = 15_000;
 const BUSY_WORK: u64 = 10_000_000;
-const BUSY_ROUNDS: u64 = 400;
+const ROUNDS_TO_CERTAINTY_IF_BUSY: u64 = 400;
 /// The same for a failure detector. It is of no use if it forgets a dead member only by chance, after an hour.
-const CERTAIN_ROUNDS_OF_MEMBERS: u64 = 200;
+const ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP: u64 = 200;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
-const SLOW_FACTOR: u64 = 20;
+const WAIT_PER_TIME_OF_PROGRESS: u64 = 20;
 /// The rounds after the last command in which random faults have to end.
 const FAULT_ROUNDS_MAX: u64 = 20_000;
 
 /// What a run has done since its latest fault or command.
 #[derive(Debug, Default)]
 pub(super) struct WaitState {
-    fault_at: SimTime,
+    /// The time of that fault or command.
+    began_at: SimTime,
     /// The latest progress, or else that fault.
     last_progress: Checkpoint,
     /// The highest value of [`Trial::progress`] so far.
     best_progress: u64,
     suspicion: Option<Suspicion>,
     /// The end of the latest round in which a message was sent.
-    last_busy_round: Checkpoint,
+    last_sending_round: Checkpoint,
     /// The messages of the latest round, and for how many rounds their number has been growing.
     messages_in_round: u64,
     growing_rounds: u32,
@@ -67,18 +70,18 @@ struct Checkpoint {
 #[derive(Clone, Copy, Debug)]
 struct Suspicion {
     since: SimTime,
-    /// Whether the nodes agree, and only do not fall silent.
+    /// Whether the nodes agree, and the suspicion is that they never fall silent.
     is_agreed: bool,
 }
 
 impl Trial {
     /// Begins the wait for agreement anew, after a fault or a command.
     pub(super) fn restart_wait(&mut self) {
-        self.wait = WaitState {
-            fault_at: self.room.now(),
+        self.wait_state = WaitState {
+            began_at: self.room.now(),
             last_progress: self.checkpoint(),
-            last_busy_round: self.wait.last_busy_round,
-            messages_in_round: self.wait.messages_in_round,
+            last_sending_round: self.wait_state.last_sending_round,
+            messages_in_round: self.wait_state.messages_in_round,
             ..WaitState::default()
         };
     }
@@ -93,54 +96,56 @@ impl Trial {
     /// Returns the verdict, if the room has settled or never will.
     pub(super) fn judge_round(&mut self) -> Option<Verdict> {
         let now = self.room.now();
-        let new_messages = self.messages_sent() - self.wait.last_busy_round.messages_sent;
+        let new_messages = self.messages_sent() - self.wait_state.last_sending_round.messages_sent;
         if new_messages > 0 {
-            self.wait.last_busy_round = self.checkpoint();
+            self.wait_state.last_sending_round = self.checkpoint();
         }
         if now < self.plan.last_command_at() {
             self.end_faults_if_crowded();
             return None;
         }
         self.note_growth(new_messages);
-        if self.wait.growing_rounds >= GROWING_ROUNDS && new_messages > 10 * self.cascade_max() {
+        if self.wait_state.growing_rounds >= GROWING_ROUNDS_MIN
+            && new_messages > 10 * self.cascade_max()
+        {
             return Some(Verdict::Failed(
-                Symptom::TooManyInRound(new_messages).at(now),
+                Symptom::TooManyInRound(new_messages).into_failure_at(now),
             ));
         }
         if self.room.network().flights_unsorted().any(is_delayed) {
             self.restart_wait();
             return None;
         }
-        if self.is_random_membership() && !all_know_all(&self.room) {
-            return Some(Verdict::Unclear);
+        if self.is_random_membership_run() && !all_know_all(&self.room) {
+            return Some(Verdict::Unjudged);
         }
-        let is_agreed = self.do_nodes_agree();
+        let is_agreed = self.is_agreement_satisfied();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
         let are_all_alive = living_nodes(&self.room).len() == self.room.members().len();
         let rounds_to_silence = self
             .rounds_to_silence()
             .filter(|_| is_agreed && are_all_alive);
-        let silent_rounds = SILENT_ROUNDS * self.subject.rounds_per_second();
+        let silent_rounds = SILENT_ROUNDS * self.subject.round_stretch_factor();
         let has_sent_lately =
-            now < self.wait.last_busy_round.at + self.span_of_rounds(silent_rounds);
+            now < self.wait_state.last_sending_round.at + self.span_of_rounds(silent_rounds);
         if is_agreed && !(rounds_to_silence.is_some() && has_sent_lately) {
-            self.wait.suspicion = None;
-            return self.has_settled().then_some(Verdict::Passed);
+            self.wait_state.suspicion = None;
+            return self.check_settled().then_some(Verdict::Passed);
         }
-        self.keep_waiting(
+        self.judge_unsettled_room(
             is_agreed,
             rounds_to_silence.map_or(0, |rounds| 2 * rounds + silent_rounds),
         )
     }
 
     /// Returns whether all nodes know all favourites, or have been right about a script's question for long enough.
-    fn do_nodes_agree(&self) -> bool {
+    fn is_agreement_satisfied(&self) -> bool {
         match self.subject.question {
             None => self.subject.may_disagree || self.room.coverage().is_complete(),
-            Some(Question::Members) => {
-                self.has_been_right_for(STEADY_ROUNDS_OF_MEMBERS * self.subject.rounds_per_second())
-            }
-            Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.rounds_per_second()),
+            Some(Question::Members) => self.has_been_right_for(
+                STEADY_ROUNDS_FOR_MEMBERSHIP * self.subject.round_stretch_factor(),
+            ),
+            Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.round_stretch_factor()),
         }
     }
 
@@ -160,43 +165,48 @@ impl Trial {
 
     /// Notes the messages of a round, and whether they are a fifth more than in the round before.
     fn note_growth(&mut self, messages: u64) {
-        let previous_messages = std::mem::replace(&mut self.wait.messages_in_round, messages);
+        let previous_messages = std::mem::replace(&mut self.wait_state.messages_in_round, messages);
         let has_grown = 5 * messages > 6 * previous_messages;
-        self.wait.growing_rounds = if has_grown {
-            self.wait.growing_rounds + 1
+        self.wait_state.growing_rounds = if has_grown {
+            self.wait_state.growing_rounds + 1
         } else {
             0
         };
     }
 
-    /// Waits for a room that does not agree, or does not fall silent although it has had `extra_rounds` for that.
-    fn keep_waiting(&mut self, is_agreed: bool, extra_rounds: u64) -> Option<Verdict> {
-        // Answers that are right may stay so.
+    /// Judges a room that does not agree, or does not fall silent although it has had `extra_rounds` for that.
+    ///
+    /// Progress begins the wait anew. After some rounds without it the room is suspected, and fails when the patience runs out. A room
+    /// whose faults do not end, or whose nodes are not connected, gets no such verdict.
+    fn judge_unsettled_room(&mut self, is_agreed: bool, extra_rounds: u64) -> Option<Verdict> {
+        // The answers are right, only not for long enough yet.
         if !is_agreed && self.subject.question.is_some() && self.has_been_right_for(1) {
             return None;
         }
         let progress = self.progress();
         let has_suspicion_changed = self
-            .wait
+            .wait_state
             .suspicion
             .is_some_and(|suspicion| suspicion.is_agreed != is_agreed);
-        if progress > self.wait.best_progress || has_suspicion_changed {
-            self.wait.best_progress = progress.max(self.wait.best_progress);
-            (self.wait.last_progress, self.wait.suspicion) = (self.checkpoint(), None);
+        if progress > self.wait_state.best_progress || has_suspicion_changed {
+            self.wait_state.best_progress = progress.max(self.wait_state.best_progress);
+            (self.wait_state.last_progress, self.wait_state.suspicion) = (self.checkpoint(), None);
         }
-        if self.wait.fault_at > self.plan.last_command_at() + self.span_of_rounds(FAULT_ROUNDS_MAX)
+        if self.wait_state.began_at
+            > self.plan.last_command_at() + self.span_of_rounds(FAULT_ROUNDS_MAX)
         {
-            return Some(Verdict::Unclear);
+            return Some(Verdict::Unjudged);
         }
-        if !self.has_waited(SUSPECT_ROUNDS + extra_rounds) {
+        if !self.has_waited(ROUNDS_TO_SUSPICION + extra_rounds) {
             return None;
         }
         let is_certain = self.is_out_of_patience();
-        if (is_certain || self.wait.suspicion.is_none()) && !has_to_agree(&self.room) {
+        if (is_certain || self.wait_state.suspicion.is_none()) && !is_agreement_expected(&self.room)
+        {
             return Some(if is_agreed {
                 Verdict::Passed
             } else {
-                Verdict::Unclear
+                Verdict::Unjudged
             });
         }
         // An answer that has just become right was wrong at the poll before.
@@ -204,7 +214,7 @@ impl Trial {
         let since = right_since.map_or(self.room.now(), |at| {
             SimTime::from_micros(at.as_micros().saturating_sub(POLL_PERIOD.as_micros()))
         });
-        self.wait
+        self.wait_state
             .suspicion
             .get_or_insert(Suspicion { since, is_agreed });
         self.suspected_failure()
@@ -214,50 +224,58 @@ impl Trial {
 
     /// Returns whether so many rounds have passed without progress.
     fn has_waited(&self, rounds: u64) -> bool {
-        self.room.now() >= self.wait.last_progress.at + self.span_of_rounds(rounds)
+        self.room.now() >= self.wait_state.last_progress.at + self.span_of_rounds(rounds)
     }
 
     fn is_out_of_patience(&self) -> bool {
-        if matches!(self.patience, Patience::Short(factor) if self.has_waited(factor * SUSPECT_ROUNDS))
+        if matches!(self.patience, Patience::Short(factor) if self.has_waited(factor * ROUNDS_TO_SUSPICION))
         {
             return true;
         }
-        let (last_progress, rounds_per_second) =
-            (self.wait.last_progress, self.subject.rounds_per_second());
-        let (_, pairs) = self.room.coverage().pairs();
+        let (last_progress, stretch_factor) = (
+            self.wait_state.last_progress,
+            self.subject.round_stretch_factor(),
+        );
+        let (_, pair_count) = self.room.coverage().pairs();
         let is_busy = self.messages_sent() - last_progress.messages_sent > BUSY_MESSAGES
             || self.room.work() > BUSY_WORK;
-        let rounds = if self.subject.asks_for_members() {
-            CERTAIN_ROUNDS_OF_MEMBERS
+        let rounds = if self.subject.has_members_question() {
+            ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP
         } else if is_busy {
-            BUSY_ROUNDS
+            ROUNDS_TO_CERTAINTY_IF_BUSY
         } else {
-            CERTAIN_ROUNDS + CERTAIN_ROUNDS_PER_PAIR * pairs
+            ROUNDS_TO_CERTAINTY + ROUNDS_TO_CERTAINTY_PER_PAIR * pair_count
         };
-        let waited = self.room.now().since(last_progress.at).as_micros();
-        self.has_waited(rounds_per_second * rounds)
-            && waited >= SLOW_FACTOR * last_progress.at.since(self.wait.fault_at).as_micros()
+        let waited_us = self.room.now().since(last_progress.at).as_micros();
+        self.has_waited(stretch_factor * rounds)
+            && waited_us
+                >= WAIT_PER_TIME_OF_PROGRESS
+                    * last_progress.at.since(self.wait_state.began_at).as_micros()
     }
 
     /// Returns the failure that the room is suspected of.
     pub(super) fn suspected_failure(&self) -> Option<Failure> {
-        let Suspicion { since, is_agreed } = self.wait.suspicion?;
-        let waited = self.room.now().since(self.wait.last_progress.at);
+        let Suspicion { since, is_agreed } = self.wait_state.suspicion?;
+        let waited = self.room.now().since(self.wait_state.last_progress.at);
         let symptom = match self.subject.question {
-            _ if is_agreed => Symptom::Chatter(waited),
+            _ if is_agreed => Symptom::NeverSilent(waited),
             Some(_) => Symptom::WrongAnswers(waited),
-            None => Symptom::Stuck(waited),
+            None => Symptom::Disagreement(waited),
         };
-        Some(symptom.at(since))
+        Some(symptom.into_failure_at(since))
     }
 
     /// Returns the rounds after which a room like this one falls silent without faults, if it does.
     fn rounds_to_silence(&self) -> Option<u64> {
-        // A protocol may be silent as a pair and periodic as soon as it meets duplicates, so a pair counts only after a loss.
+        // Some protocols fall silent between two nodes, but not once a message comes twice. So the silence of two is
+        // expected only after a loss.
         let tally = self.room.network().tally();
-        let is_pair = self.room.members().len() == 2 && tally.lost + tally.dropped > 0;
-        let RoundsToSilence { of_two, of_three } = self.subject.rounds_to_silence;
-        of_three.or(of_two.filter(|_| is_pair))
+        let is_pair_with_loss = self.room.members().len() == 2 && tally.lost + tally.dropped > 0;
+        let RoundsToSilence {
+            with_two_nodes,
+            with_three_nodes,
+        } = self.subject.rounds_to_silence;
+        with_three_nodes.or(with_two_nodes.filter(|_| is_pair_with_loss))
     }
 
     /// Gives the remaining commands of a random run now, if too many messages wait.
@@ -269,14 +287,14 @@ impl Trial {
             .filter(|flight| flight.waits());
         if self.plan.is_random && waiting.count() > WAITING_MESSAGES_MAX {
             self.plan.end = self.room.now();
-            for (at, _) in &mut self.plan.commands[self.was_accepted.len()..] {
+            for (at, _) in &mut self.plan.commands[self.command_acceptances.len()..] {
                 *at = self.plan.end;
             }
         }
     }
 
     /// Returns whether a room that agrees has had its time, and the messages of that time have had all their consequences.
-    fn has_settled(&mut self) -> bool {
+    fn check_settled(&mut self) -> bool {
         // Without agreement to wait for, news gets the time to cross the room.
         let rounds = if self.subject.may_disagree {
             HOPS_MAX.into()
@@ -284,20 +302,20 @@ impl Trial {
             2
         };
         let now = self.room.now();
-        let is_cut_short = self.plan.is_random
+        let may_end_early = self.plan.is_random
             && self.subject.rules.is_empty()
             && !self.subject.may_disagree
-            && self.has_been_right_for(AGREED_ROUNDS)
-            && now >= self.wait.fault_at + self.span_of_rounds(AGREED_ROUNDS);
+            && self.has_been_right_for(ROUNDS_TO_END_EARLY)
+            && now >= self.wait_state.began_at + self.span_of_rounds(ROUNDS_TO_END_EARLY);
         if now < self.plan.last_command_at() + self.span_of_rounds(rounds)
-            || now < self.plan.end && !is_cut_short
+            || now < self.plan.end && !may_end_early
         {
             return false;
         }
         let sent = self.messages_sent();
-        let last = *self.wait.last_message_to_await.get_or_insert(sent);
+        let last_awaited_number = *self.wait_state.last_message_to_await.get_or_insert(sent);
         let is_consequence = |flight: &Flight| {
-            self.chains.root_of(flight.number, flight.parent) <= last
+            self.chains.root_of(flight.number, flight.parent) <= last_awaited_number
                 && !flight.waits()
                 && !flight.is_held()
         };

@@ -2,21 +2,21 @@
 
 use super::{Trial, is_delayed};
 use crate::base::time::SimTime;
-use crate::experiments::bugs::fairness::has_to_agree;
+use crate::experiments::bugs::fairness::is_agreement_expected;
 use crate::experiments::bugs::verdict::{Failure, Symptom};
 
 impl Trial {
     /// Returns the instant from which on all nodes have to be right, once the last command is given.
-    pub(super) fn deadline(&self) -> Option<SimTime> {
+    pub(super) fn agreement_deadline(&self) -> Option<SimTime> {
         let time_limit = self
             .subject
             .time_limit
-            .filter(|_| self.was_accepted.len() == self.plan.commands.len())?;
+            .filter(|_| self.command_acceptances.len() == self.plan.commands.len())?;
         Some(self.last_disturbance_at + time_limit)
     }
 
     /// Notes that a fault lasts until the messages that it has delayed arrive.
-    pub(super) fn note_delays(&mut self) {
+    pub(super) fn extend_disturbance_by_delays(&mut self) {
         if self.subject.time_limit.is_some() {
             let delayed = self
                 .room
@@ -29,12 +29,13 @@ impl Trial {
         }
     }
 
-    pub(super) fn lateness(&self) -> Option<Failure> {
+    /// Returns the failure of a room that does not agree at its deadline, although it could.
+    pub(super) fn late_failure(&self) -> Option<Failure> {
         let now = self.room.now();
-        let is_late = now >= self.deadline()?
+        let is_late = now >= self.agreement_deadline()?
             && !self.subject.may_disagree
             && self.room.agreed_at().is_none();
-        (is_late && has_to_agree(&self.room))
-            .then(|| Symptom::Late(now.since(self.last_disturbance_at)).at(now))
+        (is_late && is_agreement_expected(&self.room))
+            .then(|| Symptom::Late(now.since(self.last_disturbance_at)).into_failure_at(now))
     }
 }

@@ -9,15 +9,15 @@ use crate::network::Flight;
 
 impl Trial {
     /// Returns the earliest failure since the last step; `wrong_state` is one that was seen during the step.
-    pub(super) fn first_failure(&mut self, wrong_state: Option<Failure>) -> Option<Failure> {
+    pub(super) fn first_failure(&mut self, state_failure: Option<Failure>) -> Option<Failure> {
         let failures = [
-            self.failure_in_new_entries(),
-            self.broken_invariant(),
-            wrong_state,
+            self.process_new_entries(),
+            self.broken_invariant_or_claim(),
+            state_failure,
             self.too_many_in_flight(),
             self.busy_timers(),
-            self.wrong_answer(),
-            self.lateness(),
+            self.answer_mistake_or_impossible_answer(),
+            self.late_failure(),
         ];
         failures
             .into_iter()
@@ -26,36 +26,40 @@ impl Trial {
     }
 
     /// Returns a bug that shows only in the nodes' states, and may be gone after the next event.
-    pub(super) fn wrong_state(&mut self) -> Option<Failure> {
-        let symptom = self.older_row().or_else(|| self.broken_rule())?;
-        Some(symptom.at(self.room.now()))
+    pub(super) fn check_states(&mut self) -> Option<Failure> {
+        let symptom = self
+            .update_tables_and_find_older_row()
+            .or_else(|| self.broken_rule())?;
+        Some(symptom.into_failure_at(self.room.now()))
     }
 
-    fn older_row(&mut self) -> Option<Symptom> {
+    fn update_tables_and_find_older_row(&mut self) -> Option<Symptom> {
         let mut changes = self.tables.update(&self.room).changes.into_iter();
         changes
-            .find(RowChange::is_regression)
-            .map(Symptom::OlderRow)
+            .find(RowChange::is_older_version)
+            .map(Symptom::OlderVersion)
     }
 
     fn broken_rule(&self) -> Option<Symptom> {
+        // A rule is about nodes, and the first commands come before there are any.
         if self.room.members().is_empty() {
             return None;
         }
         let broken = self.subject.broken_rule(&self.room)?;
-        Some(Symptom::BrokenRule(broken.name.clone()))
+        Some(Symptom::BrokenRustRule(broken.name.clone()))
     }
 
     /// Returns the earliest breach of a script's invariant, or of the rules of flooding if it claims them.
-    fn broken_invariant(&self) -> Option<Failure> {
+    fn broken_invariant_or_claim(&self) -> Option<Failure> {
         self.room.script()?;
         let finding = self.room.broken_invariant();
-        let invariant_failure = finding.map(|finding| Symptom::BrokenInvariant.at(finding.at));
+        let invariant_failure =
+            finding.map(|finding| Symptom::BrokenScriptInvariant.into_failure_at(finding.at));
         let claim_failures = [Invariant::Ttl, Invariant::Floods]
             .into_iter()
             .filter_map(|rule| {
                 let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
-                Some(Symptom::BrokenClaim(rule).at(*at))
+                Some(Symptom::BrokenFloodingRule(rule).into_failure_at(*at))
             });
         invariant_failure
             .into_iter()
@@ -64,21 +68,21 @@ impl Trial {
     }
 
     /// Returns what the polls of a script's answers have found.
-    fn wrong_answer(&self) -> Option<Failure> {
+    fn answer_mistake_or_impossible_answer(&self) -> Option<Failure> {
         if let Some(finding) = self.room.answer_mistake() {
-            return Some(Symptom::AnswerMistake.at(finding.at));
+            return Some(Symptom::AnswerMistake.into_failure_at(finding.at));
         }
         let (at, wrong) = self.room.first_bug()?;
-        Some(Symptom::ImpossibleAnswer(wrong.clone()).at(*at))
+        Some(Symptom::ImpossibleAnswer(wrong.clone()).into_failure_at(*at))
     }
 
     fn busy_timers(&self) -> Option<Failure> {
         let node = self.room.budget().busy_node?;
-        Some(Symptom::BusyTimers(node).at(self.room.now()))
+        Some(Symptom::BusyTimers(node).into_failure_at(self.room.now()))
     }
 
-    /// Returns the most messages that one message may cause. Flooding every favourite over every link, with answers, takes half as many,
-    /// and a rumor with the highest TTL can cross 255 links.
+    /// Returns the most messages that one message may cause. Flooding every favourite over every link, with replies, takes 2n³, which is
+    /// doubled for a margin. The constant allows for one rumor with the highest TTL, 255.
     pub(super) fn cascade_max(&self) -> u64 {
         300 + 4 * (self.room.members().len() as u64).pow(3)
     }
@@ -89,38 +93,50 @@ impl Trial {
         if network.in_flight() as u64 <= in_flight_max {
             return None;
         }
-        // Answers come in bursts when a node thaws, and those that multiply are a cascade.
-        let is_moving = |flight: &&Flight| {
+        // Replies do not count: they come in bursts when a node thaws, and those that multiply are found as a cascade.
+        let is_undisturbed_timer_message = |flight: &&Flight| {
             flight.parent == 0 && !flight.waits() && !flight.is_touched && !flight.is_held()
         };
-        let moving = network.flights_unsorted().filter(is_moving).count() as u64;
-        (moving > in_flight_max).then(|| Symptom::TooManyInFlight(moving).at(self.room.now()))
+        let timer_message_count = network
+            .flights_unsorted()
+            .filter(is_undisturbed_timer_message)
+            .count() as u64;
+        (timer_message_count > in_flight_max)
+            .then(|| Symptom::TooManyInFlight(timer_message_count).into_failure_at(self.room.now()))
     }
 
-    /// Reads the new entries of the log, and returns a mistake or a cascade among them.
-    fn failure_in_new_entries(&mut self) -> Option<Failure> {
+    /// Reads the new entries of the log, notes their faults and favourites, and returns a mistake or a cascade among them.
+    fn process_new_entries(&mut self) -> Option<Failure> {
         let (cascade_max, mut has_fault) = (self.cascade_max(), false);
         let journal = self.room.simulation.journal();
-        for entry in std::mem::replace(&mut self.entries_read, journal.length())..journal.length() {
-            let Some(Entry { at, node, what, .. }) = journal.get(entry) else {
+        for entry_number in
+            std::mem::replace(&mut self.entries_read, journal.length())..journal.length()
+        {
+            let Some(Entry { at, node, what, .. }) = journal.get(entry_number) else {
                 continue;
             };
             match what {
                 EventKind::Noted { place: Some(_), .. } => {
-                    return Some(Symptom::Mistake { entry }.at(*at));
+                    return Some(Symptom::Mistake { entry_number }.into_failure_at(*at));
                 }
                 EventKind::Lost(..) | EventKind::Duplicated { .. } => {
                     has_fault = true;
                     self.last_disturbance_at = self.last_disturbance_at.max(*at);
                 }
-                EventKind::Picked { .. } => self.favourites.push((*at, *node)),
+                EventKind::Picked { .. } => self.favourite_picks.push((*at, *node)),
                 _ => {}
             }
             if let Some(transit) = what.arrival() {
-                let first = self.chains.record_arrival(transit.number, transit.parent);
-                let caused = self.chains.descendants_of(first);
-                if caused > cascade_max {
-                    return Some(Symptom::Cascade { first, caused }.at(*at));
+                let root_number = self.chains.record_arrival(transit.number, transit.parent);
+                let caused_count = self.chains.descendant_count_of(root_number);
+                if caused_count > cascade_max {
+                    return Some(
+                        Symptom::Cascade {
+                            root_number,
+                            caused_count,
+                        }
+                        .into_failure_at(*at),
+                    );
                 }
             }
         }

@@ -3,7 +3,7 @@
 use super::Trial;
 use crate::command::{Command, Memory, MessageAction, Scope};
 use crate::experiments::bugs::fairness::living_nodes;
-use crate::experiments::bugs::faults::Fault;
+use crate::experiments::bugs::faults::FaultKind;
 use crate::experiments::bugs::report::{ReachedLimit, Tried};
 use crate::experiments::bugs::verdict::Verdict;
 use crate::network::LinkSetting;
@@ -11,46 +11,48 @@ use crate::network::LinkSetting;
 impl Trial {
     /// Returns what the run has tried.
     pub(in crate::experiments::bugs) fn tally(&self, verdict: &Verdict) -> Tried {
-        let (nodes, traffic) = (
+        let (node_count, traffic) = (
             self.room.members().len() as u64,
             self.room.network().tally(),
         );
         let limit = match verdict {
-            Verdict::Limited(mistake) => Some(ReachedLimit {
-                nodes,
+            Verdict::ReachedScriptLimit(mistake) => Some(ReachedLimit {
+                nodes: node_count,
                 mistake: mistake.clone(),
             }),
             _ => None,
         };
         let mut tried = Tried {
             runs: 1,
-            unclear: matches!(verdict, Verdict::Unclear).into(),
+            unclear: matches!(verdict, Verdict::Unjudged).into(),
             limited: limit.is_some().into(),
             limit,
-            nodes,
+            nodes: node_count,
             time_us: self.room.now().as_micros(),
             messages: traffic.sent,
-            favourites: self.favourites.len() as u64,
+            favourites: self.favourite_picks.len() as u64,
             requests: self.room.requests().taken().len() as u64,
             has_changed_answer: self.has_changed_answer(),
-            faults: vec![0; Fault::ALL.len()],
+            faults: vec![0; FaultKind::ALL.len()],
             criterion: self.subject.criterion,
             unrepeated: None,
         };
-        tried.faults[Fault::Loss as usize] = traffic.lost + traffic.dropped;
-        tried.faults[Fault::Duplicate as usize] = traffic.duplicated;
+        tried.faults[FaultKind::Loss as usize] = traffic.lost + traffic.dropped;
+        tried.faults[FaultKind::Duplicate as usize] = traffic.duplicated;
         for timed in self.room.commands() {
             if let Some((fault, count)) = self.faults_caused_by(&timed.command) {
                 tried.faults[fault as usize] += count;
             }
         }
-        // A run that fails may end before a restart.
+        // A run that fails may end before a restart, so its dead nodes are not counted as crashes.
         if !matches!(verdict, Verdict::Failed(_)) {
-            tried.faults[Fault::Crash as usize] = nodes - living_nodes(&self.room).len() as u64;
+            tried.faults[FaultKind::Crash as usize] =
+                node_count - living_nodes(&self.room).len() as u64;
         }
         tried
     }
 
+    /// Returns whether some node no longer gives its first answer to the question `"same"`.
     fn has_changed_answer(&self) -> bool {
         self.room.members().iter().any(|(node, member)| {
             let script = member.node.dissemination().script();
@@ -64,28 +66,28 @@ impl Trial {
     }
 
     /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.
-    fn faults_caused_by(&self, command: &Command) -> Option<(Fault, u64)> {
+    fn faults_caused_by(&self, command: &Command) -> Option<(FaultKind, u64)> {
         Some(match command {
-            Command::New { .. } if self.plan.is_random => (Fault::Join, 1),
-            Command::Links(LinkSetting::Latency(_), Scope::Link(_)) => (Fault::Lag, 1),
+            Command::New { .. } if self.plan.is_random => (FaultKind::Join, 1),
+            Command::Links(LinkSetting::Latency(_), Scope::Link(_)) => (FaultKind::Lag, 1),
             Command::Intercept {
                 messages: (first, last),
                 link,
                 action: MessageAction::Delay(_),
             } => {
                 let links = self.room.find_links(link).unwrap_or_default().into_iter();
-                let delayed = |link| {
+                let delayed_count_on = |link| {
                     (self.room.network().sent_on(link).min(*last) + 1).saturating_sub(*first)
                 };
-                (Fault::Reorder, links.map(delayed).sum())
+                (FaultKind::Reorder, links.map(delayed_count_on).sum())
             }
-            Command::Partition(_) | Command::Cut(_) => (Fault::Partition, 1),
-            Command::Freeze(_) => (Fault::Freeze, 1),
+            Command::Partition(_) | Command::Cut(_) => (FaultKind::Partition, 1),
+            Command::Freeze(_) => (FaultKind::Freeze, 1),
             Command::Restart {
                 memory: Memory::Books,
                 ..
-            } => (Fault::Restart, 1),
-            Command::Restart { .. } => (Fault::Amnesia, 1),
+            } => (FaultKind::Restart, 1),
+            Command::Restart { .. } => (FaultKind::Amnesia, 1),
             _ => return None,
         })
     }
