@@ -9,7 +9,7 @@ use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake, Program};
-use crate::teaching::exercise::grading::{Fault, GradedItem, Grading, Outcome, Scope};
+use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN, Exercise, Task};
 use crate::teaching::trace::Trace;
 use report::{CostChart, Problem, Report, ScrollRequest, rows};
@@ -249,9 +249,9 @@ impl Writing {
     }
 
     /// Returns why a room failed. The rooms of the current step come first, and then those of earlier steps.
-    pub(crate) fn fault_in_room(&self, room: usize) -> Option<(&str, &Fault)> {
+    pub(crate) fn fault_in_room(&self, room: usize) -> Option<(&str, &FailureReport)> {
         let item = report::rooms(self.grading.items(), self.step).nth(room)?;
-        Some((&item.title, item.fault()?))
+        Some((&item.title, item.failure_report()?))
     }
 
     /// Returns the room that failed as a file.
@@ -276,7 +276,7 @@ impl Writing {
         let first = || Some(self.exercise.file(rooms.first()?, &self.code, 1));
         failed
             .or_else(first)
-            .filter(|_| self.grading.obstacle().is_none())
+            .filter(|_| self.grading.reason_nothing_runs().is_none())
     }
 
     /// Returns the task of the search, if that follows this step.
@@ -292,7 +292,7 @@ impl Writing {
     pub(crate) fn search_settings(&self) -> Option<String> {
         self.exercise
             .question
-            .map(|_| self.exercise.round_setting())
+            .map(|_| self.exercise.round_length_commands())
     }
 
     /// Returns the chart for the first room of the step that has a goal for both messages and time.
@@ -302,7 +302,7 @@ impl Writing {
             .zip(report::rooms(self.grading.items(), self.step))
             .find_map(|(room, item)| {
                 Some(CostChart {
-                    messages: room.messages_per_request?,
+                    messages: room.messages_per_request_limit?,
                     deadline: room.deadline?,
                     cost: item.cost,
                 })
@@ -378,7 +378,7 @@ impl Writing {
     /// Returns the mistake to mark, unless it is one of the warnings.
     fn mistake(&self) -> Option<&Mistake> {
         let faults = self.grading.items().iter();
-        let faults = faults.filter_map(|item| item.fault()?.mistake.as_ref());
+        let faults = faults.filter_map(|item| item.failure_report()?.mistake.as_ref());
         let mut all = self
             .room_mistake
             .iter()
@@ -432,18 +432,18 @@ impl Writing {
             Some(mistake) => Some(format!("{}.", capital(&mistake.to_string()))),
             None => self
                 .grading
-                .first_fault()
-                .map(|(_, fault)| fault.hint.clone()),
+                .first_failure()
+                .map(|(_, report)| report.hint.clone()),
         };
         let check = |item: &GradedItem| {
             let has_run = item.outcome != Outcome::Waiting;
             (item.title.clone(), has_run.then(|| item.passes()))
         };
         let room = |item: &GradedItem| {
-            let fault = item.fault();
+            let report = item.failure_report();
             let result = RoomResult {
-                rooms: item.seeds.as_ref()?.passed + u64::from(fault.is_some()),
-                failed: fault.map(|fault| (failed_seed(fault), fault.hint.clone())),
+                rooms: item.seeds.as_ref()?.passed + u64::from(report.is_some()),
+                failed: report.map(|report| (failed_seed(report), report.hint.clone())),
             };
             Some((item.title.clone(), result))
         };
@@ -473,8 +473,8 @@ impl Writing {
     }
 }
 
-fn failed_seed(fault: &Fault) -> u64 {
-    fault.run.as_ref().map_or(1, |run| run.seed)
+fn failed_seed(report: &FailureReport) -> u64 {
+    report.run.as_ref().map_or(1, |run| run.seed)
 }
 
 #[cfg(test)]

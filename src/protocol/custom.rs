@@ -86,7 +86,7 @@ impl Protocol for State {
         if self.timers.since_pause >= Budget::BUSY_TIMERS {
             cx.out.budget.busy_node.get_or_insert(cx.me.id());
         }
-        if self.timers.at_instant > Budget::INSTANT_TIMERS_MAX {
+        if self.timers.at_instant > Budget::TIMERS_PER_INSTANT_MAX {
             cx.out.budget.stalled = Some((cx.me.id(), cx.now));
             return;
         }

@@ -15,14 +15,14 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerCache;
-use books::{BooksChange, new_row, read_row};
+use books::{PendingBookWrites, new_row, read_row};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 pub(crate) use engine::{CallTrace, Condition, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
-use memory::{GrowthWatch, SizeLimit, Timers};
+use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
@@ -39,21 +39,23 @@ pub mod values;
 
 /// The purpose of the random draws that choose peers for a rumor, as in the built-in protocols.
 const PURPOSE_RUMOR_PEERS: u8 = 1;
-/// The purpose of all other random draws.
+/// The purpose of the first choice of peers in a round, as in the built-in protocols.
+const PURPOSE_ROUND_PEERS: u8 = 0;
+/// The purpose of the draws of `random` and `shuffle`, and of all choices of peers without a key of their own.
 const PURPOSE_OTHER: u8 = 2;
 
 /// The work of writing or reading a byte of a message.
 const BYTE_WORK: u64 = 10;
 
 /// The work of the network and the log for a rumor.
-const RUMOR_WORK: u64 = 1_000;
+const RUMOR_MESSAGE_WORK: u64 = 1_000;
 /// The same for any other message.
-const DATA_WORK: u64 = 4_000;
+const DATA_MESSAGE_WORK: u64 = 4_000;
 /// The most IDs that are kept in `this.seen`.
 const SEEN_IDS_MAX: usize = 600;
 
 /// The length of a value on a node's card, in characters.
-const FACT_CHARS_MAX: usize = 24;
+const CARD_VALUE_CHARS_MAX: usize = 24;
 
 /// Built-in protocols as scripts, to read and to change: their names and texts.
 pub const EXAMPLES: [(&str, &str); 3] = [
@@ -75,19 +77,19 @@ pub struct Script {
     /// The map `this`.
     state: Dynamic,
     /// The nodes that random draws choose from: those in `this.peers`, and the node itself if it can contact everybody.
-    peer_pool: Rc<[NodeId]>,
+    peer_candidates: Rc<[NodeId]>,
     /// The number of calls so far. It gives each call different random draws.
     call_count: u64,
     /// Whether all of `this.books` may differ from the stored table, not only the row that a rumor is about.
     may_all_rows_differ: bool,
     /// What the node's own row of `this.books` is known to contain; `None` if the script may have changed it.
-    own_row: Option<Favourite>,
+    favourite_in_own_row: Option<Favourite>,
     /// The latest message that has arrived.
     latest_arrival: Option<Arrival>,
     /// The writes to `this.books` during the current event.
-    books_change: Option<BooksChange>,
-    timers: Timers,
-    size_limit: SizeLimit,
+    pending_book_writes: Option<PendingBookWrites>,
+    timers: TimerValues,
+    size_guard: SizeGuard,
     growth_watch: GrowthWatch,
     answer_cache: AnswerCache,
 }
@@ -137,36 +139,40 @@ impl CustomProtocol for Script {
             ("books", books.into()),
             ("seen", seen_ids),
         ]);
-        self.own_row = None;
-        self.update_favourite(cx);
-        let book = cx.around.directory.title(cx.me.favourite()).to_string();
-        self.books_change = Some(BooksChange::new(self.program.place_of("on_start"), None));
+        self.favourite_in_own_row = None;
+        self.write_own_row(cx);
+        let favourite_title = cx.around.directory.title(cx.me.favourite()).to_string();
+        self.pending_book_writes = Some(PendingBookWrites::new(
+            self.program.function_place("on_start"),
+            None,
+        ));
         add_warnings(self.program.warnings().to_vec(), cx);
-        self.handle_event("on_start", vec![book.into()], node);
+        self.handle_non_message_event("on_start", vec![favourite_title.into()], node);
         self.init_answers(node.cx);
     }
 
     fn news(&mut self, node: &mut Host<'_, '_>) {
-        self.update_favourite(node.cx);
-        self.handle_event("on_news", Vec::new(), node);
+        self.write_own_row(node.cx);
+        self.handle_non_message_event("on_news", Vec::new(), node);
     }
 
     fn round(&mut self, node: &mut Host<'_, '_>) {
-        self.handle_event("on_timer", Vec::new(), node);
+        self.handle_non_message_event("on_timer", Vec::new(), node);
     }
 
     fn timer(&mut self, timer_id: u32, node: &mut Host<'_, '_>) {
+        // A request arrives as a timer without an ID of the script.
         if let Some(value) = node.request.take() {
             node.cx.out.findings().request_value = Some(value);
             let request = map_of([("value", i64::from(value).into())]);
-            return self.handle_event(ON_REQUEST, vec![request], node);
+            return self.handle_non_message_event(ON_REQUEST, vec![request], node);
         }
         let value = self.timers.take(timer_id);
-        self.handle_event("on_wake", vec![value], node);
+        self.handle_non_message_event("on_wake", vec![value], node);
     }
 
     fn peer(&mut self, peer: NodeId, is_peer: bool, node: &mut Host<'_, '_>) {
-        self.handle_event("on_peer", vec![port_text(peer), is_peer.into()], node);
+        self.handle_non_message_event("on_peer", vec![port_text(peer), is_peer.into()], node);
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &CustomPacket, node: &mut Host<'_, '_>) {
@@ -178,14 +184,14 @@ impl CustomProtocol for Script {
             None if node.cx.out.budget.is_stopped => {}
             None => {
                 node.cx.out.budget.work += BYTE_WORK * packet.data.len() as u64;
-                let sent = self.call(
+                let to_send = self.run_hook(
                     "on_message",
                     vec![json::parse_lossy(&packet.data), sender],
                     None,
                     node.cx,
                 );
-                store_rows(self.unstored_rows(None, node.cx), node.cx);
-                send_all(sent, None, node);
+                store_and_report_rows(self.take_unstored_rows(None, node.cx), node.cx);
+                send_all(to_send, None, node);
             }
         }
         self.end_event(node.cx);
@@ -199,7 +205,7 @@ impl CustomProtocol for Script {
         let summarize = |value: &Dynamic| match (value.as_array_ref(), value.as_map_ref()) {
             (Ok(list), _) => list.len().to_string(),
             (_, Ok(map)) => map.len().to_string(),
-            _ => brief(&to_json(value), FACT_CHARS_MAX),
+            _ => brief(&to_json(value), CARD_VALUE_CHARS_MAX),
         };
         let shown_fields = state.iter().filter(|(key, _)| is_shown(key));
         let facts = shown_fields.map(|(key, value)| format!("{key}: {}", summarize(value)));
@@ -213,7 +219,7 @@ impl CustomProtocol for Script {
     fn heap_bytes(&self) -> usize {
         heap_bytes(&self.state)
             + self.timers.heap_bytes()
-            + size_of_val(&*self.peer_pool)
+            + size_of_val(&*self.peer_candidates)
             + RC_OVERHEAD
     }
 }
@@ -225,14 +231,14 @@ impl Script {
         Self {
             program,
             state: Map::new().into(),
-            peer_pool: Rc::default(),
+            peer_candidates: Rc::default(),
             call_count: 0,
             may_all_rows_differ: false,
-            own_row: None,
+            favourite_in_own_row: None,
             latest_arrival: None,
-            books_change: None,
-            timers: Timers::default(),
-            size_limit: SizeLimit::default(),
+            pending_book_writes: None,
+            timers: TimerValues::default(),
+            size_guard: SizeGuard::default(),
             growth_watch: GrowthWatch::default(),
             answer_cache: AnswerCache::default(),
         }
@@ -240,21 +246,21 @@ impl Script {
 
     /// Updates `this.peers` if the node's peers have changed.
     fn update_peers(&mut self, cx: &Context<'_>) {
-        let have_peers_changed = *self.peer_pool != *cx.pool();
+        let have_peers_changed = *self.peer_candidates != *cx.pool();
         if have_peers_changed {
-            self.peer_pool = cx.pool().into();
+            self.peer_candidates = cx.pool().into();
         }
         write_peers(&mut self.state, have_peers_changed, cx);
     }
 
     /// Updates the node's own row in `this.books` if it has a new favourite.
-    fn update_favourite(&mut self, cx: &Context<'_>) {
+    fn write_own_row(&mut self, cx: &Context<'_>) {
         let version = cx.me.version();
-        let own_row = Favourite {
+        let favourite_in_own_row = Favourite {
             book: cx.me.favourite(),
             version,
         };
-        if self.own_row.replace(own_row) == Some(own_row) {
+        if self.favourite_in_own_row.replace(favourite_in_own_row) == Some(favourite_in_own_row) {
             return;
         }
         let title = cx.around.directory.title(cx.me.favourite());
@@ -271,30 +277,28 @@ impl Script {
         }
     }
 
-    /// Calls a function of the script, if it is defined, and returns the messages that it sent. `peers_key` keys the call's first random
-    /// choice of peers.
-    fn call(
+    /// Calls a hook if the script defines it, applies its effects and logs its mistakes. Returns the messages to send. `peers_key` keys the
+    /// call's first random choice of peers.
+    fn run_hook(
         &mut self,
-        function: &str,
+        hook: &str,
         arguments: Vec<Dynamic>,
-        peers_key: Option<DrawKey>,
+        peers_draw_key: Option<DrawKey>,
         cx: &mut Context<'_>,
     ) -> PreparedMessages {
-        if !self.program.has(function) || cx.out.budget.is_stopped {
+        if !self.program.has(hook) || cx.out.budget.is_stopped {
             return Vec::new();
         }
         self.update_peers(cx);
-        let turn = self.next_turn(peers_key, cx);
-        let (mut turn, result) = self
-            .program
-            .call(function, arguments, &mut self.state, turn);
-        self.apply_effects(&mut turn, cx);
+        let turn = self.next_turn(peers_draw_key, cx);
+        let (mut turn, result) = self.program.call(hook, arguments, &mut self.state, turn);
+        self.apply_unbudgeted_effects(&mut turn, cx);
         let mut mistakes = Vec::new();
-        let sent = self.apply_limited_effects(&mut turn, &mut mistakes, cx);
+        let to_send = self.apply_budgeted_effects(&mut turn, &mut mistakes, cx);
         mistakes.extend(result.err());
-        let sent = sent.unwrap_or_else(|LimitExceeded { reason, place }| {
+        let to_send = to_send.unwrap_or_else(|LimitExceeded { reason, place }| {
             cx.out.budget.is_stopped = true;
-            let place = place.unwrap_or_else(|| self.program.place_of(function));
+            let place = place.unwrap_or_else(|| self.program.function_place(hook));
             mistakes.push(Mistake::new(
                 place,
                 &format!("the script was stopped at all nodes: {reason}"),
@@ -307,20 +311,20 @@ impl Script {
                 place: Some(place),
             });
         }
-        sent
+        to_send
     }
 
     /// Returns the environment of the next call: its random draws, peers, message IDs and time.
-    fn next_turn(&mut self, peers_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
+    fn next_turn(&mut self, peers_draw_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
         self.call_count += 1;
         Turn {
             draws: Some(cx.draws(self.program.reference_protocol().unwrap_or(cx.protocol))),
-            peers_key,
-            next_key: Some(DrawKey {
+            peers_draw_key,
+            next_draw_key: Some(DrawKey {
                 nth: self.call_count,
                 ..cx.round_key(PURPOSE_OTHER)
             }),
-            peer_pool: Rc::clone(&self.peer_pool),
+            peer_candidates: Rc::clone(&self.peer_candidates),
             id_source: Some(IdSource {
                 seed: cx.around.seed,
                 node: cx.me.id(),
@@ -331,16 +335,20 @@ impl Script {
         }
     }
 
-    /// Applies those effects of a call that cannot exceed a limit of the room: changed books, warnings, used IDs and printed lines.
-    fn apply_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
-        if let Some(change) = turn.books_change.take() {
-            change.merge_into(&mut self.books_change);
-            self.own_row = None;
+    /// Applies those effects of a call that are not charged to the room's budget: changed books, warnings, used IDs and printed lines. Also
+    /// trims `this.seen`.
+    fn apply_unbudgeted_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
+        if let Some(change) = turn.pending_book_writes.take() {
+            change.merge_into(&mut self.pending_book_writes);
+            self.favourite_in_own_row = None;
         }
-        turn.warnings
-            .extend(self.growth_watch.check(&self.state, &self.program, cx.now));
+        turn.warnings.extend(
+            self.growth_watch
+                .measure_if_due(&self.state, &self.program, cx.now),
+        );
         add_warnings(std::mem::take(&mut turn.warnings), cx);
-        cx.out.budget.has_forgotten |= self.forget_old_ids(cx.around.rules.cache() as usize);
+        cx.out.budget.has_dropped_seen_ids |= self.forget_old_ids(cx.around.rules.cache() as usize);
+        // The node skips the IDs that the call has used.
         while turn
             .id_source
             .is_some_and(|id_source| cx.me.uuids_drawn < id_source.next)
@@ -354,7 +362,7 @@ impl Script {
     }
 
     /// Charges a call to the room's budget, sets its timers and returns its messages. Invalid messages are added to `mistakes`.
-    fn apply_limited_effects(
+    fn apply_budgeted_effects(
         &mut self,
         turn: &mut Turn,
         mistakes: &mut Vec<Mistake>,
@@ -370,7 +378,7 @@ impl Script {
             .budget
             .add_work(turn.work, cx.now)
             .map_err(LimitExceeded::at(last_effect_place))?;
-        let mut timers = Vec::new();
+        let mut wakeups = Vec::new();
         for TimerRequest {
             after,
             value,
@@ -381,15 +389,15 @@ impl Script {
                 .program
                 .bytes_of(&value)
                 .map_err(LimitExceeded::at(Some(place)))?;
-            timers.push((after, self.timers.add(value, bytes)));
+            wakeups.push((after, self.timers.add(value, bytes)));
         }
-        self.size_limit.add_call(turn.work, turn.growth_bytes);
+        self.size_guard.note_call(turn.work, turn.growth_bytes);
         if let Err(reason) = self
-            .size_limit
+            .size_guard
             .check(&self.state, &self.timers, &self.program, cx)
         {
             // Nothing else should have to go through a state that is too large.
-            (self.state, self.timers) = (Map::new().into(), Timers::default());
+            (self.state, self.timers) = (Map::new().into(), TimerValues::default());
             return Err(LimitExceeded {
                 reason,
                 place: None,
@@ -397,15 +405,15 @@ impl Script {
         }
         Budget::check_timer_count(self.timers.len())
             .map_err(LimitExceeded::at(last_timer_place))?;
-        let sent = self.prepare_messages(&turn.sent, mistakes, cx)?;
-        for (after, timer_id) in timers {
+        let to_send = self.prepare_and_charge_messages(&turn.sent, mistakes, cx)?;
+        for (after, timer_id) in wakeups {
             cx.wake(after, 0, cx.me.id(), timer_id);
         }
-        Ok(sent)
+        Ok(to_send)
     }
 
     /// Returns messages ready for the network, and counts their cost. Those that cannot be sent are added to the `mistakes`.
-    fn prepare_messages(
+    fn prepare_and_charge_messages(
         &self,
         outgoing_messages: &[Outgoing],
         mistakes: &mut Vec<Mistake>,
@@ -415,14 +423,17 @@ impl Script {
         for outgoing in outgoing_messages {
             let exceeded_here = LimitExceeded::at(Some(outgoing.place));
             let message = prepare_message(outgoing, &mut latest_rumor, cx);
+            // Most calls send copies of one rumor, so only the first is examined.
             if ready.is_empty() && matches!(message, Ok((_, MessageContent::Rumor(_)))) {
                 add_warnings(Vec::from_iter(extra_field_warning(outgoing)), cx);
             }
             let (work, bytes) = match &message {
-                Ok((_, MessageContent::Rumor(_))) => (RUMOR_WORK, 0),
-                Ok((_, MessageContent::Data(packet))) => (DATA_WORK, packet.data.len() as u64),
+                Ok((_, MessageContent::Rumor(_))) => (RUMOR_MESSAGE_WORK, 0),
+                Ok((_, MessageContent::Data(packet))) => {
+                    (DATA_MESSAGE_WORK, packet.data.len() as u64)
+                }
                 Err(_) => (
-                    DATA_WORK,
+                    DATA_MESSAGE_WORK,
                     self.program
                         .bytes_of(&outgoing.message)
                         .map_err(exceeded_here)?,
@@ -455,18 +466,23 @@ impl Script {
     }
 
     /// Calls the hook for an event that is not a message, and sends what it has sent.
-    fn handle_event(&mut self, function: &str, arguments: Vec<Dynamic>, node: &mut Host<'_, '_>) {
+    fn handle_non_message_event(
+        &mut self,
+        hook: &str,
+        arguments: Vec<Dynamic>,
+        node: &mut Host<'_, '_>,
+    ) {
         self.may_all_rows_differ = true;
-        let peers_key = (function == "on_timer").then(|| node.cx.round_key(0));
-        let sent = self.call(function, arguments, peers_key, node.cx);
-        send_all(sent, None, node);
+        let peers_draw_key = (hook == "on_timer").then(|| node.cx.round_key(PURPOSE_ROUND_PEERS));
+        let to_send = self.run_hook(hook, arguments, peers_draw_key, node.cx);
+        send_all(to_send, None, node);
         self.end_event(node.cx);
     }
 
-    /// Updates the believed table from `this.books`, and checks the invariant. Neither has an effect on the run.
+    /// Drops the cached answer, updates the believed table from `this.books`, and checks the invariant.
     fn end_event(&mut self, cx: &mut Context<'_>) {
-        self.invalidate_answer(cx);
-        if let Some(change) = self.books_change.take()
+        self.prepare_next_answer(cx);
+        if let Some(change) = self.pending_book_writes.take()
             && let Some(reason) =
                 books::update_believed_table(&self.state, &change, self.latest_arrival, cx)
         {
@@ -484,7 +500,7 @@ impl Script {
     /// Calls the script's `fn invariant()`, and adds the result to the findings.
     fn check_invariant(&self, cx: &mut Context<'_>) {
         let mut state = self.state.clone();
-        let have_peers_changed = *self.peer_pool != *cx.pool();
+        let have_peers_changed = *self.peer_candidates != *cx.pool();
         write_peers(&mut state, have_peers_changed, cx);
         let turn = Turn {
             now: cx.now,
@@ -498,7 +514,7 @@ impl Script {
             InvariantState::Holds
         };
         let findings = cx.out.findings();
-        findings.work += turn.work;
+        findings.invariant_work += turn.work;
         // A script may be older than invariants, and have a helper of that name.
         let helper_warning = violation
             .as_ref()
@@ -522,10 +538,10 @@ impl Script {
             && is_first_copy
             && !is_about_itself
             && cx.meet(rumor.origin);
-        let value = rumor_to_map(&rumor, cx.around.directory, &self.program);
-        let sent = self.call("on_message", vec![value, sender], None, cx);
-        let forwarding = forwarding_of(&rumor, &sent, is_first_copy && !is_about_itself);
-        let mut rows = self.unstored_rows(Some(rumor.origin), cx);
+        let rumor_map = rumor_to_map(&rumor, cx.around.directory, &self.program);
+        let to_send = self.run_hook("on_message", vec![rumor_map, sender], None, cx);
+        let forwarding = forwarding_of(&rumor, &to_send, is_first_copy && !is_about_itself);
+        let mut rows = self.take_unstored_rows(Some(rumor.origin), cx);
         let origin_index = rows.iter().position(|(origin, _)| *origin == rumor.origin);
         match origin_index.map(|index| rows.remove(index)) {
             Some((_, row)) => {
@@ -534,7 +550,7 @@ impl Script {
                     book: row.book,
                     ..rumor
                 };
-                store_row(message, row, forwarding, is_new_peer, cx);
+                store_and_report_row(message, row, forwarding, is_new_peer, cx);
             }
             None => {
                 let known_version = cx.me.known_version(rumor.origin).unwrap_or_default();
@@ -553,16 +569,16 @@ impl Script {
                 });
             }
         }
-        store_rows(rows, cx);
+        store_and_report_rows(rows, cx);
         // A rumor cannot change a node's own favourite, whatever the script makes of it.
-        self.update_favourite(cx);
+        self.write_own_row(cx);
         node.has_news |= matches!(verdict_about_itself, Some(Verdict::Forged { .. }));
-        send_all(sent, Some(rumor), node);
+        send_all(to_send, Some(rumor), node);
     }
 
     /// Returns the rows of `this.books` that differ from the stored table after a message. After a rumor only the row of `rumor_origin` is
-    /// compared; changes of other rows are found after the next round.
-    fn unstored_rows(
+    /// compared, unless another kind of event has happened since the previous message.
+    fn take_unstored_rows(
         &mut self,
         rumor_origin: Option<NodeId>,
         cx: &mut Context<'_>,
@@ -587,15 +603,19 @@ fn write_peers(state: &mut Dynamic, have_peers_changed: bool, cx: &Context<'_>) 
 }
 
 /// Returns whether a node has forwarded a rumor, judging by the messages that it sent.
-fn forwarding_of(rumor: &Message, sent: &PreparedMessages, is_news: bool) -> Forwarding {
-    let receivers = sent.iter().filter_map(|(to, content)| match content {
+fn forwarding_of(
+    rumor: &Message,
+    to_send: &PreparedMessages,
+    is_first_copy_from_other: bool,
+) -> Forwarding {
+    let receivers = to_send.iter().filter_map(|(to, content)| match content {
         MessageContent::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
         _ => None,
     });
     let receivers: Vec<NodeId> = receivers.collect();
     if !receivers.is_empty() {
         Forwarding::Forwarded(receivers.into())
-    } else if is_news && rumor.ttl <= 1 {
+    } else if is_first_copy_from_other && rumor.ttl <= 1 {
         Forwarding::Expired
     } else {
         Forwarding::Kept
@@ -659,7 +679,7 @@ fn report_started_rumors(
 }
 
 /// Puts a row of `this.books` into the stored table, and reports the message that it came with.
-fn store_row(
+fn store_and_report_row(
     message: Message,
     row: KnownBook,
     forwarding: Forwarding,
@@ -680,10 +700,10 @@ fn store_row(
 }
 
 /// Stores rows that have changed without a rumor about their origins.
-fn store_rows(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
+fn store_and_report_rows(rows: Vec<(NodeId, KnownBook)>, cx: &mut Context<'_>) {
     for (origin, row) in rows {
         let is_new_peer = false;
-        store_row(
+        store_and_report_row(
             cx.rumor(origin, row),
             row,
             Forwarding::Kept,

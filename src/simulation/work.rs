@@ -90,7 +90,7 @@ impl Simulation {
         self.work += (outputs.budget.work - self.budget.work) / WORK_PER_UNIT;
         self.budget = outputs.budget;
         if let Some(findings) = outputs.findings.take() {
-            self.work += findings.work / WORK_PER_UNIT;
+            self.work += findings.invariant_work / WORK_PER_UNIT;
             self.take_findings(id, *findings);
         }
     }

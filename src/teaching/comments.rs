@@ -12,20 +12,20 @@ pub(super) fn comment_text(line: &str) -> Option<&str> {
     Some(text.trim_matches(is_blank))
 }
 
-/// Splits a line like `Stop him -> kill bob` into its words and its commands.
+/// Splits a line like `Stop him -> kill bob` into its prose and its commands.
 ///
-/// An arrow other than `->` counts only before a command, because a sentence may have one too: `ada → bob`.
+/// An arrow other than `->` and `-->` counts only before a command, because a sentence may have one too: `ada → bob`.
 pub(super) fn split_at_arrow(text: &str) -> Option<(&str, &str)> {
     text.char_indices().find_map(|(offset, _)| {
         let arrow = ARROWS
             .into_iter()
             .find(|arrow| text[offset..].starts_with(arrow))?;
-        let (words, commands) = (&text[..offset], &text[offset + arrow.len()..]);
-        (arrow.ends_with("->") || begins_with_command(commands)).then_some((words, commands))
+        let (prose, after_arrow) = (&text[..offset], &text[offset + arrow.len()..]);
+        (arrow.ends_with("->") || begins_with_command(after_arrow)).then_some((prose, after_arrow))
     })
 }
 
-/// Returns whether the first statement of a text changes the room.
+/// Returns whether the first statement of a text is a [`Statement::Do`], which changes the room.
 fn begins_with_command(text: &str) -> bool {
     let first_statement = statements(text)
         .next()

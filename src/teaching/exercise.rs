@@ -31,7 +31,7 @@ mod traffic;
 pub const BUILT_IN: &str = include_str!("../../lessons/write-it-yourself.txt");
 /// The name of the learner's protocol.
 pub const NAME: &str = "mine";
-/// The number of rooms, each with its own seed, in which a protocol is tested, unless the exercise says otherwise.
+/// The number of seeds with which each room is run, unless the exercise says otherwise.
 pub const SEEDS: u64 = 20;
 
 /// An exercise.
@@ -47,7 +47,7 @@ pub struct Exercise {
     pub steps: Vec<Task>,
     /// The question that a solution has to declare with `const QUESTION`; `None` if it spreads favourites.
     pub(crate) question: Option<Question>,
-    /// The task of a last step in the page, which the search for bugs judges.
+    /// The instructions of an extra last step in the page, which is passed if the search for bugs finds none.
     pub(crate) search: Option<String>,
 }
 
@@ -91,9 +91,9 @@ pub struct TestRoom {
     /// The number of seeds, if it is not [`SEEDS`].
     seed_count: Option<u64>,
     /// Whether the [rules of forwarding](forwarding) apply.
-    checks_forwarding: bool,
-    /// Whether it counts as a check, so that it is left out when any protocol is judged by the rooms alone.
-    is_check: bool,
+    has_forwarding_rules: bool,
+    /// Whether it tests only what this exercise asks for, so that `Scope::Rooms` leaves it out.
+    is_specific_to_exercise: bool,
     /// The most messages that all nodes together may send in a round.
     messages_per_round_max: Option<u64>,
     /// Whether messages may go only to peers.
@@ -101,7 +101,7 @@ pub struct TestRoom {
     /// Whether a node fails when it drops a running node from its answer about the members.
     forbids_dropping_running_nodes: bool,
     /// The number of messages for each request that the room has to stay below.
-    pub(crate) messages_per_request: Option<u64>,
+    pub(crate) messages_per_request_limit: Option<u64>,
     /// The time within which all nodes have to be right about each request, crash and newcomer.
     pub(crate) deadline: Option<Span>,
 }
@@ -164,7 +164,7 @@ impl Exercise {
 
     /// Returns the commands of the file that set the length of a round.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-    pub(crate) fn round_setting(&self) -> String {
+    pub(crate) fn round_length_commands(&self) -> String {
         let sets_round = |line: &&str| {
             let statement = parse(line)
                 .ok()
@@ -197,7 +197,7 @@ impl Exercise {
     /// Starts a room with the learner's protocol.
     ///
     /// # Errors
-    /// A mistake in the protocol.
+    /// A mistake in the protocol or in the room's commands.
     pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
         RoomAttempt::start(&self.file(room, code, seed), room, self.question, seed)
     }
@@ -205,7 +205,7 @@ impl Exercise {
     /// Runs a room with the learner's protocol to its end.
     ///
     /// # Errors
-    /// What went wrong.
+    /// The same as for [`attempt`](Self::attempt), or the sentence about what the protocol has failed to do.
     pub fn try_room(&self, room: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
         let mut attempt = self.attempt(room, code, seed)?;
         loop {
@@ -216,7 +216,7 @@ impl Exercise {
     }
 }
 
-/// Returns the commands of a file without its comments. Rooms have their own seeds, so the file's seed only chooses the names of the nodes.
+/// Returns the commands of a file without its comments. Rooms have their own seeds, so the file's `seed` becomes `set names`.
 fn setup_commands(text: &str, seed: Option<Seed>) -> String {
     let names_command = seed.map(|seed| Command::Set(Setting::Names(Some(seed))).to_string());
     let is_seed = |command: &str| matches!(parse(command), Ok(Some(parsed)) if matches!(parsed.line.statement, Statement::Seed(_)));
@@ -227,7 +227,8 @@ fn setup_commands(text: &str, seed: Option<Seed>) -> String {
 }
 
 impl Task {
-    /// Runs the checks, and returns the index of the first that fails, and why. Adds what the script prints up to there to `printed`.
+    /// Runs the checks, and returns the index of the first that fails, and why. Code that does not compile fails at index 0. Adds what the
+    /// script prints up to there to `printed`.
     #[must_use]
     pub fn failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
         if let Err(mistake) = Program::compile(NAME, code) {

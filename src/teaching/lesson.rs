@@ -26,9 +26,9 @@ pub(crate) mod presentation;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rehearsal;
 
-/// The most bytes of a lesson. It is set up at once, without asking.
+/// The most bytes of a lesson. The page sets it up as soon as it opens, so it has to be small.
 const BYTES_MAX: usize = 50_000;
-/// The most nodes of a lesson, where each other command counts like a node.
+/// The most nodes of a lesson. Every command that does not create several counts as one node.
 const NODES_MAX: u64 = 1_000;
 
 /// What is wrong with a line of a lesson.
@@ -40,7 +40,7 @@ struct Problem {
 }
 
 impl Problem {
-    /// Returns the sentence with the number of its line in the file, which has `lines_before` the lesson.
+    /// Returns the sentence with its line in the file. `lines_before` is the number of lines above the lesson.
     fn with_line_number(&self, lines_before: usize) -> String {
         format!("line {}: {}", lines_before + self.line, self.sentence)
     }
@@ -63,11 +63,11 @@ pub struct Lesson {
     pub guesses: Vec<String>,
     /// The index of the right answer.
     pub right: usize,
-    /// The name of the node whose news colours the picture, or whose false alarms are counted.
+    /// The name of the node that the lesson is about: its news colours the picture of the room, or its false alarms are counted.
     pub about: Option<String>,
     /// The number on the screen.
     pub count: Option<Count>,
-    /// Whether the picture says beside each node which favourite of the node in `about` it knows.
+    /// Whether the picture shows beside each node the book that it takes for the favourite of the `about` node.
     pub names_books: bool,
     /// The playback speed, as an index of [`SPEEDS`].
     pub speed: usize,
@@ -219,7 +219,7 @@ fn split_into_lessons(file: &str) -> Vec<LessonSource> {
     sources
 }
 
-/// Returns the text of the first lesson, if a file has several.
+/// Returns the text of the first lesson of a file that has several; `None` if it has only one.
 #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
 pub(crate) fn first_of_several(text: &str) -> Option<String> {
     let mut sources = split_into_lessons(text);
@@ -250,7 +250,7 @@ impl Lesson {
         Some(format!("{first}, {second}."))
     }
 
-    /// Reads a lesson that has `lines_before` it in its file.
+    /// Reads a lesson. `lines_before` is the number of lines above it in its file, for errors.
     fn read(text: &str, lines_before: usize) -> Result<Self, String> {
         let (lesson, problems) = Self::read_leniently(text, lines_before)?;
         match problems.first() {
@@ -268,11 +268,11 @@ impl Lesson {
             error.line += if error.line > 0 { lines_before } else { 0 };
             error.to_string()
         })?;
-        let node_counts = scenario.steps.iter().map(|step| match &step.action {
+        let command_weights = scenario.steps.iter().map(|step| match &step.action {
             ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
             _ => 1,
         });
-        if node_counts.sum::<u64>() > NODES_MAX {
+        if command_weights.sum::<u64>() > NODES_MAX {
             return Err(format!("a lesson has at most {NODES_MAX} nodes"));
         }
         let mut lesson = Self {
@@ -288,15 +288,15 @@ impl Lesson {
             let Some(line) = KeyedLine::parse(line) else {
                 continue;
             };
-            // The result of a thing to try that cannot be read would be taken for that of the one before.
+            // The `after` of a broken `try` is skipped, or it would overwrite the previous result.
             if line.key == "after" && has_latest_try_failed {
                 continue;
             }
-            let sentence = lesson.read_line(line).err();
+            let error = lesson.read_line(line).err();
             if matches!(line.key, "try" | "go on") {
-                has_latest_try_failed = sentence.is_some();
+                has_latest_try_failed = error.is_some();
             }
-            problems.extend(sentence.map(|sentence| Problem {
+            problems.extend(error.map(|sentence| Problem {
                 line: number,
                 sentence,
             }));
@@ -336,7 +336,7 @@ impl Lesson {
         Some(format!("the lesson needs {description}"))
     }
 
-    /// Reads a line into the lesson. Other modules read the lines that direct its picture.
+    /// Reads a line into the lesson. The keys `show` and `used in` are left to [`presentation`], and `lesson` has split the file.
     fn read_line(&mut self, KeyedLine { key, time, value }: KeyedLine<'_>) -> Result<(), String> {
         match key {
             "question" => value.clone_into(&mut self.question),
@@ -467,7 +467,8 @@ fn read_try_button(text: &str) -> Result<CommandButton, String> {
     Ok(CommandButton { label, ..button })
 }
 
-/// Splits a text from the commands after its arrow, and checks them. The label is the last sentence before the arrow.
+/// Splits a text from the commands after its arrow, and checks them. The last sentence before the arrow is the label of the button, and
+/// stays in the text only if it is the only one.
 fn split_off_button(value: &str) -> Result<(String, Option<CommandButton>), String> {
     let Some((text, commands)) = split_at_arrow(value) else {
         return Ok((value.to_owned(), None));

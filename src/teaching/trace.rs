@@ -19,29 +19,29 @@ pub struct Trace {
     pub at: SimTime,
     /// The functions that the simulator called, in order.
     pub functions: Vec<String>,
-    /// The numbers of the lines, in order.
+    /// The numbers of the lines, sorted.
     pub lines: Vec<usize>,
     /// The text of the script.
     pub source: Rc<str>,
 }
 
 /// An event whose lines are wanted.
-enum TracedEvent {
+enum TraceTarget {
     /// The event that wrote the log entry with this number.
     Entry(u64),
     /// The sending of the message with this number.
     Sending(u64),
-    /// The step after which the run has made this number of steps.
+    /// The step of the simulation with this number.
     Step(u64),
 }
 
-impl TracedEvent {
+impl TraceTarget {
     /// Returns the event behind a selection: that of a log entry, the sending or arrival of a message, the latest event of a node, or the
     /// arrival of its news about another.
     fn of_selection(history: &History, selection: Pointed) -> Option<Self> {
         let run = history.simulation();
         let arrival_of = |message_number: u64| {
-            // Diagrams show messages that arrive later than the current position.
+            // Diagrams show messages that arrive later than the current position, so this needs the log of the whole run.
             let journal = history.current().live().journal();
             let mut recent_entries = journal.latest_first().take(SEARCHED_MAX);
             recent_entries.find_map(|(number, entry)| {
@@ -62,7 +62,7 @@ impl TracedEvent {
         }
     }
 
-    /// Returns the time, and the node if it is known.
+    /// Returns the time, and the node if it is known. `None` if the log has dropped the entry, or the message has no sender.
     fn time_and_node(&self, history: &History) -> Option<(SimTime, Option<NodeId>)> {
         let run = history.simulation();
         match self {
@@ -88,13 +88,13 @@ impl TracedEvent {
     }
 }
 
-/// Returns the lines that ran for the user's selection, or without one in the latest step. `None` if no script ran.
+/// Returns the lines that ran for the user's selection, or without one in the latest step. `None` if no script ran, or no event is found.
 #[must_use]
 pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
     history.simulation().script()?;
     let event = match selection {
-        Some(selection) => TracedEvent::of_selection(history, selection)?,
-        None => TracedEvent::Step(history.simulation().steps()),
+        Some(selection) => TraceTarget::of_selection(history, selection)?,
+        None => TraceTarget::Step(history.simulation().steps()),
     };
     let (at, node) = event.time_and_node(history)?;
     let (script, mut calls) = replay_calls(history, &event, at)?;
@@ -114,7 +114,7 @@ pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
 /// Replays the run up to an event at the time `at`. Returns the script of that moment, and its calls in the step of the event.
 fn replay_calls(
     history: &History,
-    event: &TracedEvent,
+    event: &TraceTarget,
     at: SimTime,
 ) -> Option<(Rc<Program>, Vec<Call>)> {
     let mut replay = history.before(at);
@@ -195,9 +195,9 @@ run 3s
     #[test]
     fn the_lines_that_ran_for_an_event_are_found() {
         let history = finished_history();
-        let live = history.simulation();
+        let run = history.simulation();
         let mut traces = Vec::new();
-        for (number, _) in live.journal().latest_first() {
+        for (number, _) in run.journal().latest_first() {
             traces.extend(trace_of_entry(&history, number));
         }
         let assert_traced = |function: &str, lines: &[usize]| {
@@ -209,36 +209,36 @@ run 3s
         };
         assert_traced("on_message", &[7, 8, 12, 13]);
         assert_traced("on_message", &[7, 8, 9, 10]);
-        // Commands count too, and functions of the script.
+        // A command causes calls too, and the lines of the helper `count` are included.
         assert_traced("on_news", &[16, 17, 20, 21, 22, 23]);
-        assert_eq!(live.mistakes(), 0);
+        assert_eq!(run.mistakes(), 0);
     }
 
     #[test]
     fn a_message_in_flight_leads_to_the_lines_that_sent_it() {
         let mut history = finished_history();
-        let mut sent_by_timer = 0;
+        let mut timer_send_count = 0;
         for ms in (1_000..3_000).step_by(20) {
             history.seek(SimTime::from_micros(ms * 1_000));
             for flight in history.simulation().network().flights_unsorted() {
-                let sending = trace(&history, Some(Pointed::Message(flight.number)));
-                let sending = sending.expect("a script sent it");
+                let sender_trace = trace(&history, Some(Pointed::Message(flight.number)));
+                let sender_trace = sender_trace.expect("a script sent it");
                 assert_eq!(
-                    (Some(sending.node), sending.at),
+                    (Some(sender_trace.node), sender_trace.at),
                     (flight.from, flight.sent_at)
                 );
-                sent_by_timer += usize::from(sending.lines == [1, 2, 3]);
+                timer_send_count += usize::from(sender_trace.lines == [1, 2, 3]);
             }
         }
-        assert!(sent_by_timer > 0);
+        assert!(timer_send_count > 0);
     }
 
     #[test]
     fn the_latest_step_is_traced_without_a_selection() {
         let mut history = finished_history();
-        let live = history.simulation();
-        let last_entry = live.last_entry(live.members().ids()[0]).expect("an entry");
-        let at = live.journal().get(last_entry).expect("it is kept").at;
+        let run = history.simulation();
+        let last_entry = run.last_entry(run.members().ids()[0]).expect("an entry");
+        let at = run.journal().get(last_entry).expect("it is kept").at;
         history.seek(at);
         let latest = trace(&history, None).expect("a script ran");
         assert_eq!(latest.at, at);

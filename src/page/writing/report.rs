@@ -114,13 +114,20 @@ fn of_step(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedIte
 /// Returns one row for code that fails everything with the same mistake, which happens at almost every key.
 fn common_failure(grading: &Grading) -> Option<Row> {
     let items = grading.items();
-    let fault = grading.obstacle().or_else(|| items.first()?.fault())?;
-    let is_common = || items.len() > 1 && items.iter().all(|item| item.fault() == Some(fault));
+    let report = grading
+        .reason_nothing_runs()
+        .or_else(|| items.first()?.failure_report())?;
+    let is_common = || {
+        items.len() > 1
+            && items
+                .iter()
+                .all(|item| item.failure_report() == Some(report))
+    };
     let title = if grading.compile_error().is_some() {
         "The code does not compile"
-    } else if grading.obstacle().is_some() {
+    } else if grading.reason_nothing_runs().is_some() {
         "The script has another question"
-    } else if fault.mistake.is_some() && is_common() {
+    } else if report.mistake.is_some() && is_common() {
         "The code has a mistake"
     } else {
         return None;
@@ -128,7 +135,7 @@ fn common_failure(grading: &Grading) -> Option<Row> {
     Some(Row {
         title: title.to_owned(),
         passes: Some(false),
-        hint: Some(fault.hint.clone()),
+        hint: Some(report.hint.clone()),
         ..Row::default()
     })
 }
@@ -136,7 +143,7 @@ fn common_failure(grading: &Grading) -> Option<Row> {
 /// Returns a row for the first thing that does not pass in each step before this one, or one row that says that they all pass.
 fn earlier_rows(items: &[GradedItem], step: usize) -> Vec<Row> {
     let not_passed = (0..step).filter_map(|earlier| {
-        let failed = of_step(items, earlier).find(|item| item.fault().is_some());
+        let failed = of_step(items, earlier).find(|item| item.failure_report().is_some());
         failed.or_else(|| of_step(items, earlier).find(|item| !item.passes()))
     });
     let mut rows: Vec<Row> = not_passed.map(|item| row(item, items, step)).collect();
@@ -156,8 +163,8 @@ fn earlier_rows(items: &[GradedItem], step: usize) -> Vec<Row> {
 
 /// Returns the row of one of the items, as it is shown at a step.
 fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
-    let fault = item.fault();
-    let has_run = fault.is_some_and(|fault| fault.run.is_some());
+    let report = item.failure_report();
+    let has_run = report.is_some_and(|report| report.run.is_some());
     // One run needs no count.
     let seeds = item
         .seeds
@@ -170,7 +177,7 @@ fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
         },
         passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
         progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.total)),
-        hint: fault.map(|fault| fault.hint.clone()),
+        hint: report.map(|report| report.hint.clone()),
         room: rooms(items, step)
             .position(|room| std::ptr::eq(room, item))
             .filter(|_| has_run),

@@ -34,9 +34,10 @@ impl Script {
             ..
         } = &self.answer_cache;
         let mut latest_call = latest_call.borrow_mut();
+        // An answer holds until the next event; one that has read the clock holds only for its instant.
         if latest_call
             .as_ref()
-            .is_none_or(|call| call.read_at.is_some_and(|read_time| read_time != now))
+            .is_none_or(|call| call.clock_read_at.is_some_and(|read_time| read_time != now))
         {
             let call = self.program.call_answer(&self.state, *port, now)?;
             uncounted_work.set(uncounted_work.get() + call.work);
@@ -46,12 +47,12 @@ impl Script {
     }
 
     /// Returns whether the latest answer has read the clock, so that it can change without an event.
-    pub(crate) fn answers_by_the_clock(&self) -> bool {
+    pub(crate) fn answer_depends_on_time(&self) -> bool {
         self.answer_cache
             .latest_call
             .borrow()
             .as_ref()
-            .is_some_and(|call| call.read_at.is_some())
+            .is_some_and(|call| call.clock_read_at.is_some())
     }
 
     /// Returns the work of its answers since the last call of this function.
@@ -73,7 +74,7 @@ impl Script {
     }
 
     /// Drops the cached answer after an event, and updates `this.peers` for the next one.
-    pub(super) fn invalidate_answer(&mut self, cx: &Context<'_>) {
+    pub(super) fn prepare_next_answer(&mut self, cx: &Context<'_>) {
         if self.program.question().is_some() {
             self.update_peers(cx);
             self.answer_cache.latest_call.take();

@@ -1,12 +1,12 @@
 //! `this.books` as the table that cards, reports and convergence read.
 //!
-//! A node that runs a script has two tables. The stored one keeps every row that the script has ever had. It
+//! A node that runs a script has two tables. The stored one keeps the latest row of each origin, also if the script drops it. It
 //! survives a restart, and the verdicts in the log, and so the fingerprint, depend on it. The believed one is
 //! `this.books`, and nothing in the run depends on it.
 
 use rhai::{Dynamic, ImmutableString, Map};
 
-use super::values::{describe_briefly, integer, map_of};
+use super::values::{describe_for_error, integer, map_of};
 use crate::base::sort;
 use crate::base::text::quoted;
 use crate::message::{BookId, NodeId, Place};
@@ -19,14 +19,14 @@ const ROW_WORK: u64 = 200;
 
 /// The writes to `this.books` that the believed table has not followed yet.
 #[derive(Clone, Debug)]
-pub(super) struct BooksChange {
+pub(super) struct PendingBookWrites {
     /// The place of the latest write.
     pub(super) place: Place,
-    /// The keys of the rows; `None` if any row may have changed.
+    /// The keys of the written rows; `None` if any row may have changed.
     keys: Option<Vec<ImmutableString>>,
 }
 
-impl BooksChange {
+impl PendingBookWrites {
     /// Returns a write to the row with that key, or to any row if the key is `None`.
     pub(super) fn new(place: Place, key: Option<ImmutableString>) -> Self {
         let keys = key.map(|key| vec![key]);
@@ -80,19 +80,19 @@ pub(super) fn new_row(title: &str, version: u64) -> Dynamic {
 /// cannot be read.
 pub(super) fn update_believed_table(
     state: &Dynamic,
-    change: &BooksChange,
+    change: &PendingBookWrites,
     latest_arrival: Option<Arrival>,
     cx: &mut Context<'_>,
 ) -> Option<String> {
     let believed = cx.me.believed.take();
     let keys = change.keys.as_ref().filter(|_| believed.is_some());
     let mut believed = believed.unwrap_or_else(|| Box::new(cx.me.books().clone()));
-    let is_complete = keys.and_then(|keys| {
+    let is_partial_update_enough = keys.and_then(|keys| {
         with_books(state, |books| {
-            update_believed_rows(books, keys, &mut believed, latest_arrival, cx)
+            try_update_believed_rows(books, keys, &mut believed, latest_arrival, cx)
         })
     });
-    let warning = match is_complete {
+    let warning = match is_partial_update_enough {
         Some(true) => None,
         _ => update_all_believed_rows(state, &mut believed, latest_arrival, cx),
     };
@@ -101,7 +101,7 @@ pub(super) fn update_believed_table(
 }
 
 /// Updates the believed rows with these keys. Returns whether the table is complete then: the rows can be read, and none was removed.
-fn update_believed_rows(
+fn try_update_believed_rows(
     books: &Map,
     keys: &[ImmutableString],
     believed: &mut Books,
@@ -111,7 +111,7 @@ fn update_believed_rows(
     for key in keys {
         match books
             .get(key.as_str())
-            .map(|row| read_believed_row(key, row, believed, latest_arrival, cx))
+            .map(|row| to_believed_row(key, row, believed, latest_arrival, cx))
         {
             Some(Ok(Some((origin, row)))) => put_believed_row(origin, row, believed, cx),
             Some(Ok(None)) => {}
@@ -130,12 +130,16 @@ fn update_all_believed_rows(
     cx: &mut Context<'_>,
 ) -> Option<String> {
     let (mut rows, warning) = with_books(state, |books| {
-        read_believed_rows(books, believed, latest_arrival, cx)
+        to_believed_rows(books, believed, latest_arrival, cx)
     })
     .unwrap_or_else(|| {
         let stored = cx.me.books().iter().map(|(origin, row)| (origin, *row));
-        let reason = "the card and convergence need this.books, a map from ports to rows like";
-        (stored.collect(), Some(format!("{reason} {ROW_EXAMPLE}")))
+        let sentence_start =
+            "the card and convergence need this.books, a map from ports to rows like";
+        (
+            stored.collect(),
+            Some(format!("{sentence_start} {ROW_EXAMPLE}")),
+        )
     });
     sort::sort_by_key(&mut rows, |(origin, _)| *origin);
     // Two keys can mean one port, like "8001" and "08001".
@@ -152,6 +156,7 @@ fn update_all_believed_rows(
     for (origin, row) in &rows {
         put_believed_row(*origin, *row, believed, cx);
     }
+    // The table has no way to remove a row.
     if has_removed_rows {
         *believed = Books::default();
         for (origin, row) in rows {
@@ -171,31 +176,31 @@ fn put_believed_row(origin: NodeId, row: KnownBook, believed: &mut Books, cx: &m
 }
 
 /// Reads the script's rows about other nodes. Also returns a warning about the first that cannot be read.
-fn read_believed_rows(
+fn to_believed_rows(
     books: &Map,
     believed: &Books,
     latest_arrival: Option<Arrival>,
     cx: &Context<'_>,
 ) -> (Vec<(NodeId, KnownBook)>, Option<String>) {
     let (mut rows, mut warning) = (Vec::with_capacity(books.len()), None);
-    for (port, row) in books {
-        match read_believed_row(port, row, believed, latest_arrival, cx) {
+    for (key, row) in books {
+        match to_believed_row(key, row, believed, latest_arrival, cx) {
             Ok(row) => rows.extend(row),
             Err(reason) => {
                 warning.get_or_insert_with(|| {
-                    format!(
-                        "the card cannot show this.books[{}]: {reason}",
-                        quoted(port)
-                    )
+                    format!("the card cannot show this.books[{}]: {reason}", quoted(key))
                 });
             }
         }
     }
     // A script starts without the rows of deleted favourites, and has not forgotten them.
-    let deleted = believed.iter().filter(|(_, row)| row.book == BookId::GONE);
-    let deleted = deleted.filter(|(origin, _)| rows.iter().all(|(listed, _)| listed != origin));
-    let deleted: Vec<_> = deleted.map(|(origin, row)| (origin, *row)).collect();
-    rows.extend(deleted);
+    let gone_favourite_rows = believed.iter().filter(|(_, row)| row.book == BookId::GONE);
+    let gone_favourite_rows =
+        gone_favourite_rows.filter(|(origin, _)| rows.iter().all(|(listed, _)| listed != origin));
+    let gone_favourite_rows: Vec<_> = gone_favourite_rows
+        .map(|(origin, row)| (origin, *row))
+        .collect();
+    rows.extend(gone_favourite_rows);
     (rows, warning)
 }
 
@@ -203,30 +208,37 @@ fn read_believed_rows(
 ///
 /// # Errors
 /// The reason why it cannot be read.
-fn read_believed_row(
-    port: &str,
+fn to_believed_row(
+    key: &str,
     row: &Dynamic,
     believed: &Books,
     latest_arrival: Option<Arrival>,
     cx: &Context<'_>,
 ) -> Result<Option<(NodeId, KnownBook)>, String> {
     let directory = cx.around.directory;
-    let origin = directory.at_port(port.parse().map_err(|_| "its key is no port")?);
+    let origin = directory.at_port(key.parse().map_err(|_| "its key is no port")?);
     if origin == cx.me.id() {
         return Ok(None);
     }
     let ScriptRow { version, title } = read_row(row).ok_or_else(|| {
         format!(
             "it is {}, but a row is like {ROW_EXAMPLE}",
-            describe_briefly(row)
+            describe_for_error(row)
         )
     })?;
     let is_same = |candidate: &&KnownBook| {
         candidate.version == version && **directory.title(candidate.book) == *title
     };
-    // After a restart the script learns again what the stored table has.
-    let is_current = |stored: &&KnownBook| latest_arrival.is_none() || stored.heard_at == cx.now;
-    let stored = || cx.me.books().get(origin).filter(is_same).filter(is_current);
+    // A stored row is reused if it comes from before any message, or from this instant. An older one is from before a restart, and
+    // the script has just learned it again.
+    let is_reusable = |stored: &&KnownBook| latest_arrival.is_none() || stored.heard_at == cx.now;
+    let stored = || {
+        cx.me
+            .books()
+            .get(origin)
+            .filter(is_same)
+            .filter(is_reusable)
+    };
     if let Some(candidate) = believed.get(origin).filter(is_same).or_else(stored) {
         return Ok(Some((origin, *candidate)));
     }
@@ -238,7 +250,7 @@ fn read_believed_row(
     )))
 }
 
-/// Returns the row for a favourite that the node learns now, from `arrival` or else by hand.
+/// Returns the row for a favourite that the node learns now. Without a sender in `arrival`, its source is [`Source::Hand`].
 fn newly_learned_row(
     book: BookId,
     version: u64,
@@ -272,31 +284,31 @@ pub(super) fn unstored_rows(
         return Vec::new();
     }
     let rows = with_books(state, |books| {
-        if let Some((origin, port)) =
+        if let Some((origin, key)) =
             only_origin.and_then(|origin| Some((origin, origin.port()?.to_string())))
         {
-            let row = books.get(port.as_str());
-            let is_new =
+            let row = books.get(key.as_str());
+            let is_new_origin =
                 row.is_some() && origin != cx.me.id() && cx.me.books().get(origin).is_none();
             // The stored table does not have the node's own row.
-            if books.len() <= cx.me.books().len() + 1 + usize::from(is_new) {
+            if books.len() <= cx.me.books().len() + 1 + usize::from(is_new_origin) {
                 cx.out.budget.work += ROW_WORK;
-                return Vec::from_iter(row.and_then(|row| unstored_row(&port, row, cx)));
+                return Vec::from_iter(row.and_then(|row| unstored_row(&key, row, cx)));
             }
         }
         cx.out.budget.work += ROW_WORK * books.len() as u64;
         books
             .iter()
-            .filter_map(|(port, row)| unstored_row(port, row, cx))
+            .filter_map(|(key, row)| unstored_row(key, row, cx))
             .collect()
     });
     rows.unwrap_or_default()
 }
 
 /// Returns a row of `this.books` with its origin, if it can be read and differs from the stored one.
-fn unstored_row(port: &str, row: &Dynamic, cx: &Context<'_>) -> Option<(NodeId, KnownBook)> {
+fn unstored_row(key: &str, row: &Dynamic, cx: &Context<'_>) -> Option<(NodeId, KnownBook)> {
     let directory = cx.around.directory;
-    let origin = directory.at_port(port.parse().ok()?);
+    let origin = directory.at_port(key.parse().ok()?);
     let ScriptRow { version, title } = read_row(row)?;
     let stored = cx.me.books().get(origin);
     let is_same =
@@ -305,6 +317,6 @@ fn unstored_row(port: &str, row: &Dynamic, cx: &Context<'_>) -> Option<(NodeId, 
         return None;
     }
     let book = directory.find_book(&title)?;
-    let is_new = stored.is_none_or(|stored| !stored.is(version, book));
-    is_new.then(|| (origin, newly_learned_row(book, version, cx.arrival, cx)))
+    let differs_from_stored = stored.is_none_or(|stored| !stored.is(version, book));
+    differs_from_stored.then(|| (origin, newly_learned_row(book, version, cx.arrival, cx)))
 }

@@ -20,13 +20,14 @@ const ROOM_STATE_BYTES_MAX: u64 = 160_000_000;
 /// The largest share of a node.
 const NODE_STATE_BYTES_MAX: u64 = 4_000_000;
 
-/// What the script of a room has used. Each check returns the sentence for the limit that is exceeded.
+/// What the script of a room has used, and its status in the whole room. Each check returns the sentence for the limit that is exceeded.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Budget {
     /// The work so far.
     pub(crate) work: u64,
-    /// The number of nodes and the bytes in flight. The run updates them before each input.
+    /// The number of nodes. The run updates it before each input.
     pub(crate) node_count: u64,
+    /// The bytes of all messages in flight. The run updates them too.
     pub(crate) bytes_in_flight: u64,
     /// The part of the work that the allowance has covered.
     covered_work: u64,
@@ -36,7 +37,7 @@ pub(crate) struct Budget {
     pub(crate) is_stopped: bool,
     pub(super) invariant: InvariantState,
     /// Whether IDs were dropped from a node's `this.seen`.
-    pub(crate) has_forgotten: bool,
+    pub(crate) has_dropped_seen_ids: bool,
     /// The first node whose timers have fired thousands of times without a pause, in a script or in Rust.
     pub(crate) busy_node: Option<NodeId>,
     /// The latest node whose timer was dropped because its timers kept time from passing, and the time of that.
@@ -61,7 +62,7 @@ impl Budget {
     /// The shortest time between two timers that counts as a pause.
     pub(crate) const TIMER_PAUSE: Span = Span::from_millis(2);
     /// The most timers of a node at one instant. Further ones are dropped, so that time can pass.
-    pub(crate) const INSTANT_TIMERS_MAX: u32 = 100_000;
+    pub(crate) const TIMERS_PER_INSTANT_MAX: u32 = 100_000;
 
     /// Adds work, and fails if the room is too far ahead of its allowance.
     pub(super) fn add_work(&mut self, work: u64, now: SimTime) -> Result<(), String> {
@@ -98,7 +99,7 @@ impl Budget {
     }
 
     /// Returns the most bytes that a node may remember.
-    pub(super) fn state_bytes_max(&self) -> u64 {
+    pub(super) fn node_state_bytes_max(&self) -> u64 {
         (ROOM_STATE_BYTES_MAX / self.node_count.max(1)).min(NODE_STATE_BYTES_MAX)
     }
 

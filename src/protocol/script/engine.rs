@@ -11,7 +11,7 @@ use rhai::{
     Position, Scope,
 };
 
-use super::books::BooksChange;
+use super::books::PendingBookWrites;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
@@ -21,8 +21,8 @@ use functions::new_engine;
 use meter::{Meter, MeterReading};
 use mistakes::{explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use probes::{EntryPoint, PROBE_PREFIX, ProbeEnvironment, ProbedScript};
-use trace::KeptField;
-use variables::Variables;
+use trace::SavedField;
+use variables::ConstantsAndCaptures;
 
 pub(super) use question::{AnswerCall, ON_REQUEST};
 pub(crate) use tokens::{Token, Tokens};
@@ -43,7 +43,7 @@ mod warnings;
 
 type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
-/// The functions that the simulator calls, with their parameters.
+/// The functions that the simulator calls for the events of any script, with their parameters.
 pub const HOOKS: [(&str, &[&str]); 6] = [
     ("on_start", &["book"]),
     ("on_message", &["m", "from"]),
@@ -65,9 +65,9 @@ pub(super) const STEP_WORK: u64 = 25;
 /// The work of starting a call.
 const CALL_WORK: u64 = 2_000;
 /// The extra work of a call that Rhai stops at one of its limits.
-const STOPPED_WORK: u64 = 5_000_000;
+const LIMIT_ERROR_WORK: u64 = 5_000_000;
 /// The extra work of a call that ends with any other error.
-const FAILED_WORK: u64 = 100_000;
+const OTHER_ERROR_WORK: u64 = 100_000;
 /// The number of explained errors that are cached.
 const EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
@@ -154,11 +154,11 @@ pub struct Turn {
     /// The random draws of the node; `None` outside a room.
     pub(super) draws: Option<Draws>,
     /// The key of the first random choice of peers.
-    pub(super) peers_key: Option<DrawKey>,
+    pub(super) peers_draw_key: Option<DrawKey>,
     /// The key of the next other draw.
-    pub(super) next_key: Option<DrawKey>,
+    pub(super) next_draw_key: Option<DrawKey>,
     /// The nodes that `random_peers` chooses from.
-    pub(super) peer_pool: Rc<[NodeId]>,
+    pub(super) peer_candidates: Rc<[NodeId]>,
     pub(super) id_source: Option<IdSource>,
     /// The simulated time.
     pub(super) now: SimTime,
@@ -173,13 +173,13 @@ pub struct Turn {
     /// The warnings, one for each place.
     pub(crate) warnings: Vec<Mistake>,
     /// Its writes to `this.books`.
-    pub(super) books_change: Option<BooksChange>,
+    pub(super) pending_book_writes: Option<PendingBookWrites>,
     /// The most bytes by which it can have made `this` grow.
     pub(super) growth_bytes: u64,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<Unmet>,
     /// The numbers of the lines that ran, if the call is [traced](trace).
-    pub(super) lines: BTreeSet<usize>,
+    pub(super) executed_lines: BTreeSet<usize>,
     /// The conditions that were evaluated, if the call is traced.
     pub(super) conditions: Vec<Condition>,
     /// The condition that gets the opposite result.
@@ -202,7 +202,7 @@ pub struct Program {
     name: String,
     source: Rc<str>,
     engine: Engine,
-    code: AST,
+    ast: AST,
     entry_points: Vec<EntryPoint>,
     /// The functions that Rhai has looked up. It would forget them after each call.
     caches: RefCell<Caches>,
@@ -214,9 +214,9 @@ pub struct Program {
     warnings: Vec<Mistake>,
     /// The places of its functions.
     function_places: Vec<(String, Place)>,
-    variables: Rc<Variables>,
+    variables: Rc<ConstantsAndCaptures>,
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
-    explanations: RefCell<Vec<(FailedCall, Mistake)>>,
+    explanations: RefCell<Vec<(ExplanationKey, Mistake)>>,
     /// The number of its [reference protocol](reference_protocol).
     reference_protocol: Option<u8>,
     /// The current call. The engine's functions share it.
@@ -224,21 +224,21 @@ pub struct Program {
     /// The interned texts of recent messages. Each node remembers hundreds of IDs, and searches them for every message.
     interned_texts: RefCell<Vec<ImmutableString>>,
     /// The number of steps that were not [taken](Program::take_steps) yet.
-    untaken_steps: Cell<u64>,
+    unreported_steps: Cell<u64>,
     meter: Rc<Meter>,
     /// The calls that [`watched`](Program::watched) has recorded; `None` outside it.
     recorded_calls: RefCell<Option<Vec<Call>>>,
     /// The copy that reports what happens in a call. It is built on demand, and is `None` if that fails.
     traced_copy: OnceCell<Option<Box<Self>>>,
-    /// The condition that gets the opposite result in every call.
+    /// The condition that gets the opposite result in every call, while the explainer of bugs tries what would happen then.
     reversed_condition: Cell<Option<Condition>>,
-    /// The field of `this` that calls leave as it was.
+    /// The field of `this` that calls leave as it was, for the same purpose.
     kept_field: RefCell<Option<rhai::Identifier>>,
 }
 
 /// Everything that the explanation of a failed call depends on.
 #[derive(PartialEq, Eq)]
-struct FailedCall {
+struct ExplanationKey {
     /// Rhai's message.
     error: String,
     /// The place at which the call has ended.
@@ -297,7 +297,7 @@ impl Program {
                 format!("the word {PROBE_PREFIX} belongs to the language; choose another name");
             return Err(Mistake::new(Place::of(source, offset), &sentence));
         }
-        Self::compile_without_limits(name, source)
+        Self::compile_any_length(name, source)
     }
 
     /// Returns the [source](Self::source) that a text compiles as: without the odd spaces that come with code from a web page or a PDF.
@@ -305,26 +305,26 @@ impl Program {
         if text.is_ascii() || text.len() > 2 * SOURCE_BYTES_MAX {
             Cow::Borrowed(text)
         } else {
-            Cow::Owned(tokens::with_plain_spaces(text))
+            Cow::Owned(tokens::normalize_invisible_chars(text))
         }
     }
 
-    /// Compiles a script of any length.
-    fn compile_without_limits(name: &str, source: &str) -> Result<Self, Mistake> {
+    /// Compiles a script without checking its length or its names.
+    fn compile_any_length(name: &str, source: &str) -> Result<Self, Mistake> {
         let tokens = Tokens::new(source);
         let turn = Rc::new(RefCell::new(Turn::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
         let mut engine = new_engine(&turn, &meter, &variables);
         meter
-            .built_in_functions
+            .built_in_names
             .get_or_init(|| functions::function_names(&engine));
         // The optimizer copies constants into each other, without any limit.
         if may_have_constants(source) {
             engine.set_optimization_level(OptimizationLevel::None);
         }
-        let code = parse(&engine, source, &tokens)?;
+        let ast = parse(&engine, source, &tokens)?;
         let function_places = find_function_places(&tokens);
-        let signatures: Vec<Signature> = code.iter_functions().map(Signature::new).collect();
+        let signatures: Vec<Signature> = ast.iter_functions().map(Signature::new).collect();
         let mut hooks = defined_hooks(&HOOKS, &signatures, &function_places)?;
         let has_invariant = signatures
             .iter()
@@ -335,16 +335,19 @@ impl Program {
             variables: Rc::clone(&variables),
             source: Rc::clone(&shared_source),
         };
-        let ProbedScript { code, entry_points } =
-            probes::install(&code, &tokens, &mut engine, environment)?;
+        let ProbedScript {
+            code: ast,
+            entry_points,
+        } = probes::install(&ast, &tokens, &mut engine, environment)?;
         let MeterReading {
             work, mut warnings, ..
-        } = run_top_level(&engine, &code, &tokens, &meter, &variables)?;
+        } = run_top_level(&engine, &ast, &tokens, &meter, &variables)?;
         warnings.extend(warnings::static_warnings(&tokens));
         // What the top level has sent or printed belongs to no call.
         turn.take();
-        let reference_protocol = reference_protocol::find(name, &variables, &tokens, &mut warnings);
-        let question = question::find(&variables, &tokens, &signatures, &mut warnings)?;
+        let reference_protocol =
+            reference_protocol::resolve(name, &variables, &tokens, &mut warnings);
+        let question = question::read_and_check(&variables, &tokens, &signatures, &mut warnings)?;
         if let Some(question) = question {
             hooks.extend(defined_hooks(
                 question::hooks(question),
@@ -356,7 +359,7 @@ impl Program {
             name: name.to_owned(),
             source: shared_source,
             engine,
-            code,
+            ast,
             entry_points,
             caches: RefCell::new(Caches::new()),
             hooks,
@@ -369,7 +372,7 @@ impl Program {
             reference_protocol,
             turn,
             interned_texts: RefCell::new(vec![ImmutableString::new(); INTERNED_TEXTS_MAX]),
-            untaken_steps: Cell::new(work / STEP_WORK),
+            unreported_steps: Cell::new(work / STEP_WORK),
             meter,
             recorded_calls: RefCell::default(),
             traced_copy: OnceCell::new(),
@@ -406,13 +409,14 @@ impl Program {
             .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
     }
 
-    /// Returns whether it defines one of the [`HOOKS`].
+    /// Returns whether it defines a hook: one of the [`HOOKS`], or `on_request` if its question has requests.
     #[must_use]
     pub fn has(&self, hook: &str) -> bool {
         self.hooks.contains(&hook)
     }
 
-    /// Calls a function with `state` as `this`. Returns the effects that it has requested, up to its mistake if it made one.
+    /// Calls a function with `state` as `this`. Returns the effects that it has requested, up to its mistake if it made one. Inside
+    /// [`watched`](Self::watched) the call is also recorded.
     pub fn call(
         &self,
         function: &str,
@@ -445,18 +449,18 @@ impl Program {
             .kept_field
             .borrow()
             .clone()
-            .map(|name| KeptField::save(name, state));
-        let (turn, result) = self.run(function, arguments, state, turn);
+            .map(|name| SavedField::save(name, state));
+        let (turn, result) = self.call_metered(function, arguments, state, turn);
         if let Some(kept_field) = kept_field {
             kept_field.restore(state);
         }
-        self.untaken_steps
-            .set(self.untaken_steps.get() + turn.work / STEP_WORK);
+        self.unreported_steps
+            .set(self.unreported_steps.get() + turn.work / STEP_WORK);
         (turn, result.map(drop))
     }
 
     /// Runs a function under the meter. Returns the effects that it has requested, and its result.
-    fn run(
+    fn call_metered(
         &self,
         function: &str,
         arguments: Vec<Dynamic>,
@@ -464,35 +468,37 @@ impl Program {
         turn: Turn,
     ) -> (Turn, Result<Returned, Mistake>) {
         self.turn.replace(turn);
-        let result = self.evaluate(function, arguments, state);
+        let result = self.call_entry_point(function, arguments, state);
         let MeterReading {
             work,
             growth_bytes,
             exceeded_limit,
             end_position,
-            books_change,
+            pending_book_writes,
             warnings,
         } = self.meter.finish();
-        let kept_closure = self.variables.remove_closures(state, "this");
+        let stored_closure_mistake = self.variables.remove_capturing_closures(state, "this");
         self.variables.finish();
         let mut turn = self.turn.take();
-        (turn.warnings, turn.books_change, turn.growth_bytes) =
-            (warnings, books_change, growth_bytes);
+        (turn.warnings, turn.pending_book_writes, turn.growth_bytes) =
+            (warnings, pending_book_writes, growth_bytes);
         let failure_work = match &result {
-            Err(error) if error.unwrap_inner().is_system_exception() => STOPPED_WORK,
-            Err(_) => FAILED_WORK,
+            Err(error) if error.unwrap_inner().is_system_exception() => LIMIT_ERROR_WORK,
+            Err(_) => OTHER_ERROR_WORK,
             Ok(_) => 0,
         };
         turn.work = CALL_WORK + work + failure_work;
         let end = if end_position.is_none() {
-            self.place_of(function)
+            self.function_place(function)
         } else {
             to_place(end_position)
         };
         let result = match (exceeded_limit, result) {
             (Some(mistake), _) => Err(mistake),
             (None, Err(error)) => Err(self.explain_error(&error, end, &turn.warnings)),
-            (None, Ok(value)) => kept_closure.map_or(Ok(Returned { value, place: end }), Err),
+            (None, Ok(value)) => {
+                stored_closure_mistake.map_or(Ok(Returned { value, place: end }), Err)
+            }
         };
         if let Err(mistake) = &result {
             turn.warnings.retain(|warning| warning != mistake);
@@ -500,8 +506,9 @@ impl Program {
         (turn, result)
     }
 
-    /// Runs a function as `Engine::call_fn` does, but with the caches of earlier calls.
-    fn evaluate(
+    /// Runs a function as `Engine::call_fn` does, but with the caches of earlier calls: it evaluates the [probe](probes) that runs the
+    /// body.
+    fn call_entry_point(
         &self,
         function: &str,
         arguments: Vec<Dynamic>,
@@ -524,7 +531,7 @@ impl Program {
             scope.push(name.clone(), value);
         }
         let mut global = self.engine.new_global_runtime_state();
-        global.lib.push(Rc::clone(self.code.shared_lib()));
+        global.lib.push(Rc::clone(self.ast.shared_lib()));
         (global.level, global.num_operations) = (1, ENTRY_STEPS);
         let caches = &mut *self.caches.borrow_mut();
         let mut context =
@@ -540,7 +547,7 @@ impl Program {
     /// Returns the mistake for the error of a call that has ended at `end`, from the cache if possible.
     fn explain_error(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
         let mut explanations = self.explanations.borrow_mut();
-        let key = FailedCall {
+        let key = ExplanationKey {
             error: error.to_string(),
             end,
             warnings: warnings.to_vec(),
@@ -548,9 +555,14 @@ impl Program {
         if let Some((_, mistake)) = explanations.iter().find(|(cached, _)| *cached == key) {
             return mistake.clone();
         }
-        let functions = self.meter.built_in_functions.get_or_init(Rc::default);
-        let mistake =
-            explain_runtime_error(error, end, &Tokens::new(&self.source), functions, warnings);
+        let built_in_names = self.meter.built_in_names.get_or_init(Rc::default);
+        let mistake = explain_runtime_error(
+            error,
+            end,
+            &Tokens::new(&self.source),
+            built_in_names,
+            warnings,
+        );
         if explanations.len() == EXPLANATIONS_MAX {
             explanations.remove(0);
         }
@@ -570,7 +582,7 @@ impl Program {
 
     /// Calls `fn invariant()` on a read-only state. Returns the effects of the call, and why the invariant does not hold.
     pub(super) fn check_invariant(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
-        let (turn, result) = self.run(
+        let (turn, result) = self.call_metered(
             INVARIANT_FUNCTION,
             Vec::new(),
             &mut state.into_read_only(),
@@ -599,7 +611,7 @@ impl Program {
             .any(|index| tokens.text_before(index) != "fn");
         let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
             if it is a helper, give it another name";
-        is_called.then(|| Mistake::new(self.place_of(INVARIANT_FUNCTION), sentence))
+        is_called.then(|| Mistake::new(self.function_place(INVARIANT_FUNCTION), sentence))
     }
 
     /// Returns the place that seems to add to a field of `this`, or else the first that names it.
@@ -611,7 +623,7 @@ impl Program {
                 "push" | "append" | "insert" | "set"
             ),
             "[" => tokens
-                .index_after(index + path.len())
+                .index_after_group(index + path.len())
                 .is_some_and(|next| tokens.text(next) == "="),
             operator => operator == "+=",
         };
@@ -631,8 +643,8 @@ impl Program {
     }
 
     /// Returns the place at which a function begins.
-    pub(super) fn place_of(&self, function: &str) -> Place {
-        place_of(&self.function_places, function)
+    pub(super) fn function_place(&self, function: &str) -> Place {
+        function_place(&self.function_places, function)
     }
 
     /// Returns about how many bytes a value occupies, the same on every machine.
@@ -658,7 +670,7 @@ impl Program {
 
     /// Returns the work since the last call of this function, in steps. Going through a long list or text counts as many.
     pub fn take_steps(&self) -> u64 {
-        self.untaken_steps.take()
+        self.unreported_steps.take()
     }
 
     /// Runs `action`, and returns the calls of this script that happen meanwhile.
@@ -678,31 +690,31 @@ fn may_have_constants(source: &str) -> bool {
 /// Parses a script. Its functions may name the constants at its top.
 fn parse(engine: &Engine, source: &str, tokens: &Tokens<'_>) -> Result<AST, Mistake> {
     let mut constants = Scope::new();
-    for name in tokens.declared_names("const") {
+    for name in tokens.top_level_names("const") {
         constants.push_constant(name.text, ());
     }
-    let code = engine.compile_with_scope(&constants, source);
-    code.map_err(|error| explain_parse_error(&error, tokens))
+    let ast = engine.compile_with_scope(&constants, source);
+    ast.map_err(|error| explain_parse_error(&error, tokens))
 }
 
 /// Returns the name of each function of a script, and the place of its `fn`.
 fn find_function_places(tokens: &Tokens<'_>) -> Vec<(String, Place)> {
-    let places = tokens.declared_names("fn").map(|name| {
+    let places = tokens.top_level_names("fn").map(|name| {
         let keyword = tokens.all[tokens.index_at(name.place) - 1];
         (name.text.to_owned(), keyword.place)
     });
     places.collect()
 }
 
-/// Runs the statements outside all functions, which define the constants. Returns what they have used.
+/// Runs the statements outside all functions, which define the constants, and refuses a `let` among them. Returns what they have used.
 fn run_top_level(
     engine: &Engine,
-    code: &AST,
+    ast: &AST,
     tokens: &Tokens<'_>,
     meter: &Meter,
-    variables: &Variables,
+    variables: &ConstantsAndCaptures,
 ) -> Result<MeterReading, Mistake> {
-    let result = engine.run_ast_with_scope(&mut Scope::new(), code);
+    let result = engine.run_ast_with_scope(&mut Scope::new(), ast);
     let reading = meter.finish();
     variables.finish();
     if let Some(mistake) = reading.exceeded_limit {
@@ -710,16 +722,16 @@ fn run_top_level(
     }
     if let Err(error) = result {
         let place = to_place(error.position().or_else(reading.end_position));
-        let functions = meter.built_in_functions.get_or_init(Rc::default);
+        let built_in_names = meter.built_in_names.get_or_init(Rc::default);
         return Err(explain_runtime_error(
             &error,
             place,
             tokens,
-            functions,
+            built_in_names,
             &reading.warnings,
         ));
     }
-    match tokens.declared_names("let").next() {
+    match tokens.top_level_names("let").next() {
         Some(name) => Err(top_level_variable_mistake(name.text, name.place)),
         None => Ok(reading),
     }
@@ -760,7 +772,7 @@ fn defined_hooks(
             if function.parameter_count != parameters.len() {
                 let sentence = format!("write it as fn {name}({})", parameters.join(", "));
                 return Err(Mistake {
-                    place: place_of(function_places, name),
+                    place: function_place(function_places, name),
                     sentence,
                 });
             }
@@ -771,7 +783,7 @@ fn defined_hooks(
 }
 
 /// Returns the place at which a function begins.
-fn place_of(function_places: &[(String, Place)], function: &str) -> Place {
+fn function_place(function_places: &[(String, Place)], function: &str) -> Place {
     let found = function_places.iter().find(|(name, _)| name == function);
     found.map_or(SCRIPT_START, |(_, place)| *place)
 }

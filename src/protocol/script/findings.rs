@@ -13,7 +13,7 @@ pub(crate) struct Finding {
     pub(crate) mistake: Mistake,
 }
 
-/// The findings of one input to a node.
+/// Everything that a script reports outside the log during one event at a node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Findings {
     pub(crate) warnings: Vec<Mistake>,
@@ -22,8 +22,8 @@ pub(crate) struct Findings {
     /// The value of the request that `on_request` has taken.
     pub(crate) request_value: Option<u32>,
     /// The work of the invariant, which is no part of the room's budget.
-    pub(crate) work: u64,
-    /// The origins whose rows have changed in the table that the node shows, and their rows before.
+    pub(crate) invariant_work: u64,
+    /// The origins whose rows have changed in the believed table, and their rows before.
     pub(crate) changed_rows: Vec<(NodeId, Option<KnownBook>)>,
 }
 

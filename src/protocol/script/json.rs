@@ -6,8 +6,8 @@ use rhai::{Array, Dynamic, ImmutableString, Map};
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Serialize, Serializer};
 
-/// How deep lists and maps may be nested, because JSON is parsed only to a limited depth. Deeper ones are written as null.
-const NESTING_MAX: usize = 100;
+/// How deep lists and maps may be nested, because JSON is parsed only to a limited depth. Any deeper value is written as null.
+const JSON_DEPTH_MAX: usize = 100;
 
 /// A script's value that can be serialized as JSON. Types that JSON lacks are written as texts.
 pub(super) struct AsJson<'a> {
@@ -19,7 +19,7 @@ impl<'a> AsJson<'a> {
     pub(super) fn new(value: &'a Dynamic) -> Self {
         Self {
             value,
-            levels_left: NESTING_MAX,
+            levels_left: JSON_DEPTH_MAX,
         }
     }
 }
@@ -155,8 +155,8 @@ mod tests {
         let nested =
             |inner: &str, depth| format!("{}{inner}{}", "[".repeat(depth), "]".repeat(depth));
         assert_eq!(
-            round_trip(&nested("1", NESTING_MAX + 1)),
-            nested("null", NESTING_MAX)
+            round_trip(&nested("1", JSON_DEPTH_MAX + 1)),
+            nested("null", JSON_DEPTH_MAX)
         );
     }
 }

@@ -12,23 +12,23 @@ use crate::protocol::Context;
 /// The fields of `this` that the simulator sets at every node.
 pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 
-/// The bytes of a row in the node's table.
-const ROW_BYTES: u64 = 64;
-/// The work after which the size of a node's state is checked again. It can grow by at most eight bytes for each unit.
+/// The bytes of a row in the node's stored table.
+const STORED_ROW_BYTES: u64 = 64;
+/// The work after which the size of a node's state is checked again. The state can grow by at most eight bytes for each unit.
 const UNCHECKED_WORK_MAX: u64 = 50_000;
 /// The number of bytes that are measured for a unit of work.
-const BYTES_PER_WORK: u64 = 16;
+const MEASURED_BYTES_PER_WORK: u64 = 16;
 
 /// The time between two measurements of the fields.
 const GROWTH_PERIOD: Span = Span::from_millis(30_000);
 /// A field gets a warning if it has grown in this many periods in a row.
 const GROWTH_PERIODS_MIN: u32 = 4;
 /// A smaller field gets no warning.
-const GROWN_BYTES_MIN: u64 = 100_000;
+const WARNED_FIELD_BYTES_MIN: u64 = 100_000;
 
 /// The values of the timers that a node waits for.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Timers {
+pub(super) struct TimerValues {
     values_by_id: BTreeMap<u32, TimerValue>,
     /// The bytes of all waiting values.
     bytes: u64,
@@ -41,7 +41,7 @@ struct TimerValue {
     bytes: u64,
 }
 
-impl Timers {
+impl TimerValues {
     /// Keeps a value of that size, and returns the ID of its timer.
     pub(super) fn add(&mut self, value: Dynamic, bytes: u64) -> u32 {
         self.latest_id = self.latest_id.wrapping_add(1);
@@ -63,6 +63,7 @@ impl Timers {
     }
 
     pub(super) fn heap_bytes(&self) -> usize {
+        // The nodes of the tree are about half full.
         let timers = self.values_by_id.values();
         timers
             .map(|timer| 2 * size_of_val(timer) + heap_bytes(&timer.value))
@@ -72,30 +73,30 @@ impl Timers {
 
 /// Keeps a node's state within its share of the memory. It measures the state only when the calls can have made it too large.
 #[derive(Clone, Debug, Default)]
-pub(super) struct SizeLimit {
-    /// The most bytes that the state can have; `None` until it is measured.
+pub(super) struct SizeGuard {
+    /// An estimate of the state's bytes that is never too low; `None` until the state is measured.
     bytes_upper_bound: Option<u64>,
     /// The work of the calls since the last check.
     unchecked_work: u64,
 }
 
-impl SizeLimit {
+impl SizeGuard {
     /// Notes a call: its work, and the most bytes by which it can have made the state grow.
-    pub(super) fn add_call(&mut self, work: u64, growth_bytes: u64) {
+    pub(super) fn note_call(&mut self, work: u64, growth_bytes: u64) {
         self.unchecked_work += work;
         self.bytes_upper_bound = self
             .bytes_upper_bound
             .map(|bytes| bytes.saturating_add(growth_bytes));
     }
 
-    /// Checks the size of a state and of the timers, if that is due.
+    /// Checks the size of a state and of the timers, if that is due, and charges the room for measuring.
     ///
     /// # Errors
     /// A sentence if they are too large.
     pub(super) fn check(
         &mut self,
         state: &Dynamic,
-        timers: &Timers,
+        timers: &TimerValues,
         program: &Program,
         cx: &mut Context<'_>,
     ) -> Result<(), String> {
@@ -103,15 +104,15 @@ impl SizeLimit {
             return Ok(());
         }
         self.unchecked_work = 0;
-        let bytes_max = cx.out.budget.state_bytes_max();
-        let bytes_outside_state = timers.bytes + ROW_BYTES * cx.me.books().len() as u64;
+        let bytes_max = cx.out.budget.node_state_bytes_max();
+        let bytes_outside_state = timers.bytes + STORED_ROW_BYTES * cx.me.books().len() as u64;
         let fits = |bytes: u64| bytes.saturating_add(bytes_outside_state) <= bytes_max;
         if self.bytes_upper_bound.is_some_and(fits) {
             return Ok(());
         }
         let bytes = program.bytes_of(state)?;
         self.bytes_upper_bound = Some(bytes);
-        cx.out.budget.work += bytes / BYTES_PER_WORK;
+        cx.out.budget.work += bytes / MEASURED_BYTES_PER_WORK;
         if fits(bytes) {
             return Ok(());
         }
@@ -147,7 +148,7 @@ struct FieldGrowth {
 
 impl GrowthWatch {
     /// Measures the fields of a state, if a period is over. Returns the warning for a field that keeps growing.
-    pub(super) fn check(
+    pub(super) fn measure_if_due(
         &mut self,
         state: &Dynamic,
         program: &Program,
@@ -177,7 +178,7 @@ impl GrowthWatch {
         self.fields = sizes.into_iter().map(with_growth).collect();
         let mut fields = self.fields.iter_mut();
         let (name, growth) = fields.find(|(_, growth)| {
-            growth.periods_in_a_row >= GROWTH_PERIODS_MIN && growth.bytes >= GROWN_BYTES_MIN
+            growth.periods_in_a_row >= GROWTH_PERIODS_MIN && growth.bytes >= WARNED_FIELD_BYTES_MIN
         })?;
         growth.periods_in_a_row = 0;
         let sentence = format!(

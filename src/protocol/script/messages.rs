@@ -1,10 +1,11 @@
-//! The exercise's messages as a script receives and sends them.
+//! Converts messages between the values of a script and the network: rumors, with the six fields of the classic exercise, and data of any
+//! shape.
 
 use rhai::{Dynamic, Map};
 
 use super::engine::{Mistake, Outgoing, Program};
 use super::json::AsJson;
-use super::values::{describe_briefly, integer, port_of, to_json};
+use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
@@ -25,12 +26,13 @@ pub(super) enum MessageContent {
 }
 
 /// Returns a rumor as the map that `on_message` gets.
-pub(super) fn rumor_to_map(message: &Message, directory: &Directory, program: &Program) -> Dynamic {
-    let wire = directory.write_out(message);
+pub(super) fn rumor_to_map(rumor: &Message, directory: &Directory, program: &Program) -> Dynamic {
+    let wire = directory.write_out(rumor);
     thread_local! {
         /// Copying a map is quicker than making one.
         static BLANK_RUMOR: Map = RUMOR_FIELDS.iter().map(|&key| (key.into(), Dynamic::UNIT)).collect();
     }
+    // In the order of `RUMOR_FIELDS`.
     let values = [
         program.intern(&wire.address),
         program.intern(&wire.payload),
@@ -46,11 +48,11 @@ pub(super) fn rumor_to_map(message: &Message, directory: &Directory, program: &P
     Dynamic::from_map(map)
 }
 
-/// Converts a message that a script has sent for the network. `latest_rumor` caches the previous conversion, because most scripts send the
-/// same rumor to many peers.
+/// Converts a script's call of `send` into a message for the network. `conversion_cache` holds the previous rumor, because most scripts
+/// send the same one to many peers.
 pub(super) fn prepare_message<'a>(
     outgoing: &'a Outgoing,
-    latest_rumor: &mut Option<(&'a Dynamic, Message)>,
+    conversion_cache: &mut Option<(&'a Dynamic, Message)>,
     cx: &Context<'_>,
 ) -> Result<(NodeId, MessageContent), Mistake> {
     let Outgoing { to, message, place } = outgoing;
@@ -59,31 +61,31 @@ pub(super) fn prepare_message<'a>(
         sentence,
     };
     let Some(port) = port_of(to) else {
-        return Err(no_receiver_mistake(outgoing));
+        return Err(invalid_receiver_mistake(outgoing));
     };
     let to = cx.around.directory.at_port(port);
     if to == cx.me.id() {
         return Err(mistake_here("a node cannot send to itself".to_owned()));
     }
-    let rumor = match latest_rumor {
-        Some((previous, rumor)) if are_equal_flat_maps(message, previous) => Some(*rumor),
+    let rumor = match conversion_cache {
+        Some((cached_value, rumor)) if are_equal_flat_maps(message, cached_value) => Some(*rumor),
         _ => read_rumor(message, cx.around.directory).map_err(mistake_here)?,
     };
-    *latest_rumor = rumor.map(|rumor| (message, rumor));
+    *conversion_cache = rumor.map(|rumor| (message, rumor));
     if let Some(rumor) = rumor {
         return Ok((to, MessageContent::Rumor(rumor)));
     }
     let kind = message
         .read_lock::<Map>()
         .and_then(|map| Some(to_json(map.get("kind")?)));
-    let name: String = kind
+    let packet_name: String = kind
         .as_ref()
         .and_then(serde_json::Value::as_str)
         .unwrap_or("data")
         .chars()
         .take(KIND_CHARS_MAX)
         .collect();
-    let packet = CustomPacket::new(&name)
+    let packet = CustomPacket::new(&packet_name)
         .with_data(serde_json::to_vec(&AsJson::new(message)).unwrap_or_default());
     if packet.data.len() > MESSAGE_BYTES_MAX {
         let kilobytes_max = MESSAGE_BYTES_MAX / 1_000;
@@ -95,11 +97,11 @@ pub(super) fn prepare_message<'a>(
 }
 
 /// Returns the mistake of a call of `send` whose first argument is no port.
-pub(super) fn no_receiver_mistake(Outgoing { to, message, place }: &Outgoing) -> Mistake {
+pub(super) fn invalid_receiver_mistake(Outgoing { to, message, place }: &Outgoing) -> Mistake {
     let sentence = if port_of(message).is_some() {
         "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
     } else {
-        let to = describe_briefly(to);
+        let to = describe_for_error(to);
         format!("the function send needs the port of a peer, like \"8002\", not {to}")
     };
     Mistake {
@@ -140,7 +142,7 @@ fn read_rumor(value: &Dynamic, directory: &Directory) -> Result<Option<Message>,
             Ok(Ok(number)) if number <= max => Ok(number),
             _ => Err(format!(
                 "the field {key} is {}, but must be a number from 0 to {max}",
-                describe_briefly(value)
+                describe_for_error(value)
             )),
         }
     };
@@ -148,7 +150,7 @@ fn read_rumor(value: &Dynamic, directory: &Directory) -> Result<Option<Message>,
     let invalid_port = || {
         format!(
             "the field port is {}, but must be like \"8001\"",
-            describe_briefly(port)
+            describe_for_error(port)
         )
     };
     let port = port_of(port).ok_or_else(invalid_port)?;

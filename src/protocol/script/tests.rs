@@ -10,16 +10,17 @@ use crate::simulation::Simulation;
 
 mod findings;
 
+/// The solution of the built-in exercise: flooding.
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 
 /// Returns a room whose nodes run a script.
-fn scripted_room(seed: u64, name: &str, text: &str, set_up: &str) -> Room {
+fn scripted_room(seed: u64, name: &str, text: &str, setup_commands: &str) -> Room {
     let mut room = Room::new(seed);
     let script = Command::Script {
         name: name.to_owned(),
         text: text.to_owned(),
     };
-    room.tell(&format!("{set_up}\n{script}"))
+    room.tell(&format!("{setup_commands}\n{script}"))
         .expect("a good room");
     room
 }
@@ -50,15 +51,15 @@ fn the_solution_of_the_exercise_spreads_everything() {
         assert_eq!(run.invariants().violations().count(), 0);
         for member in run.members().values() {
             let state = member.node.dissemination().variables();
-            let books = member.node.books();
-            let rows = state["books"].as_object().expect("a map");
+            let table = member.node.books();
+            let script_books = state["books"].as_object().expect("a map");
             assert_eq!(
-                rows.len(),
-                books.len() + 1,
+                script_books.len(),
+                table.len() + 1,
                 "the node's own row, and its table"
             );
-            for (origin, row) in books.iter() {
-                let script_row = &rows[&origin.port().expect("a port").to_string()];
+            for (origin, row) in table.iter() {
+                let script_row = &script_books[&origin.port().expect("a port").to_string()];
                 let title = &**run.directory().title(row.book);
                 assert_eq!(
                     script_row,
@@ -74,10 +75,10 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
     use crate::protocol::Verdict;
     for (label, text) in EXAMPLES {
         let name = label.to_lowercase().replace(' ', "-");
-        let set_up = "loss 10%\nset topology random 3\nnew 12";
+        let setup_commands = "loss 10%\nset topology random 3\nnew 12";
         let mut built_in_room = Room::new(5);
         built_in_room
-            .tell(&format!("{set_up}\nprotocol {name}"))
+            .tell(&format!("{setup_commands}\nprotocol {name}"))
             .expect("a good room");
         let outcome_of = |mut run: Room| {
             run.tell("run 8s\nbook all Emma\nrun 12s").expect("news");
@@ -107,7 +108,7 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
             (learned, run.network().tally())
         };
         let (scripted, built_in) = (
-            outcome_of(scripted_room(5, "another-name", text, set_up)),
+            outcome_of(scripted_room(5, "another-name", text, setup_commands)),
             outcome_of(built_in_room),
         );
         let (learned, _) = &scripted;
@@ -117,10 +118,10 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
 }
 
 #[test]
-fn a_name_decides_only_without_the_constant_and_with_a_warning() {
+fn the_name_selects_the_reference_protocol_only_without_same_as() {
     let (_, with_constant) = EXAMPLES[1];
     let without_constant = with_constant.replace("const SAME_AS", "const OTHER");
-    let events_of = |name: &str, text: &str, expected_warnings: usize| {
+    let events_after_checking_warnings = |name: &str, text: &str, expected_warnings: usize| {
         let mut run = scripted_room(1, name, text, "new 20");
         run.run("5s").expect("time passes");
         assert_eq!(
@@ -132,19 +133,28 @@ fn a_name_decides_only_without_the_constant_and_with_a_warning() {
         events.collect::<Vec<_>>()
     };
     let (with_reference, without_reference) = (
-        events_of("a", with_constant, 0),
-        events_of("a", &without_constant, 0),
+        events_after_checking_warnings("a", with_constant, 0),
+        events_after_checking_warnings("a", &without_constant, 0),
     );
     assert_ne!(with_reference, without_reference);
-    assert_eq!(events_of("flooding", with_constant, 0), with_reference);
     assert_eq!(
-        events_of("infect-and-die", &without_constant, 1),
+        events_after_checking_warnings("flooding", with_constant, 0),
         with_reference
     );
-    let empty = format!("{without_constant} const SAME_AS = \"\";");
-    assert_eq!(events_of("infect-and-die", &empty, 0), without_reference);
-    let misspelt = format!("{without_constant} const SAME_AS = \"floding\";");
-    assert_eq!(events_of("a", &misspelt, 1), without_reference);
+    assert_eq!(
+        events_after_checking_warnings("infect-and-die", &without_constant, 1),
+        with_reference
+    );
+    let with_empty_same_as = format!("{without_constant} const SAME_AS = \"\";");
+    assert_eq!(
+        events_after_checking_warnings("infect-and-die", &with_empty_same_as, 0),
+        without_reference
+    );
+    let with_misspelt_same_as = format!("{without_constant} const SAME_AS = \"floding\";");
+    assert_eq!(
+        events_after_checking_warnings("a", &with_misspelt_same_as, 1),
+        without_reference
+    );
 }
 
 #[test]
@@ -301,6 +311,7 @@ fn mistakes_are_explained_with_their_place() {
                 .is_some_and(|first| first.starts_with(expected)),
             "{text}: {notes:?}"
         );
+        // A printed text is logged too, but is no mistake.
         assert_eq!(run.mistakes() > 0, !text.starts_with("print(\""));
     }
 }
@@ -359,17 +370,14 @@ fn hostile_scripts_end_in_a_sentence() {
         "const A = 1; fn on_timer() { A = 2; }".to_owned(),
         "\"".to_owned(),
     ];
-    let mut harmless = Vec::new();
+    let mut scripts_without_mistake = Vec::new();
     for text in &texts {
         let excerpt = &text[..text.len().min(80)];
-        let program = match Program::compile("mine", text) {
-            Ok(program) => program,
-            Err(mistake) => {
-                assert!(!mistake.sentence.contains('\n'), "{mistake}");
-                continue;
-            }
-        };
-        drop(program);
+        if let Err(mistake) = Program::compile("mine", text) {
+            assert!(!mistake.sentence.contains('\n'), "{mistake}");
+            continue;
+        }
+
         let run_to_first_mistake = |events_max: u64| {
             let mut run = (*scripted_room(1, "mine", text, "new 2")).clone();
             while run.mistakes() == 0 && run.events() < events_max {
@@ -379,7 +387,7 @@ fn hostile_scripts_end_in_a_sentence() {
         };
         let run = run_to_first_mistake(20);
         let Some(Mistake { place, sentence }) = run.latest_mistake() else {
-            harmless.push(excerpt);
+            scripts_without_mistake.push(excerpt);
             continue;
         };
         let is_short = !sentence.contains('\n') && sentence.chars().count() <= 300;
@@ -390,17 +398,17 @@ fn hostile_scripts_end_in_a_sentence() {
             "{excerpt}"
         );
     }
-    assert_eq!(harmless, Vec::<&str>::new());
+    assert_eq!(scripts_without_mistake, Vec::<&str>::new());
 }
 
 #[test]
 fn a_room_stops_a_script_at_its_limits() {
     let send_to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
-    let echo = |first: &str, work: &str| {
-        let (first, resend) = (send_to_all(first), send_to_all("m"));
+    let echo_storm_script = |first_message: &str, on_message_code: &str| {
+        let (first_message, resend) = (send_to_all(first_message), send_to_all("m"));
         format!(
-            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first} }} fn \
-             on_message(m, f) {{ {work} {resend} }}"
+            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first_message} }} fn \
+             on_message(m, f) {{ {on_message_code} {resend} }}"
         )
     };
     for (text, expected) in [
@@ -409,7 +417,7 @@ fn a_room_stops_a_script_at_its_limits() {
             "more than 5000 timers",
         ),
         (
-            echo("#{ a: 1 }", "let s = text(50000); for i in 0..99 { s.bytes(); }"),
+            echo_storm_script("#{ a: 1 }", "let s = text(50000); for i in 0..99 { s.bytes(); }"),
             "more than 16 million steps per second",
         ),
         (
@@ -417,7 +425,7 @@ fn a_room_stops_a_script_at_its_limits() {
              { this.deep(); }".to_owned(),
             "more than 16 million steps per second",
         ),
-        (echo("#{ a: text(50000) }", ""), "more than 48 MB of messages"),
+        (echo_storm_script("#{ a: text(50000) }", ""), "more than 48 MB of messages"),
         (
             "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..3 { this[new_id()] = a; } }".to_owned(),
             "remembers more than 4000 kB",
@@ -430,9 +438,9 @@ fn a_room_stops_a_script_at_its_limits() {
         assert_eq!(run.network().in_flight(), 0, "{text}");
         assert_eq!(run.invariants().violations().count(), 0, "{text}");
         // The next script starts anew.
-        let mistakes = run.mistakes();
+        let mistake_count = run.mistakes();
         run.tell("script next\n```\nfn on_timer() { print(\"again\"); }\n```\nrun 5s").expect("a script");
-        assert_eq!((run.mistakes(), logged_notes(&run).pop()), (mistakes, Some("again".to_owned())));
+        assert_eq!((run.mistakes(), logged_notes(&run).pop()), (mistake_count, Some("again".to_owned())));
     }
 }
 

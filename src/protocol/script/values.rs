@@ -9,7 +9,7 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
 use crate::message::NodeId;
 
-/// Returns a node as scripts write it: the text of its port.
+/// Returns a node as a value of a script: the text of its port, or `()` if it has none.
 pub fn port_text(node: NodeId) -> Dynamic {
     node.port()
         .map_or(Dynamic::UNIT, |port| port.to_string().into())
@@ -23,7 +23,7 @@ pub fn port_of(value: &Dynamic) -> Option<u16> {
     }
 }
 
-/// Returns a count as a number of the script.
+/// Returns a number as a value of a script, which is at most `i64::MAX`.
 pub fn integer(value: u64) -> Dynamic {
     i64::try_from(value).unwrap_or(i64::MAX).into()
 }
@@ -76,7 +76,7 @@ pub fn written(value: &Dynamic) -> String {
 }
 
 /// Returns a short form of a value for an error message, or `nothing` for `()`.
-pub(super) fn describe_briefly(value: &Dynamic) -> String {
+pub(super) fn describe_for_error(value: &Dynamic) -> String {
     const CHARS_MAX: usize = 40;
     if value.is_unit() {
         "nothing".to_owned()
@@ -85,7 +85,7 @@ pub(super) fn describe_briefly(value: &Dynamic) -> String {
     }
 }
 
-/// Returns a value as a script would write it, shortened to about `chars_max` characters: the first entries of a map,
+/// Returns a value in a notation close to Rhai's, shortened to about `chars_max` characters: the first entries of a map,
 /// and the last items of a list, which are the latest.
 #[must_use]
 pub fn brief(value: &Value, chars_max: usize) -> String {
@@ -95,12 +95,12 @@ pub fn brief(value: &Value, chars_max: usize) -> String {
         mut chars_left: usize,
     ) -> Vec<String> {
         let count = candidates.len();
-        let fits = |text: &String| {
+        let has_space_left = |text: &String| {
             let has_space = chars_left > 0;
             chars_left = chars_left.saturating_sub(text.chars().count() + ", ".len());
             has_space
         };
-        let mut texts: Vec<String> = candidates.take_while(fits).collect();
+        let mut texts: Vec<String> = candidates.take_while(has_space_left).collect();
         if texts.len() < count {
             texts.push(format!("… {} more", count - texts.len()));
         }

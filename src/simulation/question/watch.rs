@@ -162,7 +162,7 @@ impl Simulation {
                 self.awake()
                     .filter_map(|(_, member)| member.node.dissemination().script())
             };
-            let may_change = scripts().any(Script::answers_by_the_clock);
+            let may_change = scripts().any(Script::answer_depends_on_time);
             let work: u64 = scripts().map(Script::take_answer_work).sum();
             self.work += 1 + work / WORK_PER_UNIT;
             self.watch.idle_polls_left = if may_change {

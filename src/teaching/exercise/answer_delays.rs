@@ -16,8 +16,8 @@ const SILENT_ROUNDS: u64 = 3;
 
 /// A wrong answer, and the time since which the node could have known better.
 #[derive(Clone, Debug)]
-pub(super) struct AnswerDelay {
-    pub(super) wrong: WrongAnswer,
+pub(super) struct OverdueAnswer {
+    pub(super) wrong_answer: WrongAnswer,
     pub(super) since: SimTime,
     /// The latest decrease of the node's answer.
     decrease: Option<Decrease>,
@@ -37,7 +37,7 @@ pub(super) struct AnswerWatch {
     /// For each pair of a node and a member, the time since which the node has been wrong about whether the member runs.
     wrong_since: BTreeMap<(NodeId, NodeId), SimTime>,
     /// Each node's latest sum, or size of its set.
-    amounts: BTreeMap<NodeId, i64>,
+    latest_amounts: BTreeMap<NodeId, i64>,
     /// Each node's latest decrease.
     decreases: BTreeMap<NodeId, Decrease>,
     /// The number of log entries that have been examined.
@@ -46,11 +46,11 @@ pub(super) struct AnswerWatch {
 
 impl AnswerWatch {
     /// Polls the nodes. Returns the answer that has been wrong for the longest time, with only the oldest of its errors.
-    pub(super) fn longest_delay(
+    pub(super) fn poll_oldest_wrong_answer(
         &mut self,
         run: &Simulation,
         question: Question,
-    ) -> Option<AnswerDelay> {
+    ) -> Option<OverdueAnswer> {
         let poll = run.poll(question);
         self.note_decreases(&poll, run.now());
         let wrong_answers: Vec<WrongAnswer> = poll
@@ -58,59 +58,73 @@ impl AnswerWatch {
             .iter()
             .filter_map(|reply| run.wrong_answer(&poll, reply))
             .collect();
-        // A dead node that comes back into an answer has not been noticed yet.
+        // A pair ends when a running member is listed again. Pairs about dead members stay, so that listing one again does not restart
+        // the clock.
         self.wrong_since.retain(|(node, member), _| {
             let lacks_member = |wrong: &WrongAnswer| matches!(&wrong.flaw, Flaw::Members { missing, .. } if missing.contains(member));
             !is_up(run, *member) || wrong_answers.iter().any(|wrong| wrong.node == *node && lacks_member(wrong))
         });
-        let delays: Vec<AnswerDelay> = wrong_answers
+        let overdue_answers: Vec<OverdueAnswer> = wrong_answers
             .into_iter()
-            .map(|wrong| self.measure_delay(run, wrong))
+            .map(|wrong| self.date_and_keep_oldest_errors(run, wrong))
             .collect();
-        delays.into_iter().min_by_key(|delay| delay.since)
+        overdue_answers
+            .into_iter()
+            .min_by_key(|overdue| overdue.since)
     }
 
     /// Notes each answer that is smaller than in the previous poll.
     fn note_decreases(&mut self, poll: &Poll, at: SimTime) {
         for reply in &poll.replies {
-            let to = match &reply.answer {
+            let amount = match &reply.answer {
                 Some(Answer::Sum(sum)) => *sum,
                 Some(Answer::Values(values)) => values.len() as i64,
                 _ => continue,
             };
             if let Some(from) = self
-                .amounts
-                .insert(reply.node, to)
-                .filter(|from| *from > to)
+                .latest_amounts
+                .insert(reply.node, amount)
+                .filter(|from| *from > amount)
             {
-                self.decreases.insert(reply.node, Decrease { at, from, to });
+                self.decreases.insert(
+                    reply.node,
+                    Decrease {
+                        at,
+                        from,
+                        to: amount,
+                    },
+                );
             }
         }
     }
 
     /// Finds the time since which an answer has been wrong, and drops all but its oldest errors.
-    fn measure_delay(&mut self, run: &Simulation, mut wrong: WrongAnswer) -> AnswerDelay {
+    fn date_and_keep_oldest_errors(
+        &mut self,
+        run: &Simulation,
+        mut wrong: WrongAnswer,
+    ) -> OverdueAnswer {
         let (now, requests) = (run.now(), run.requests().taken());
         let since = match (&mut wrong.flaw, &wrong.answer) {
             (Flaw::Members { missing, extra }, _) => {
                 let mut wrong_since =
                     |member: &NodeId| *self.wrong_since.entry((wrong.node, *member)).or_insert(now);
-                let oldest = missing
+                let earliest_time = missing
                     .iter()
                     .chain(&*extra)
                     .map(&mut wrong_since)
                     .min()
                     .unwrap_or(now);
-                missing.retain(|member| wrong_since(member) == oldest);
-                extra.retain(|member| wrong_since(member) == oldest);
-                Some(oldest)
+                missing.retain(|member| wrong_since(member) == earliest_time);
+                extra.retain(|member| wrong_since(member) == earliest_time);
+                Some(earliest_time)
             }
             (Flaw::Missing(values), _) => {
-                let oldest = requests
+                let oldest_request = requests
                     .iter()
                     .find(|request| values.binary_search(&request.value.into()).is_ok());
-                *values = Vec::from_iter(oldest.map(|request| request.value.into()));
-                oldest.map(|request| request.at)
+                *values = Vec::from_iter(oldest_request.map(|request| request.value.into()));
+                oldest_request.map(|request| request.at)
             }
             (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => {
                 let mut sum = 0;
@@ -121,17 +135,18 @@ impl AnswerWatch {
                 });
                 first_uncounted.map(|request| request.at)
             }
+            // Any other answer could have been right only after the latest request.
             _ => requests.last().map(|request| request.at),
         };
-        AnswerDelay {
+        OverdueAnswer {
             decrease: self.decreases.get(&wrong.node).copied(),
-            wrong,
+            wrong_answer: wrong,
             since: since.unwrap_or(now),
         }
     }
 
     /// Looks through the new log entries for a node that drops a running one from its answer. Returns the entry and the dropped node.
-    pub(super) fn find_dropped_running_node<'a>(
+    pub(super) fn scan_new_entries_for_dropped_node<'a>(
         &mut self,
         run: &'a Simulation,
     ) -> Option<(&'a Entry, NodeId)> {
@@ -155,36 +170,41 @@ fn is_up(run: &Simulation, node: NodeId) -> bool {
         .is_some_and(|member| member.status == Status::Up)
 }
 
-/// Formats a span in seconds with one decimal.
+/// Formats a span in seconds, like `2.5 s`.
 pub(super) fn format_seconds(span: Span) -> String {
     tenths(SimTime::ZERO + span)
 }
 
 /// Returns the likely cause of a wrong answer, in whole sentences, if the run shows one.
-pub(super) fn likely_cause(run: &Simulation, delay: &AnswerDelay) -> Option<String> {
+pub(super) fn likely_cause(run: &Simulation, overdue: &OverdueAnswer) -> Option<String> {
     let is_silent = run.network().tally().sent == 0;
     let silence_hint =
         || is_silent.then(|| "Nobody sent any message. Does a line with send ever run?".to_owned());
-    delay
+    overdue
         .decrease
-        .map(|decrease| decrease_hint(decrease, &delay.wrong))
-        .or_else(|| forgotten_requests_hint(run, &delay.wrong))
+        .map(|decrease| decrease_hint(decrease, &overdue.wrong_answer))
+        .or_else(|| forgotten_requests_hint(run, &overdue.wrong_answer))
         .or_else(silence_hint)
-        .or_else(|| match &delay.wrong.flaw {
+        .or_else(|| match &overdue.wrong_answer.flaw {
             Flaw::Members { extra, .. } if !extra.is_empty() => {
-                returned_member_hint(run, delay, extra[0])
+                returned_member_hint(run, overdue, extra[0])
             }
-            Flaw::Members { missing, .. } => unlisted_sender_hint(run, delay, missing)
-                .or_else(|| missing_messages_hint(run, delay)),
-            _ => missing_messages_hint(run, delay),
+            Flaw::Members { missing, .. } => unlisted_sender_hint(run, overdue, missing)
+                .or_else(|| missing_messages_hint(run, overdue)),
+            _ => missing_messages_hint(run, overdue),
         })
 }
 
 /// Returns the entries of the wrong node's log since it could have known better, the latest first.
-fn recent_log<'a>(run: &'a Simulation, delay: &'a AnswerDelay) -> impl Iterator<Item = &'a Entry> {
-    let log = run.journal().of_node(run.last_entry(delay.wrong.node));
+fn node_log_since_wrong<'a>(
+    run: &'a Simulation,
+    overdue: &'a OverdueAnswer,
+) -> impl Iterator<Item = &'a Entry> {
+    let log = run
+        .journal()
+        .of_node(run.last_entry(overdue.wrong_answer.node));
     log.map(|(_, entry)| entry)
-        .take_while(|entry| entry.at >= delay.since)
+        .take_while(|entry| entry.at >= overdue.since)
 }
 
 /// Returns the hint for an answer that has decreased.
@@ -227,19 +247,19 @@ fn forgotten_requests_hint(run: &Simulation, wrong: &WrongAnswer) -> Option<Stri
 }
 
 /// Returns a hint if a node has dropped a dead one, and lists it again.
-fn returned_member_hint(run: &Simulation, delay: &AnswerDelay, dead: NodeId) -> Option<String> {
+fn returned_member_hint(run: &Simulation, overdue: &OverdueAnswer, dead: NodeId) -> Option<String> {
     let is_drop = |entry: &&Entry| matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == dead);
     Some(format!(
         "It had dropped {} at {}, and then took it back. Can an old message about a dead node count as news?",
         run.directory().label(dead),
-        tenths(recent_log(run, delay).find(is_drop)?.at)
+        tenths(node_log_since_wrong(run, overdue).find(is_drop)?.at)
     ))
 }
 
 /// Returns a hint if a node does not list another from which it has had a message.
 fn unlisted_sender_hint(
     run: &Simulation,
-    delay: &AnswerDelay,
+    overdue: &OverdueAnswer,
     missing: &[NodeId],
 ) -> Option<String> {
     let arrival_from_missing = |entry: &Entry| {
@@ -252,7 +272,7 @@ fn unlisted_sender_hint(
             entry.at,
         ))
     };
-    let (sender, at) = recent_log(run, delay).find_map(arrival_from_missing)?;
+    let (sender, at) = node_log_since_wrong(run, overdue).find_map(arrival_from_missing)?;
     Some(format!(
         "It got a message from {} at {}. Does on_message note the sender, and does answer() keep it for some rounds? \
         now() counts milliseconds.",
@@ -273,14 +293,19 @@ fn is_recent(run: &Simulation, entry: &Entry) -> bool {
 }
 
 /// Returns a hint if no more messages come to a node, with the number of lost ones.
-fn missing_messages_hint(run: &Simulation, delay: &AnswerDelay) -> Option<String> {
-    let arrivals = || recent_log(run, delay).filter(|entry| entry.what.arrival().is_some());
+fn missing_messages_hint(run: &Simulation, overdue: &OverdueAnswer) -> Option<String> {
+    let arrivals =
+        || node_log_since_wrong(run, overdue).filter(|entry| entry.what.arrival().is_some());
     if run.journal().dropped() > 0 || arrivals().next().is_some_and(|entry| is_recent(run, entry)) {
         return None;
     }
-    let lost = recent_log(run, delay).filter(|entry| entry.what.undelivered().is_some());
-    let (name, since) = (run.directory().label(delay.wrong.node), tenths(delay.since));
-    match (arrivals().count() as u64, lost.count() as u64) {
+    let losses =
+        node_log_since_wrong(run, overdue).filter(|entry| entry.what.undelivered().is_some());
+    let (name, since) = (
+        run.directory().label(overdue.wrong_answer.node),
+        tenths(overdue.since),
+    );
+    match (arrivals().count() as u64, losses.count() as u64) {
         (0, 0) => Some(format!(
             "No message has come to {name} since {since}. Who should have told it?"
         )),

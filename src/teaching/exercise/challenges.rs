@@ -1,4 +1,4 @@
-//! The built-in challenges: exercises about the question of a script.
+//! The built-in challenges: exercises in which a script declares a `const QUESTION`, and its nodes have to answer it.
 
 use crate::protocol::Question;
 

@@ -6,12 +6,12 @@ use super::{Check, Failure, NAME};
 use crate::base::english::whole;
 use crate::protocol::script::{Mistake, Program, Turn, Unmet};
 
-/// The most work of all checks of a step, in steps of a script. The page waits for them after each keystroke.
-const CHECKS_STEPS_MAX: u64 = 20_000_000;
-/// The work of compiling the script with one check.
-const COMPILE_STEPS: u64 = 200_000;
+/// The most operations of the interpreter for all checks of a step. The page waits for them after each keystroke.
+const CHECK_OPERATIONS_MAX: u64 = 20_000_000;
+/// The cost of compiling the script with one check, in operations.
+const COMPILE_COST_OPERATIONS: u64 = 200_000;
 /// The most lines that the checks of a step print.
-pub(super) const PRINTED_MAX: usize = 1_000;
+pub(super) const PRINTED_LINES_MAX: usize = 1_000;
 /// The engine's functions for checks, with the number of their parameters.
 const ENGINE_FUNCTIONS: [(&str, usize); 2] = [("expect", 3), ("sent", 0)];
 /// The field of `this` that shows that a check has run to its end.
@@ -31,55 +31,56 @@ pub(super) fn run_all<'a>(
     checks: &'a [Check],
     code: &str,
 ) -> impl Iterator<Item = CheckResult> + 'a {
+    // All checks have the same helpers.
     let helpers = checks.first().map_or("", |check| &check.helpers);
     let code = without_name_clashes(Program::source_of(code).trim_end(), helpers);
     // The learner's lines come first and keep their numbers.
-    let learner_lines = code.lines().count();
+    let learner_line_count = code.lines().count();
     let compile =
         move |functions: &str| Program::compile(NAME, &format!("{code}\n{helpers}\n{functions}"));
     // One program serves all checks, unless it is too long or one of them has a mistake.
-    let all_functions: String = checks.iter().enumerate().map(check_functions).collect();
+    let all_functions: String = checks.iter().enumerate().map(check_as_source).collect();
     let shared_program = (checks.len() > 1)
         .then(|| compile(&all_functions).ok())
         .flatten();
-    let (mut steps_used, mut printed_count) = (0, 0);
+    let (mut operations_used, mut printed_count) = (0, 0);
     checks.iter().enumerate().map(move |(index, check)| {
-        if steps_used >= CHECKS_STEPS_MAX {
-            return failed_result(hint_failure(format!(
+        if operations_used >= CHECK_OPERATIONS_MAX {
+            return failed_result(failure_with_hint(format!(
                 "The checks of this step need more than {} million steps. Use fewer or shorter ones.",
-                CHECKS_STEPS_MAX / 1_000_000
+                CHECK_OPERATIONS_MAX / 1_000_000
             )));
         }
-        let single_program;
+        let program_of_check;
         let program = match &shared_program {
             Some(program) => program,
             None => {
-                steps_used += COMPILE_STEPS;
-                single_program = match compile(&check_functions((index, check))) {
+                operations_used += COMPILE_COST_OPERATIONS;
+                program_of_check = match compile(&check_as_source((index, check))) {
                     Ok(program) => program,
-                    Err(mistake) => return failed_result(compile_failure(&mistake, learner_lines)),
+                    Err(mistake) => return failed_result(compile_failure(&mistake, learner_line_count)),
                 };
-                &single_program
+                &program_of_check
             }
         };
-        let mut result = run_check(program, index, learner_lines);
-        steps_used += program.take_steps();
-        result.printed.truncate(PRINTED_MAX - printed_count);
+        let mut result = run_check(program, index, learner_line_count);
+        operations_used += program.take_steps();
+        result.printed.truncate(PRINTED_LINES_MAX - printed_count);
         printed_count += result.printed.len();
         result
     })
 }
 
 /// Returns the code of a check as a function, and another that calls it and notes that it has ended.
-fn check_functions((index, check): (usize, &Check)) -> String {
+fn check_as_source((index, check): (usize, &Check)) -> String {
     let code = &check.code;
     format!(
         "fn __code{index}() {{\n{code}}}\nfn __check{index}() {{ this.__code{index}(); this.{FINISHED_FIELD} = true; }}\n"
     )
 }
 
-/// Runs the check with that index. The first `learner_lines` of the program are the learner's.
-fn run_check(program: &Program, index: usize, learner_lines: usize) -> CheckResult {
+/// Runs the check with that index. The learner's lines come first in the program.
+fn run_check(program: &Program, index: usize, learner_line_count: usize) -> CheckResult {
     let mut state = Dynamic::from(Map::new());
     let name = format!("__check{index}");
     let (turn, result) = program.call(&name, Vec::new(), &mut state, Turn::default());
@@ -87,21 +88,22 @@ fn run_check(program: &Program, index: usize, learner_lines: usize) -> CheckResu
         .as_map_ref()
         .is_ok_and(|state| state.contains_key(FINISHED_FIELD));
     let mut warnings = turn.warnings;
-    warnings.retain(|warning| warning.place.line <= learner_lines);
+    warnings.retain(|warning| warning.place.line <= learner_line_count);
     let failure = match (turn.unmet, result) {
         (Some(Unmet { values, hint }), _) => {
+            // "Expected true, got false" would add nothing to the hint.
             let has_boolean = values
                 .iter()
                 .any(|value| value == "true" || value == "false");
             let values = (!has_boolean).then_some(values);
             Some(Failure::Unmet { hint, values })
         }
-        (None, Err(mistake)) if mistake.place.line > learner_lines => {
-            Some(hint_failure(whole(&mistake.sentence)))
+        (None, Err(mistake)) if mistake.place.line > learner_line_count => {
+            Some(failure_with_hint(whole(&mistake.sentence)))
         }
         (None, Err(mistake)) => Some(Failure::Mistake(mistake)),
         (None, Ok(())) if is_finished => None,
-        (None, Ok(())) => Some(hint_failure(
+        (None, Ok(())) => Some(failure_with_hint(
             "The script ended the check with exit. Use return instead.".to_owned(),
         )),
     };
@@ -113,9 +115,9 @@ fn run_check(program: &Program, index: usize, learner_lines: usize) -> CheckResu
 }
 
 /// Returns the failure of a check that does not compile together with code that compiles alone.
-fn compile_failure(mistake: &Mistake, learner_lines: usize) -> Failure {
+fn compile_failure(mistake: &Mistake, learner_line_count: usize) -> Failure {
     let sentence = &mistake.sentence;
-    hint_failure(whole(&if mistake.place.line > learner_lines {
+    failure_with_hint(whole(&if mistake.place.line > learner_line_count {
         format!("The exercise has a mistake in this check: {sentence}")
     } else {
         format!("The script cannot be checked: together with the check, {sentence}")
@@ -123,7 +125,7 @@ fn compile_failure(mistake: &Mistake, learner_lines: usize) -> Failure {
 }
 
 /// Returns a failure with a hint alone.
-fn hint_failure(hint: String) -> Failure {
+fn failure_with_hint(hint: String) -> Failure {
     Failure::Unmet { hint, values: None }
 }
 
@@ -155,8 +157,11 @@ fn without_name_clashes(code: &str, helpers: &str) -> String {
 /// Returns the functions that some code defines: their names, and the number of their parameters.
 fn defined_functions(code: &str) -> impl Iterator<Item = (&str, usize)> {
     word_offsets(code, "fn").filter_map(|offset| {
-        let line_start = code[..offset].rsplit('\n').next().unwrap_or_default();
-        if line_start.contains("//") || line_start.matches(['"', '`']).count() % 2 == 1 {
+        let text_before_in_line = code[..offset].rsplit('\n').next().unwrap_or_default();
+        // The word is in a comment or in a text.
+        if text_before_in_line.contains("//")
+            || text_before_in_line.matches(['"', '`']).count() % 2 == 1
+        {
             return None;
         }
         let (name, rest) = code[offset + "fn".len()..].split_once('(')?;

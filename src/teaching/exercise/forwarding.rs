@@ -22,7 +22,7 @@ pub(super) struct RuleViolation {
 }
 
 impl RuleViolation {
-    /// Returns the breach of a node that has sent a message to one that is not its peer.
+    /// Returns the violation of a node that has sent a message to one that is not its peer.
     pub(super) fn sent_to_non_peer(run: &Simulation, node: NodeId, to: NodeId) -> Self {
         let to = run.directory().label(to);
         Self {
@@ -39,10 +39,10 @@ impl RuleViolation {
 pub(super) struct ForwardingChecker {
     /// The rumors that have been sent and have not arrived, by their numbers.
     rumors_in_flight: BTreeMap<u64, Message>,
-    /// The IDs that each node has received, each with the number of the copy that it passed on, if it did.
+    /// The IDs that each node has received, each with the flight number of the copy that it passed on, if it did.
     received: BTreeMap<(NodeId, Uuid), Option<u64>>,
-    /// The number of the latest message that was checked.
-    latest_number: u64,
+    /// The flight number of the latest message that was checked.
+    last_checked_flight_number: u64,
     /// The number of messages that had been sent at the last check.
     sent_count: u64,
     /// The number of log entries that were checked.
@@ -54,16 +54,17 @@ impl ForwardingChecker {
     pub(super) fn check_latest_event(&mut self, run: &Simulation) -> Result<(), RuleViolation> {
         let sent = run.network().tally().sent;
         if std::mem::replace(&mut self.sent_count, sent) < sent {
-            let last_checked_number = self.latest_number;
+            let last_checked_number = self.last_checked_flight_number;
             let flights = run.network().flights_unsorted();
             for flight in flights.filter(|flight| flight.number > last_checked_number) {
-                self.latest_number = self.latest_number.max(flight.number);
-                self.check_sending(flight, run)?;
+                self.last_checked_flight_number =
+                    self.last_checked_flight_number.max(flight.number);
+                self.record_and_check_send(flight, run)?;
             }
         }
         let length = run.journal().length();
-        let numbers = std::mem::replace(&mut self.checked_entries, length)..length;
-        for entry in numbers.filter_map(|number| run.journal().get(number)) {
+        let new_entry_numbers = std::mem::replace(&mut self.checked_entries, length)..length;
+        for entry in new_entry_numbers.filter_map(|number| run.journal().get(number)) {
             if let EventKind::Heard {
                 transit,
                 onward: forwarding,
@@ -71,14 +72,18 @@ impl ForwardingChecker {
             } = &entry.what
                 && let Some(message) = self.rumors_in_flight.remove(&transit.number)
             {
-                self.check_arrival(transit, &message, forwarding, run)?;
+                self.record_and_check_arrival(transit, &message, forwarding, run)?;
             }
         }
         Ok(())
     }
 
     /// Checks that a node may send this message.
-    fn check_sending(&mut self, flight: &Flight, run: &Simulation) -> Result<(), RuleViolation> {
+    fn record_and_check_send(
+        &mut self,
+        flight: &Flight,
+        run: &Simulation,
+    ) -> Result<(), RuleViolation> {
         let Some(&message) = flight.packet.rumor() else {
             return Ok(());
         };
@@ -95,6 +100,8 @@ impl ForwardingChecker {
             Err(RuleViolation { node, description })
         };
         let key = (node, message.uuid);
+        // The parent is the arrival that caused this message. Sends are checked before arrivals, so it is still in the map. Without
+        // a parent of the same ID, the node has started the message, or repeats one.
         let incoming = self.rumors_in_flight.get(&flight.parent);
         let Some(incoming) = incoming.filter(|incoming| incoming.uuid == message.uuid) else {
             return if self.received.contains_key(&key) && node != message.origin {
@@ -105,8 +112,8 @@ impl ForwardingChecker {
                 Ok(())
             };
         };
-        let forwarded_copy = self.received.entry(key).or_default();
-        if *forwarded_copy.get_or_insert(flight.parent) != flight.parent {
+        let forwarded_flight_number = self.received.entry(key).or_default();
+        if *forwarded_flight_number.get_or_insert(flight.parent) != flight.parent {
             return violation("a second time. Pass each ID on only once, and remember every ID");
         }
         if incoming.ttl <= 1 {
@@ -130,7 +137,7 @@ impl ForwardingChecker {
     }
 
     /// Checks to whom a node has passed on a message that has arrived.
-    fn check_arrival(
+    fn record_and_check_arrival(
         &mut self,
         transit: &Transit,
         message: &Message,
@@ -143,7 +150,8 @@ impl ForwardingChecker {
             _ => &[],
         };
         let key = (node, message.uuid);
-        let must_forward = !receivers.is_empty() || !self.received.contains_key(&key);
+        // The first copy has to be forwarded, and a node that forwards to anyone has to forward to all.
+        let must_reach_all_peers = !receivers.is_empty() || !self.received.contains_key(&key);
         self.received.entry(key).or_default();
         let name_of = |id| run.directory().label(id);
         let violation = |verb: &str, receiver: NodeId, rule: &str| {
@@ -163,11 +171,11 @@ impl ForwardingChecker {
                 return violation("sent", *peer, " twice. One copy for each peer is enough");
             }
         }
-        let Some(member) = run.members().get(node).filter(|_| must_forward) else {
+        let Some(member) = run.members().get(node).filter(|_| must_reach_all_peers) else {
             return Ok(());
         };
-        let row = member.node.books().get(message.origin);
-        let is_outdated = row.is_some_and(|row| row.version > message.version);
+        let known_favourite = member.node.books().get(message.origin);
+        let is_outdated = known_favourite.is_some_and(|known| known.version > message.version);
         if message.ttl <= 1 || message.origin == node || is_outdated {
             return Ok(());
         }

@@ -17,7 +17,7 @@ pub(crate) enum Scope {
     UpTo(usize),
     /// All steps.
     All,
-    /// The rooms alone, for any protocol: without the rules and hints that are about the exercise's own.
+    /// The rooms alone, for any protocol: without the rules and hints that are about the protocol that the exercise asks for.
     Rooms,
 }
 
@@ -49,12 +49,12 @@ pub(crate) enum Outcome {
     /// The room is not over yet.
     Waiting,
     Passed,
-    Failed(Fault),
+    Failed(FailureReport),
 }
 
 /// Why a check or a room failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Fault {
+pub(crate) struct FailureReport {
     /// What went wrong and what to try, in whole sentences.
     pub(crate) hint: String,
     /// The mistake or the warning that is the cause, if there is one.
@@ -67,7 +67,7 @@ pub(crate) struct Fault {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FailedRun {
     pub(crate) seed: u64,
-    /// The run. It ends at the moment of failure, and later commands are planned.
+    /// The run. It ends at the moment of failure, and keeps the later commands as scheduled ones.
     pub(crate) recording: Recording,
     /// The node at which the failure shows.
     pub(crate) node: Option<NodeId>,
@@ -85,7 +85,7 @@ pub(crate) struct Grading {
     /// Why the code does not compile, if it does not.
     compile_error: Option<Mistake>,
     /// Why nothing can run: the code does not compile, or declares another question. Every check and room fails with it.
-    obstacle: Option<Fault>,
+    reason_nothing_runs: Option<FailureReport>,
     /// The rooms that are not over. The last is the next.
     waiting_rooms: Vec<WaitingRoom>,
     /// The run of the next room with its current seed.
@@ -103,23 +103,23 @@ struct WaitingRoom {
 impl Scope {
     /// Returns whether a room is graded, if its step is.
     pub(crate) fn includes(self, room: &TestRoom) -> bool {
-        self != Self::Rooms || !room.is_check
+        self != Self::Rooms || !room.is_specific_to_exercise
     }
 }
 
 impl Grading {
-    /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless the code does not compile.
+    /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless nothing can run.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
         let program = Program::compile(NAME, code);
         let static_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
-        let obstacle = match &program {
+        let reason_nothing_runs = match &program {
             Ok(program) => exercise
                 .question_mismatch(program)
-                .map(|reason| Fault::new(reason, &[])),
-            Err(mistake) => Some(Fault::from_mistake(mistake.clone())),
+                .map(|reason| FailureReport::with_likely_cause(reason, &[])),
+            Err(mistake) => Some(FailureReport::from_mistake(mistake.clone())),
         };
         let mut grading = Self {
-            obstacle,
+            reason_nothing_runs,
             exercise: exercise.clone(),
             code: code.to_owned(),
             items: Vec::new(),
@@ -129,16 +129,16 @@ impl Grading {
             attempt: None,
         };
         grading.add_warnings(static_warnings.clone());
-        let step_count = match scope {
+        let step_limit = match scope {
             Scope::UpTo(last_step) => last_step.saturating_add(1),
             Scope::All | Scope::Rooms => usize::MAX,
         };
-        for (step, task) in exercise.steps.iter().enumerate().take(step_count) {
+        for (step_index, task) in exercise.steps.iter().enumerate().take(step_limit) {
             if scope != Scope::Rooms {
-                grading.run_checks(step, &task.checks, &static_warnings);
+                grading.run_checks(step_index, &task.checks, &static_warnings);
             }
             for room in task.rooms.iter().filter(|room| scope.includes(room)) {
-                grading.add_room(step, room.clone(), scope);
+                grading.add_room(step_index, room.clone(), scope);
             }
         }
         // The results of short rooms come soonest.
@@ -148,14 +148,14 @@ impl Grading {
     }
 
     /// Returns the item of a check or a room that has not run. It has failed already if nothing can run.
-    fn new_item(&self, step: usize, title: &str) -> GradedItem {
+    fn new_item(&self, step_index: usize, title: &str) -> GradedItem {
         GradedItem {
-            step,
+            step: step_index,
             title: title.to_owned(),
             seeds: None,
             printed: Vec::new(),
             outcome: self
-                .obstacle
+                .reason_nothing_runs
                 .clone()
                 .map_or(Outcome::Waiting, Outcome::Failed),
             cost: None,
@@ -163,19 +163,19 @@ impl Grading {
     }
 
     /// Adds the checks of a step, with their results. `static_warnings` are those that the code gets without running.
-    fn run_checks(&mut self, step: usize, checks: &[Check], static_warnings: &[Mistake]) {
+    fn run_checks(&mut self, step_index: usize, checks: &[Check], static_warnings: &[Mistake]) {
         let mut results = self
-            .obstacle
+            .reason_nothing_runs
             .is_none()
             .then(|| checks::run_all(checks, &self.code));
         for check in checks {
-            let mut item = self.new_item(step, &check.title);
+            let mut item = self.new_item(step_index, &check.title);
             if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
                 result.warnings.extend_from_slice(static_warnings);
-                let fault = result
+                let report = result
                     .failure
-                    .map(|failure| Fault::from_check_failure(failure, &result.warnings));
-                item.outcome = fault.map_or(Outcome::Passed, Outcome::Failed);
+                    .map(|failure| FailureReport::from_check_failure(failure, &result.warnings));
+                item.outcome = report.map_or(Outcome::Passed, Outcome::Failed);
                 item.printed = result.printed;
                 self.add_warnings(result.warnings);
             }
@@ -183,26 +183,26 @@ impl Grading {
         }
     }
 
-    /// Adds a room, which waits for its turn.
-    fn add_room(&mut self, step: usize, mut room: TestRoom, scope: Scope) {
+    /// Adds a room, which waits for its turn. In [`Scope::Rooms`] it loses its rules of forwarding and its hint.
+    fn add_room(&mut self, step_index: usize, mut room: TestRoom, scope: Scope) {
         let item_index = self.items.len();
         self.items.push(GradedItem {
             seeds: Some(SeedProgress {
                 passed: 0,
                 total: room.seed_count(),
             }),
-            ..self.new_item(step, &room.title)
+            ..self.new_item(step_index, &room.title)
         });
         if scope == Scope::Rooms {
-            room.checks_forwarding = false;
+            room.has_forwarding_rules = false;
             room.hint.clear();
         }
-        if self.obstacle.is_none() {
+        if self.reason_nothing_runs.is_none() {
             self.waiting_rooms.push(WaitingRoom { item_index, room });
         }
     }
 
-    /// Runs the rooms for about `work_max` work, or to the end of a seed. Returns whether all are over.
+    /// Runs the next room for about `work_max` work, or to the end of its current seed. Returns whether all rooms are over.
     ///
     /// A room ends with the first seed that fails. The other rooms are still tried.
     pub(crate) fn advance(&mut self, work_max: u64) -> bool {
@@ -223,12 +223,12 @@ impl Grading {
                     return false;
                 };
                 (warnings, item.cost) = (attempt.warnings(), attempt.cost());
-                result.map_err(|failure| Fault {
+                result.map_err(|failure| FailureReport {
                     run: Some(FailedRun::new(&attempt, seed, &failure)),
-                    ..Fault::from_room_failure(failure, room, &warnings)
+                    ..FailureReport::from_room_failure(failure, room, &warnings)
                 })
             }
-            Err(error) => Err(Fault::new(whole(&error), &[])),
+            Err(error) => Err(FailureReport::with_likely_cause(whole(&error), &[])),
         };
         item.record_seed(result);
         if item.outcome != Outcome::Waiting {
@@ -243,9 +243,9 @@ impl Grading {
         self.compile_error.as_ref()
     }
 
-    /// Returns why nothing can run: the code does not compile, or names another question.
-    pub(crate) fn obstacle(&self) -> Option<&Fault> {
-        self.obstacle.as_ref()
+    /// Returns why nothing can run: the code does not compile, or declares another question.
+    pub(crate) fn reason_nothing_runs(&self) -> Option<&FailureReport> {
+        self.reason_nothing_runs.as_ref()
     }
 
     /// Returns whether no room waits.
@@ -259,20 +259,20 @@ impl Grading {
     }
 
     /// Returns whether a step was graded, and all its checks and rooms have passed.
-    pub(crate) fn passes(&self, step: usize) -> bool {
+    pub(crate) fn passes(&self, step_index: usize) -> bool {
         let mut items = self
             .items
             .iter()
-            .filter(|item| item.step == step)
+            .filter(|item| item.step == step_index)
             .peekable();
         items.peek().is_some() && items.all(GradedItem::passes)
     }
 
     /// Returns the first check or room that has failed.
-    pub(crate) fn first_fault(&self) -> Option<(&GradedItem, &Fault)> {
+    pub(crate) fn first_failure(&self) -> Option<(&GradedItem, &FailureReport)> {
         self.items
             .iter()
-            .find_map(|item| Some((item, item.fault()?)))
+            .find_map(|item| Some((item, item.failure_report()?)))
     }
 
     /// Returns the warnings about the script so far, one for each place. They fail nothing by themselves.
@@ -295,9 +295,9 @@ impl Grading {
 
 impl GradedItem {
     /// Records the result of a room's next seed.
-    fn record_seed(&mut self, result: Result<(), Fault>) {
-        if let Err(fault) = result {
-            self.outcome = Outcome::Failed(fault);
+    fn record_seed(&mut self, result: Result<(), FailureReport>) {
+        if let Err(report) = result {
+            self.outcome = Outcome::Failed(report);
         } else if let Some(seeds) = &mut self.seeds {
             seeds.passed += 1;
             if seeds.passed == seeds.total {
@@ -312,17 +312,17 @@ impl GradedItem {
     }
 
     /// Returns why it has failed, if it has.
-    pub(crate) fn fault(&self) -> Option<&Fault> {
+    pub(crate) fn failure_report(&self) -> Option<&FailureReport> {
         match &self.outcome {
-            Outcome::Failed(fault) => Some(fault),
+            Outcome::Failed(report) => Some(report),
             Outcome::Waiting | Outcome::Passed => None,
         }
     }
 }
 
-impl Fault {
-    /// Returns a fault that says what went wrong. A warning on the way there is the likely cause, and comes first.
-    fn new(description: String, warnings: &[Mistake]) -> Self {
+impl FailureReport {
+    /// Returns a report that says what went wrong. A warning from the same run is the likely cause, and comes first.
+    fn with_likely_cause(description: String, warnings: &[Mistake]) -> Self {
         let mistake = warnings.first().cloned();
         Self {
             hint: match &mistake {
@@ -345,11 +345,11 @@ impl Fault {
     fn from_check_failure(failure: Failure, warnings: &[Mistake]) -> Self {
         match failure {
             Failure::Mistake(mistake) => Self::from_mistake(mistake),
-            Failure::Unmet { .. } => Self::new(failure.to_string(), warnings),
+            Failure::Unmet { .. } => Self::with_likely_cause(failure.to_string(), warnings),
         }
     }
 
-    /// Returns the fault of a room. The room's own hint is a guess, for when nothing better is known.
+    /// Returns the report of a room. The room's own hint is a guess, for when nothing better is known.
     fn from_room_failure(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
         let description = match failure.kind {
             FailureKind::MissingFavourite { .. } => {
@@ -374,7 +374,7 @@ impl Fault {
             | FailureKind::WrongAnswer { .. }
             | FailureKind::BrokenRule => String::new(),
         };
-        Self::new(
+        Self::with_likely_cause(
             format!("{description} {explanation}").trim_end().to_owned(),
             warnings,
         )

@@ -9,30 +9,31 @@ use crate::protocol::{Forwarding, Verdict};
 use crate::simulation::Simulation;
 
 /// The rounds without a message after which a node has fallen silent.
-const SILENT_ROUNDS_MAX: u64 = 3;
+const SILENT_ROUNDS: u64 = 3;
 
-/// What the log says about the newest favourite of an origin, which a node lacks.
+/// What the log says about an origin's newest favourite book, which a node lacks.
 #[derive(Default)]
 struct Evidence {
     /// The latest time at which the node received it, duplicates aside.
     received_at: Option<SimTime>,
     /// The first node at which its TTL ran out, although a peer of that node lacks it.
-    expiry_node: Option<NodeId>,
+    ttl_expired_at_node: Option<NodeId>,
     /// The IDs under which the origin has sent it.
     sent_ids: Vec<Uuid>,
+    /// The latest time at which the origin has sent it.
     last_sent_at: Option<SimTime>,
     /// Whether the origin has sent any other rumor.
-    has_sent_others: bool,
+    has_sent_other_rumors: bool,
 }
 
 /// Returns why a node does not know the newest favourite of `origin`, in whole sentences. `None` if the log does not show it.
 ///
-/// If news `travels_by_forwarding` alone, then what its origin does not send cannot arrive.
+/// If news `travels_only_by_forwarding`, then what its origin does not send cannot arrive.
 pub(super) fn likely_cause(
     run: &Simulation,
     node: NodeId,
     origin: NodeId,
-    travels_by_forwarding: bool,
+    travels_only_by_forwarding: bool,
 ) -> Option<String> {
     if run.network().tally().sent == 0 {
         return Some("Nobody sent any message. Does on_timer call send?".to_owned());
@@ -45,7 +46,8 @@ pub(super) fn likely_cause(
             seconds(received_at)
         ));
     }
-    if !travels_by_forwarding || run.journal().dropped() > 0 {
+    // A log that has dropped entries cannot show that something was never sent.
+    if !travels_only_by_forwarding || run.journal().dropped() > 0 {
         return None;
     }
     evidence.sending_hint(run, origin)
@@ -77,7 +79,7 @@ impl Evidence {
                         && member
                             .is_some_and(|member| member.node.peers().iter().any(lacks_favourite))
                     {
-                        evidence.expiry_node = Some(entry.node);
+                        evidence.ttl_expired_at_node = Some(entry.node);
                     }
                 }
                 EventKind::Gossiped { message, .. } if is_newest_favourite(message) => {
@@ -85,7 +87,7 @@ impl Evidence {
                     evidence.last_sent_at.get_or_insert(entry.at);
                 }
                 EventKind::Gossiped { .. } if entry.node == origin => {
-                    evidence.has_sent_others = true;
+                    evidence.has_sent_other_rumors = true;
                 }
                 _ => {}
             }
@@ -93,36 +95,37 @@ impl Evidence {
         Some(evidence)
     }
 
-    /// Returns what is wrong with the way in which the origin has sent its favourite, if anything is.
+    /// Returns what is wrong with the way in which the favourite was sent or forwarded, if anything is.
     fn sending_hint(&self, run: &Simulation, origin: NodeId) -> Option<String> {
-        if let Some(node) = self.expiry_node {
+        if let Some(node) = self.ttl_expired_at_node {
             let name = run.directory().label(node);
             return Some(format!(
                 "Its TTL ran out at {name}. Start with a higher one."
             ));
         }
         let (_, version) = run.favourite_of(origin)?;
-        let origin = run.directory().label(origin);
-        let silence_max_micros = SILENT_ROUNDS_MAX * run.round().as_micros();
+        let origin_name = run.directory().label(origin);
+        let silence_max_micros = SILENT_ROUNDS * run.round().as_micros();
         if let Some(sent_at) = self
             .last_sent_at
             .filter(|sent_at| run.now().since(*sent_at).as_micros() > silence_max_micros)
         {
             return Some(format!(
-                "The last time that {origin} sent it was at {}. Send it in every round, however long the room runs.",
+                "The last time that {origin_name} sent it was at {}. Send it in every round, however long the room runs.",
                 seconds(sent_at)
             ));
         }
         match self.sent_ids.as_slice() {
-            [] if !self.has_sent_others => Some(format!(
-                "It was never sent: {origin} has been silent. Send it in every round, to everyone in this.peers."
+            [] if !self.has_sent_other_rumors => Some(format!(
+                "It was never sent: {origin_name} has been silent. Send it in every round, to everyone in this.peers."
             )),
             [] => Some(format!(
-                "It was never sent: {origin} has version {version}. Send the book and version in this.books[this.port]."
+                "It was never sent: {origin_name} has version {version}. Send the book and version in this.books[this.port]."
             )),
             [first, rest @ ..] if !rest.is_empty() && rest.iter().all(|id| id == first) => {
                 Some(format!(
-                    "Everyone ignored the repeats, because {origin} sent it under the same ID each time. Make a new message in each round."
+                    "Everyone ignored the repeats, because {origin_name} sent it under the same ID each time. \
+                     Make a new message in each round."
                 ))
             }
             _ => None,

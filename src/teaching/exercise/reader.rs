@@ -1,7 +1,7 @@
 //! Reads the steps of an exercise from the comments of its file.
 //!
-//! A dropped line would give points away. So a line whose meaning is clear is accepted in any spelling, and a line that is nearly one of
-//! the format is an error. All other comments are the teacher's own.
+//! A check that is silently ignored would let wrong code pass. So a line whose meaning is clear is accepted in any
+//! spelling, and a line that is nearly one of the format is an error. All other comments are the teacher's own.
 
 use super::{Check, Exercise, Task, TestRoom};
 use crate::base::text::{is_blank, joined, printable};
@@ -11,7 +11,7 @@ use crate::protocol::Question;
 use crate::teaching::comments::split_at_arrow;
 
 /// The most seeds that an exercise can ask for.
-const SEEDS_MAX: u64 = 1_000;
+const SEED_COUNT_MAX: u64 = 1_000;
 /// The indentation from which a line is code, whatever it says.
 const CODE_INDENT: usize = 5;
 const TAB_WIDTH: usize = 4;
@@ -24,18 +24,18 @@ enum Key {
     Helpers,
     Step,
     Say,
-    Begin,
+    StarterCode,
     Check,
     Room,
     CheckRoom,
     Hint,
     Seeds,
     Rules,
-    Budget,
+    MessagesPerRound,
     Question,
-    Messages,
+    MessagesPerRequest,
     Deadline,
-    Search,
+    BugSearch,
 }
 
 /// The spellings of the keys. The first of each is the documented one.
@@ -44,7 +44,7 @@ const KEY_SPELLINGS: [(&str, Key); 19] = [
     ("helpers", Key::Helpers),
     ("step", Key::Step),
     ("say", Key::Say),
-    ("begin", Key::Begin),
+    ("begin", Key::StarterCode),
     ("check", Key::Check),
     ("room", Key::Room),
     ("check room", Key::CheckRoom),
@@ -53,13 +53,13 @@ const KEY_SPELLINGS: [(&str, Key); 19] = [
     ("seeds", Key::Seeds),
     ("room rules", Key::Rules),
     ("rules", Key::Rules),
-    ("room budget", Key::Budget),
-    ("budget", Key::Budget),
-    // These have no short forms, which earlier files may use for remarks.
+    ("room budget", Key::MessagesPerRound),
+    ("budget", Key::MessagesPerRound),
+    // These have no short forms, because older files may use `question:` and its like for remarks.
     ("script question", Key::Question),
-    ("room messages", Key::Messages),
+    ("room messages", Key::MessagesPerRequest),
     ("room deadline", Key::Deadline),
-    ("bug search", Key::Search),
+    ("bug search", Key::BugSearch),
 ];
 
 impl Key {
@@ -72,14 +72,14 @@ impl Key {
             .find_map(|(spelling, key)| has_name(spelling).then_some(key))
     }
 
-    /// Returns the key that a name misses by a letter, or by two if it is long.
-    fn misspelt_as(name: &str) -> Option<Self> {
+    /// Returns the key that a name misses by a letter, or by two if the key is long.
+    fn from_misspelling(name: &str) -> Option<Self> {
         /// The length of a key from which it may have a second typo.
         const LONG_KEY_BYTES: usize = 8;
         let is_near = |spelling: &str| {
             // Too many ordinary words are near the other keys.
-            let is_distinct = !["say", "seeds", "rules"].contains(&spelling);
-            is_distinct
+            let allows_typos = !["say", "seeds", "rules"].contains(&spelling);
+            allows_typos
                 && strsim::damerau_levenshtein(name, spelling)
                     <= 1 + spelling.len() / LONG_KEY_BYTES
         };
@@ -156,11 +156,11 @@ impl<'a> CommentLine<'a> {
         self.key_and_value().map(|(key, _)| key)
     }
 
-    /// Returns whether its key is one that a step begins with.
+    /// Returns whether its key is one that can follow the line `# step:`.
     fn begins_step_body(&self) -> bool {
         matches!(
             self.key(),
-            Some(Key::Say | Key::Begin | Key::Check | Key::Room | Key::CheckRoom)
+            Some(Key::Say | Key::StarterCode | Key::Check | Key::Room | Key::CheckRoom)
         )
     }
 
@@ -200,7 +200,7 @@ pub fn is_exercise(text: &str) -> bool {
         || has_any_key(&[Key::Step]) && has_any_key(&[Key::Check, Key::Room, Key::CheckRoom])
 }
 
-/// Reads the steps of an exercise, its question and the task of its search for bugs.
+/// Reads the steps of an exercise, its question and the text of its search for bugs. The other fields stay empty.
 ///
 /// # Errors
 /// One sentence with the line that is wrong, and what it should look like.
@@ -218,19 +218,19 @@ pub(super) fn read(text: &str) -> Result<Exercise, String> {
 /// The code that indented lines belong to.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum CodeBlock {
-    /// None: they are part of the story.
+    /// There is no block: they are part of the story.
     #[default]
-    Story,
+    None,
     Helpers,
     /// The starter code of the latest step.
-    Begin,
+    StarterCode,
     /// The latest check.
     Check,
 }
 
 /// The latest line with a key.
 #[derive(Clone, Copy)]
-struct LatestEntry {
+struct LatestKeyedLine {
     key: Key,
     /// The number of the last line of its text, which may continue below it.
     last_line: usize,
@@ -246,7 +246,7 @@ struct Reader {
     block: CodeBlock,
     /// The indentation of the block's first line of code.
     code_indent: Option<usize>,
-    latest_entry: Option<LatestEntry>,
+    latest_keyed_line: Option<LatestKeyedLine>,
     /// The number of the latest line of code.
     latest_code_line: Option<usize>,
     /// The number of the line of each check.
@@ -263,23 +263,23 @@ impl Reader {
         match line.key_and_value() {
             Some((key, _)) if self.is_story(key, line, next) => Ok(()),
             Some((key, value)) => {
-                self.latest_entry = Some(LatestEntry {
+                self.latest_keyed_line = Some(LatestKeyedLine {
                     key,
                     last_line: line.number,
                 });
                 self.check_line_numbers
                     .extend((key == Key::Check).then_some(line.number));
-                self.read_entry(key, value)
+                self.apply_keyed_line(key, value)
             }
             None if self.is_code(line) => {
-                // An empty comment between two lines of starter code is an empty line of it.
-                if self.block == CodeBlock::Begin
+                // One skipped line between two lines of starter code is an empty line of it.
+                if self.block == CodeBlock::StarterCode
                     && self
                         .latest_code_line
                         .is_some_and(|latest_line| latest_line + 2 == line.number)
                     && self.code_indent.is_some()
                 {
-                    self.current_step(Key::Begin)?.begin.push('\n');
+                    self.current_step(Key::StarterCode)?.begin.push('\n');
                 }
                 self.latest_code_line = Some(line.number);
                 self.add_code(line.text, line.indent)
@@ -288,37 +288,42 @@ impl Reader {
         }
     }
 
-    /// Returns whether a line with a key is a sentence of the story, like `Step 1: write the message`.
+    /// Returns whether a line with a key is a sentence of the story, like `Step 1: write the message`. The story ends at the first step.
     fn is_story(&self, key: Key, line: &CommentLine<'_>, next: Option<&CommentLine<'_>>) -> bool {
         let is_as_documented = line.text.starts_with(&key.line_prefix()["# ".len()..]);
-        let has_body = match key {
+        let is_meant_as_key = match key {
             Key::Step => is_as_documented || next.is_some_and(CommentLine::begins_step_body),
             Key::Helpers | Key::Check => {
                 is_as_documented || next.is_some_and(CommentLine::is_surely_code)
             }
             Key::Room | Key::CheckRoom => line
                 .key_and_value()
-                .is_some_and(|(_, room)| read_room(room).is_ok()),
-            Key::Question | Key::Messages | Key::Deadline | Key::Search => true,
-            Key::Say | Key::Begin | Key::Hint | Key::Seeds | Key::Rules | Key::Budget => false,
+                .is_some_and(|(_, room)| parse_room(room).is_ok()),
+            Key::Question | Key::MessagesPerRequest | Key::Deadline | Key::BugSearch => true,
+            Key::Say
+            | Key::StarterCode
+            | Key::Hint
+            | Key::Seeds
+            | Key::Rules
+            | Key::MessagesPerRound => false,
         };
-        self.steps.is_empty() && !has_body
+        self.steps.is_empty() && !is_meant_as_key
     }
 
     /// Returns whether a comment without a key is a line of the current block of code.
     fn is_code(&self, line: &CommentLine<'_>) -> bool {
-        // Below code with the documented indentation, a line with less is a remark.
         let follows_code_key = matches!(
-            self.latest_entry.map(|entry| entry.key),
-            Some(Key::Helpers | Key::Begin | Key::Check)
+            self.latest_keyed_line.map(|latest| latest.key),
+            Some(Key::Helpers | Key::StarterCode | Key::Check)
         );
+        // Below code with the documented indentation, a line with less is a remark.
         let is_indented =
             line.indent > 1 && self.code_indent.is_none_or(|indent| indent < CODE_INDENT);
-        self.block != CodeBlock::Story && (line.is_surely_code() || follows_code_key && is_indented)
+        self.block != CodeBlock::None && (line.is_surely_code() || follows_code_key && is_indented)
     }
 
     /// Reads the value of a line with a key.
-    fn read_entry(&mut self, key: Key, value: &str) -> Result<(), String> {
+    fn apply_keyed_line(&mut self, key: Key, value: &str) -> Result<(), String> {
         match key {
             Key::Helpers if self.steps.is_empty() => self.begin_block(CodeBlock::Helpers),
             Key::Helpers => return Err("the helpers come before the first # step: …".to_owned()),
@@ -328,11 +333,12 @@ impl Reader {
                     title,
                     ..Task::default()
                 });
-                self.begin_block(CodeBlock::Begin);
+                // Code directly below the title is starter code too.
+                self.begin_block(CodeBlock::StarterCode);
             }
             Key::Say => append_words(&mut self.current_step(key)?.text, value),
-            Key::Begin => {
-                self.begin_block(CodeBlock::Begin);
+            Key::StarterCode => {
+                self.begin_block(CodeBlock::StarterCode);
                 if looks_like_code(value) {
                     self.add_code(value, CODE_INDENT)?;
                 }
@@ -347,49 +353,53 @@ impl Reader {
                 self.begin_block(CodeBlock::Check);
             }
             Key::Room | Key::CheckRoom => {
-                let is_check = key == Key::CheckRoom;
+                let is_specific_to_exercise = key == Key::CheckRoom;
                 let room = TestRoom {
-                    is_check,
-                    ..read_room(value)?
+                    is_specific_to_exercise,
+                    ..parse_room(value)?
                 };
                 self.current_step(key)?.rooms.push(room);
             }
             Key::Hint => append_words(&mut self.current_room(key)?.hint, value),
             Key::Seeds => {
-                let seeds = read_positive_number(value).filter(|seeds| *seeds <= SEEDS_MAX);
+                let seed_count =
+                    parse_positive_number(value).filter(|seed_count| *seed_count <= SEED_COUNT_MAX);
                 self.current_room(key)?.seed_count =
-                    Some(seeds.ok_or(format!("a room has 1 to {SEEDS_MAX} seeds"))?);
+                    Some(seed_count.ok_or(format!("a room has 1 to {SEED_COUNT_MAX} seeds"))?);
             }
-            Key::Budget => {
+            Key::MessagesPerRound => {
                 let advice = "write the most messages of a round like # room budget: 15000";
                 self.current_room(key)?.messages_per_round_max =
-                    Some(read_positive_number(value).ok_or(advice)?);
+                    Some(parse_positive_number(value).ok_or(advice)?);
             }
             Key::Rules => value
                 .split(',')
-                .try_for_each(|rule| self.read_rule(&single_spaced(rule).to_lowercase()))?,
-            Key::Question => self.question = Some(read_question(value)?),
-            Key::Messages => self.read_messages_per_request(value)?,
-            Key::Deadline => self.read_deadline(value)?,
-            Key::Search => append_words(self.search.get_or_insert_default(), value),
+                .try_for_each(|rule| self.apply_rule(&single_spaced(rule).to_lowercase()))?,
+            Key::Question => self.question = Some(parse_question(value)?),
+            Key::MessagesPerRequest => self.apply_messages_per_request(value)?,
+            Key::Deadline => self.apply_deadline(value)?,
+            Key::BugSearch => append_words(self.search.get_or_insert_default(), value),
         }
         Ok(())
     }
 
     /// Sets the messages for each request that the latest room has to stay below.
-    fn read_messages_per_request(&mut self, value: &str) -> Result<(), String> {
+    fn apply_messages_per_request(&mut self, value: &str) -> Result<(), String> {
         let advice = "write the messages that a room has to stay below like # room messages: 40 for each request";
         let count = value
             .split_whitespace()
-            .find_map(read_positive_number)
+            .find_map(parse_positive_number)
             .ok_or(advice)?;
-        self.require_question(Key::Messages, |question| question != Question::Members)?;
-        self.current_room(Key::Messages)?.messages_per_request = Some(count);
+        self.require_question(Key::MessagesPerRequest, |question| {
+            question != Question::Members
+        })?;
+        self.current_room(Key::MessagesPerRequest)?
+            .messages_per_request_limit = Some(count);
         Ok(())
     }
 
     /// Sets the deadline of the latest room.
-    fn read_deadline(&mut self, value: &str) -> Result<(), String> {
+    fn apply_deadline(&mut self, value: &str) -> Result<(), String> {
         self.require_question(Key::Deadline, |_| true)?;
         let deadline = Span::parse(&value.trim_end_matches('.').replace(is_blank, ""));
         let deadline = deadline.map_err(|_| "write a deadline like # room deadline: 2 s")?;
@@ -398,9 +408,9 @@ impl Reader {
     }
 
     /// Turns on a rule of the latest room.
-    fn read_rule(&mut self, rule: &str) -> Result<(), String> {
+    fn apply_rule(&mut self, rule: &str) -> Result<(), String> {
         match rule {
-            "forwarding" => self.current_room(Key::Rules)?.checks_forwarding = true,
+            "forwarding" => self.current_room(Key::Rules)?.has_forwarding_rules = true,
             "peers only" => self.current_room(Key::Rules)?.is_peers_only = true,
             "nobody dropped" => {
                 self.require_question(Key::Rules, |question| question == Question::Members)?;
@@ -447,9 +457,9 @@ impl Reader {
                 key.line_prefix()
             ));
         }
-        let Some(LatestEntry { key, .. }) = self
-            .latest_entry
-            .filter(|entry| entry.last_line + 1 == line.number)
+        let Some(LatestKeyedLine { key, .. }) = self
+            .latest_keyed_line
+            .filter(|latest| latest.last_line + 1 == line.number)
         else {
             return Ok(());
         };
@@ -458,9 +468,10 @@ impl Reader {
             Key::Hint => &mut self.current_room(key)?.hint,
             _ => return Ok(()),
         };
+        // It continues the text if it is indented, or if the sentence has not ended.
         if line.indent > 1 || !text.ends_with(['.', '?', '!']) {
             append_words(text, line.text);
-            self.latest_entry = Some(LatestEntry {
+            self.latest_keyed_line = Some(LatestKeyedLine {
                 key,
                 last_line: line.number,
             });
@@ -473,7 +484,7 @@ impl Reader {
         let misspelt = line
             .field
             .as_ref()
-            .and_then(|field| Key::misspelt_as(&field.name));
+            .and_then(|field| Key::from_misspelling(&field.name));
         if let Some(key) = misspelt {
             return Some(key).filter(|key| !self.is_story(*key, line, next));
         }
@@ -481,8 +492,8 @@ impl Reader {
         let has_key_without_colon =
             |key: Key| words.split(' ').next().and_then(Key::from_name) == Some(key);
         let is_in_step = !self.steps.is_empty();
-        let is_room = line.field.is_some() || has_key_without_colon(Key::Room);
-        if is_in_step && is_room && read_room(line.text).is_ok() {
+        let could_be_room = line.field.is_some() || has_key_without_colon(Key::Room);
+        if is_in_step && could_be_room && parse_room(line.text).is_ok() {
             Some(Key::Room)
         } else if is_in_step && has_key_without_colon(Key::Check) && next?.is_surely_code() {
             Some(Key::Check)
@@ -499,14 +510,14 @@ impl Reader {
     fn add_code(&mut self, text: &str, indent: usize) -> Result<(), String> {
         let margin = *self.code_indent.get_or_insert(indent.min(CODE_INDENT));
         let code = match self.block {
-            CodeBlock::Story | CodeBlock::Helpers => &mut self.helpers,
-            CodeBlock::Begin if text.starts_with("expect(") => {
+            CodeBlock::None | CodeBlock::Helpers => &mut self.helpers,
+            CodeBlock::StarterCode if text.starts_with("expect(") => {
                 return Err(
                     "expect belongs to a check; write # check: and a title above this code"
                         .to_owned(),
                 );
             }
-            CodeBlock::Begin => &mut self.current_step(Key::Begin)?.begin,
+            CodeBlock::StarterCode => &mut self.current_step(Key::StarterCode)?.begin,
             CodeBlock::Check => {
                 let check = self.current_step(Key::Check)?.checks.last_mut();
                 &mut check
@@ -530,7 +541,7 @@ impl Reader {
         room.ok_or_else(|| format!("{} comes after its # room: …", key.line_prefix()))
     }
 
-    /// Returns what was read, unless a step would pass without evidence.
+    /// Returns what was read, unless there is no step, or one would pass without evidence.
     fn finish(self) -> Result<Exercise, String> {
         let checks = self.steps.iter().flat_map(|step| &step.checks);
         for (check, number) in checks.zip(&self.check_line_numbers) {
@@ -565,7 +576,7 @@ impl Reader {
 }
 
 /// Reads the name of a question, with or without quotes.
-fn read_question(text: &str) -> Result<Question, &'static str> {
+fn parse_question(text: &str) -> Result<Question, &'static str> {
     let name = text.trim_matches(['"', '“', '”']).to_lowercase();
     let question = Question::OF_SCRIPTS
         .into_iter()
@@ -574,7 +585,7 @@ fn read_question(text: &str) -> Result<Question, &'static str> {
 }
 
 /// Reads a room: its title, `within` a time, and its commands after an arrow.
-fn read_room(text: &str) -> Result<TestRoom, String> {
+fn parse_room(text: &str) -> Result<TestRoom, String> {
     const WITHIN: &str = "within ";
     let (title, commands) = split_at_arrow(text).unwrap_or((text, ""));
     let title = single_spaced(title);
@@ -598,7 +609,7 @@ fn read_room(text: &str) -> Result<TestRoom, String> {
 }
 
 /// Reads a number above 0, like `15,000`.
-fn read_positive_number(text: &str) -> Option<u64> {
+fn parse_positive_number(text: &str) -> Option<u64> {
     let digits = text.replace(|c| is_blank(c) || c == ',', "");
     digits.parse().ok().filter(|number| *number > 0)
 }

@@ -3,7 +3,7 @@
 use super::TestRoom;
 use super::forwarding::{ForwardingChecker, RuleViolation};
 use super::missing_favourite::likely_cause;
-use super::traffic::Traffic;
+use super::traffic::TrafficWatch;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::Moment;
@@ -19,32 +19,33 @@ use judge::Judge;
 
 mod judge;
 
-/// The number of messages after which a room ends, so that an endless flood does not hold everything up.
-const MESSAGES_MAX: u64 = 300_000;
+/// The number of messages after which a room without a budget ends, so that an endless flood does not hold everything up.
+const TOTAL_MESSAGES_MAX: u64 = 300_000;
 /// The rounds for which the room of the first seed continues after everyone knows everything, to see that the protocol stays calm.
 const CALM_ROUNDS: u64 = 2;
 /// The number of events between two checks of what the nodes know.
-const EVENTS_PER_CHECK: u64 = 32;
+const EVENTS_PER_CONVERGENCE_TEST: u64 = 32;
 
 /// A room in which the learner's protocol runs.
 #[derive(Debug)]
 pub struct RoomAttempt {
-    scenario: ScheduledRun,
-    within: Span,
+    scheduled_run: ScheduledRun,
+    time_limit: Span,
     /// `None` if the rules of forwarding do not apply.
     forwarding_checker: Option<ForwardingChecker>,
     /// The messages, if a rule or a goal is about them.
-    traffic: Option<Traffic>,
+    traffic: Option<TrafficWatch>,
     is_peers_only: bool,
     /// `None` if the nodes spread favourites.
     judge: Option<Judge>,
     /// The most messages of a round.
     messages_per_round_max: Option<u64>,
     /// The number of the current round.
-    round: u64,
+    round_index: u64,
     /// The number of messages that were sent before it.
     sent_before_round: u64,
-    /// The rounds for which everyone has to keep knowing everything.
+    /// The rounds for which everyone has to keep knowing everything: [`CALM_ROUNDS`] with the first seed, and 0 with the others to save
+    /// time.
     calm_rounds: u64,
     /// The time since which everyone knows everything.
     converged_since: Option<SimTime>,
@@ -53,7 +54,7 @@ pub struct RoomAttempt {
 /// What went wrong in a room.
 #[derive(Debug)]
 pub(super) struct RoomFailure {
-    /// What happened, without a full stop.
+    /// What happened, without a full stop at its end.
     pub(super) sentence: String,
     pub(super) kind: FailureKind,
     /// The node at which it shows.
@@ -79,24 +80,25 @@ pub(super) enum FailureKind {
 }
 
 impl RoomAttempt {
-    /// Starts the scenario in `file`, which is judged by the rules of `room`.
+    /// Starts the scenario in `scenario_text`, which is judged by the rules of `room`.
     pub(super) fn start(
-        file: &str,
+        scenario_text: &str,
         room: &TestRoom,
         question: Option<Question>,
         seed: u64,
     ) -> Result<Self, String> {
-        let scenario = ScenarioFile::parse(file).and_then(|file| file.begin(None, &[]));
+        let scheduled_run =
+            ScenarioFile::parse(scenario_text).and_then(|file| file.begin(None, &[]));
         Ok(Self {
-            scenario: scenario.map_err(|error| error.sentence)?,
-            within: room.within,
-            forwarding_checker: room.checks_forwarding.then(ForwardingChecker::default),
-            traffic: (room.is_peers_only || room.messages_per_request.is_some())
-                .then(Traffic::default),
+            scheduled_run: scheduled_run.map_err(|error| error.sentence)?,
+            time_limit: room.within,
+            forwarding_checker: room.has_forwarding_rules.then(ForwardingChecker::default),
+            traffic: (room.is_peers_only || room.messages_per_request_limit.is_some())
+                .then(TrafficWatch::default),
             is_peers_only: room.is_peers_only,
             judge: question.map(|question| Judge::new(question, room)),
             messages_per_round_max: room.messages_per_round_max,
-            round: 0,
+            round_index: 0,
             sent_before_round: 0,
             calm_rounds: if seed == 1 { CALM_ROUNDS } else { 0 },
             converged_since: None,
@@ -111,15 +113,15 @@ impl RoomAttempt {
         )
     }
 
-    /// Like [`advance`](Self::advance), with the details of a failure. The run stays at the moment of that failure.
+    /// Like [`advance`](Self::advance), with the details of a failure.
     pub(super) fn advance_with_details(
         &mut self,
         work_max: u64,
     ) -> Option<Result<(), RoomFailure>> {
-        let work_limit = self.scenario.work().saturating_add(work_max);
+        let work_limit = self.scheduled_run.work().saturating_add(work_max);
         loop {
-            match self.step() {
-                Ok(false) if self.scenario.work() < work_limit => {}
+            match self.run_one_event() {
+                Ok(false) if self.scheduled_run.work() < work_limit => {}
                 Ok(false) => return None,
                 result => return Some(result.map(|_| ())),
             }
@@ -128,14 +130,14 @@ impl RoomAttempt {
 
     #[cfg(test)]
     pub(super) fn now(&self) -> SimTime {
-        self.scenario.simulation.now()
+        self.scheduled_run.simulation.now()
     }
 
     /// Returns the run up to the end of the instant of a failure, with the commands still to come.
     pub(super) fn recording(&self, failure: &RoomFailure) -> Recording {
         Recording {
-            end: Moment::end_of(failure.at.unwrap_or(self.scenario.simulation.now())),
-            ..self.scenario.recording()
+            end: Moment::end_of(failure.at.unwrap_or(self.scheduled_run.simulation.now())),
+            ..self.scheduled_run.recording()
         }
     }
 
@@ -146,25 +148,29 @@ impl RoomAttempt {
 
     /// Returns the warnings about the script so far.
     pub(super) fn warnings(&self) -> Vec<Mistake> {
-        let findings = self.scenario.simulation.script_warnings().iter();
+        let findings = self.scheduled_run.simulation.script_warnings().iter();
         findings.map(|finding| finding.mistake.clone()).collect()
     }
 
     /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.
-    fn step(&mut self) -> Result<bool, RoomFailure> {
-        let is_over = self.scenario.finish_within(self.within, 1);
+    fn run_one_event(&mut self) -> Result<bool, RoomFailure> {
+        // The least work that there is: one event.
+        let progress = self.scheduled_run.finish_within(self.time_limit, 1);
+        // A mistake of the script explains more than the error of the scenario that it may cause.
         self.check_mistakes()?;
-        let is_over = is_over.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
+        let is_over = progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
         self.check_rules()?;
         self.check_budget()?;
         if let Some(judge) = &mut self.judge {
-            return judge.observe(&self.scenario, is_over, self.traffic.as_ref());
+            return judge.poll_and_judge(&self.scheduled_run, is_over, self.traffic.as_ref());
         }
-        let run = &self.scenario.simulation;
+        let run = &self.scheduled_run.simulation;
         if !is_over {
-            return Ok(run.events().is_multiple_of(EVENTS_PER_CHECK) && self.has_settled());
+            return Ok(
+                run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST) && self.update_settled()
+            );
         }
-        let Some((node, origin)) = self.missing_favourite() else {
+        let Some((node, origin)) = self.find_node_and_missing_origin() else {
             return Ok(true);
         };
         let [name, origin_name] = [node, origin].map(|id| run.directory().label(id));
@@ -181,10 +187,11 @@ impl RoomAttempt {
 
     /// Fails if the script has made a mistake at any node.
     fn check_mistakes(&self) -> Result<(), RoomFailure> {
-        let run = &self.scenario.simulation;
+        let run = &self.scheduled_run.simulation;
         let Some(mistake) = run.latest_mistake() else {
             return Ok(());
         };
+        // A note with a place is a mistake; one without is a printed text.
         let entry = run
             .journal()
             .latest_first()
@@ -197,7 +204,7 @@ impl RoomAttempt {
 
     /// Checks the messages of the latest event.
     fn check_rules(&mut self) -> Result<(), RoomFailure> {
-        let run = &self.scenario.simulation;
+        let run = &self.scheduled_run.simulation;
         let forwarding_violation = self
             .forwarding_checker
             .as_mut()
@@ -205,7 +212,7 @@ impl RoomAttempt {
         let peer_violation = self
             .traffic
             .as_mut()
-            .and_then(|traffic| traffic.observe(run))
+            .and_then(|traffic| traffic.count_and_find_non_peer_send(run))
             .filter(|_| self.is_peers_only);
         forwarding_violation.or(peer_violation).map_or(
             Ok(()),
@@ -221,15 +228,15 @@ impl RoomAttempt {
 
     /// Fails if the current round, or without a budget the whole run, has too many messages.
     fn check_budget(&mut self) -> Result<(), RoomFailure> {
-        let run = &self.scenario.simulation;
+        let run = &self.scheduled_run.simulation;
         let sent = run.network().tally().sent;
-        let round = run.now().as_micros() / run.round().as_micros().max(1);
-        if round != self.round {
-            (self.round, self.sent_before_round) = (round, sent);
+        let round_index = run.now().as_micros() / run.round().as_micros().max(1);
+        if round_index != self.round_index {
+            (self.round_index, self.sent_before_round) = (round_index, sent);
         }
         let sentence = match self.messages_per_round_max {
             Some(budget) if sent - self.sent_before_round > budget => {
-                let question = match self.forwarding_checker {
+                let hint = match self.forwarding_checker {
                     // The rules hold, so the forwarding is not to blame.
                     Some(_) => {
                         "Too many new messages are started. Does each node send only its own favourite, once in a round"
@@ -238,10 +245,10 @@ impl RoomAttempt {
                 };
                 let (at, budget) = (seconds(run.now()), grouped(budget));
                 format!(
-                    "at {at}, the room has sent more than {budget} messages in one round. {question}?"
+                    "at {at}, the room has sent more than {budget} messages in one round. {hint}?"
                 )
             }
-            None if sent > MESSAGES_MAX => {
+            None if sent > TOTAL_MESSAGES_MAX => {
                 "there are messages without end; does everyone pass each one on only once?"
                     .to_owned()
             }
@@ -254,15 +261,16 @@ impl RoomAttempt {
         ))
     }
 
-    /// Returns whether everyone has known everything for long enough, and the room will bring nothing new.
-    fn has_settled(&mut self) -> bool {
-        let run = &self.scenario.simulation;
+    /// Notes since when everyone knows everything. Returns whether that has lasted long enough, and the room will bring nothing new.
+    fn update_settled(&mut self) -> bool {
+        let run = &self.scheduled_run.simulation;
+        // News can still come from a planned or unfinished command, a schedule, or nodes that pick new favourites.
         let is_converged = run.coverage().is_complete()
-            && !self.scenario.has_more()
+            && !self.scheduled_run.has_more()
             && !run.is_amid_command()
             && run.schedules().all().is_empty()
             && run.settings().repick().is_none()
-            && (self.converged_since.is_some() || self.missing_favourite().is_none());
+            && (self.converged_since.is_some() || self.find_node_and_missing_origin().is_none());
         if !is_converged {
             self.converged_since = None;
             return false;
@@ -274,8 +282,8 @@ impl RoomAttempt {
     }
 
     /// Returns a node, and another whose newest favourite it does not know.
-    fn missing_favourite(&self) -> Option<(NodeId, NodeId)> {
-        let run = &self.scenario.simulation;
+    fn find_node_and_missing_origin(&self) -> Option<(NodeId, NodeId)> {
+        let run = &self.scheduled_run.simulation;
         let ids = run.members().ids();
         ids.iter().find_map(|id| {
             let origin = ids.iter().find(|origin| !run.holds_newest(*id, **origin))?;

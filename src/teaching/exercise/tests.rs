@@ -1,6 +1,6 @@
 //! Tests of the grader: right solutions in many styles pass, and wrong ones get the hint that names their cause.
 
-use super::grading::{Fault, Grading, Scope};
+use super::grading::{FailureReport, Grading, Scope};
 use super::*;
 use crate::scenario::link::Link;
 
@@ -9,14 +9,15 @@ const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 // Parts of the solution, which the tests replace.
 const SKIP_DUPLICATE: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";
 const IS_NEWER_CONDITION: &str = "known == () || m.version > known.version";
-const NEW_ROW: &str = "#{ book: m.payload, version: m.version }";
+const STORED_FAVOURITE_LITERAL: &str = "#{ book: m.payload, version: m.version }";
 const STOP_AT_LAST_HOP: &str = "if m.ttl <= 1 { return; }";
 const LOWER_TTL: &str = "m.ttl -= 1;";
 const FORWARD_TO_PEER: &str = "if peer != from { send(peer, m); }";
 const MAKE_OWN_NEWS: &str = "let m = this.news(mine.book, mine.version);";
 const SEND_TO_PEERS: &str = "for peer in this.peers { send(peer, m); }";
 
-/// Returns the built-in exercise with eight nodes and one seed for each room, which is quick.
+/// Returns the built-in exercise with eight nodes, one seed for each room and no check room, which is quick. The fifth step has all the
+/// rooms.
 fn shortened_exercise() -> Exercise {
     let text = BUILT_IN
         .replace("new 20", "new 8")
@@ -25,7 +26,9 @@ fn shortened_exercise() -> Exercise {
     for room in &mut exercise.steps[4].rooms {
         room.seed_count = Some(1);
     }
-    exercise.steps[4].rooms.retain(|room| !room.is_check);
+    exercise.steps[4]
+        .rooms
+        .retain(|room| !room.is_specific_to_exercise);
     exercise
 }
 
@@ -46,14 +49,14 @@ fn grade_fully(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
 }
 
 /// Returns the step of the first fault, from 1, and its hint.
-fn first_step_and_hint(grading: &Grading) -> Option<(usize, &str)> {
-    let (item, fault) = grading.first_fault()?;
-    Some((item.step + 1, &fault.hint))
+fn first_failing_step_and_hint(grading: &Grading) -> Option<(usize, &str)> {
+    let (item, report) = grading.first_failure()?;
+    Some((item.step + 1, &report.hint))
 }
 
-fn faults_of_rooms(grading: &Grading) -> Vec<Option<&Fault>> {
+fn failures_of_rooms(grading: &Grading) -> Vec<Option<&FailureReport>> {
     let rooms = grading.items().iter().filter(|item| item.seeds.is_some());
-    rooms.map(|item| item.fault()).collect()
+    rooms.map(|item| item.failure_report()).collect()
 }
 
 #[test]
@@ -61,7 +64,7 @@ fn the_solution_passes_with_every_seed() {
     let exercise = Exercise::read(BUILT_IN).expect("an exercise");
     let grading = grade_fully(&exercise, SOLUTION, Scope::All);
     assert_eq!(
-        (first_step_and_hint(&grading), grading.warnings()),
+        (first_failing_step_and_hint(&grading), grading.warnings()),
         (None, &[][..])
     );
     assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
@@ -76,7 +79,7 @@ fn the_manuals_example_passes_the_rooms() {
     let (_, example) = page.split_once("```rust\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     assert_eq!(
-        first_step_and_hint(&grade_fully(&exercise, example, Scope::Rooms)),
+        first_failing_step_and_hint(&grade_fully(&exercise, example, Scope::Rooms)),
         None
     );
 }
@@ -100,15 +103,15 @@ fn right_solutions_pass_in_any_style() {
                 "if this.memory.ids.contains(`<${m.uuid}>`) { return; } this.memory.ids += `<${m.uuid}>`;",
             ),
         ],
-        // More fields in rows and messages, a number as port, and another TTL.
+        // More fields in rows and messages, and another TTL.
         &[
             (
-                NEW_ROW,
+                STORED_FAVOURITE_LITERAL,
                 "#{ book: m.payload, version: m.version, by: from }",
             ),
             ("ttl: 8,", "ttl: 12, sent_at: now(),"),
         ],
-        // What a room gives each node is enough.
+        // No `on_start`: the fields that every node has are enough.
         &[("fn on_start(book)", "fn unused(book)")],
         // An ID for each peer, and news at once.
         &[
@@ -206,7 +209,7 @@ fn right_solutions_pass_in_any_style() {
     for style in styles {
         let code = changed_solution(style);
         let grading = grade_fully(&exercise, &code, Scope::All);
-        assert_eq!(first_step_and_hint(&grading), None, "{style:?}");
+        assert_eq!(first_failing_step_and_hint(&grading), None, "{style:?}");
         assert!(grading.passes(4), "{style:?}");
     }
 }
@@ -221,6 +224,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
     let reuses_id = format!("{MAKE_OWN_NEWS} m.uuid = this.port;");
     let sends_once =
         format!("if this.told == true {{ return; }} this.told = true; {MAKE_OWN_NEWS}");
+    // The step that fails, from 1; a part of the solution; its replacement; a part of the hint.
     let cases = [
         (
             1,
@@ -462,7 +466,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
     let exercise = shortened_exercise();
     for (step, from, to, hint) in cases {
         let grading = Grading::new(&exercise, &changed_solution(&[(from, to)]), Scope::All);
-        let (actual_step, actual_hint) = first_step_and_hint(&grading).expect(hint);
+        let (actual_step, actual_hint) = first_failing_step_and_hint(&grading).expect(hint);
         assert!(
             actual_step == step && actual_hint.contains(hint),
             "{to}: step {actual_step}: {actual_hint}"
@@ -562,14 +566,15 @@ fn the_rooms_find_what_the_checks_cannot_see() {
         room.messages_per_round_max = Some(1_000);
     }
     for (from, to, hint) in cases {
+        // One case sets a timer.
         let code = changed_solution(&[(from, to)])
             + "fn on_wake(what) { send(this.peers[0], this.last); }";
         let grading = grade_fully(&exercise, &code, Scope::All);
-        let (item, fault) = grading.first_fault().expect(hint);
+        let (item, report) = grading.first_failure().expect(hint);
         assert!(
-            item.seeds.is_some() && fault.hint.contains(hint),
+            item.seeds.is_some() && report.hint.contains(hint),
             "{to}: {}",
-            fault.hint
+            report.hint
         );
     }
 }
@@ -589,26 +594,26 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
     assert_eq!(
         (
             rooms_grading.items().len(),
-            first_step_and_hint(&rooms_grading)
+            first_failing_step_and_hint(&rooms_grading)
         ),
         (3, None)
     );
     // Failed checks do not keep the rooms from being tried.
     let full_grading = grade_fully(&exercise, pull_code, Scope::All);
     assert!(!full_grading.passes(3) && !full_grading.passes(4));
-    assert_eq!(faults_of_rooms(&full_grading), [None; 3]);
+    assert_eq!(failures_of_rooms(&full_grading), [None; 3]);
 
     let mut exercise = exercise;
     exercise.steps[4].rooms.truncate(1);
     exercise.steps[4].rooms[0].messages_per_round_max = Some(2_000);
     let flood_code = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
     let flood_grading = grade_fully(&exercise, &flood_code, Scope::Rooms);
-    let (_, hint) = first_step_and_hint(&flood_grading).expect("a flood");
+    let (_, hint) = first_failing_step_and_hint(&flood_grading).expect("a flood");
     assert!(hint.contains("more than 2,000 messages"), "{hint}");
 }
 
 #[test]
-fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
+fn time_slices_change_no_result_and_the_link_of_a_failure_stops_at_its_moment() {
     let code = changed_solution(&[(LOWER_TTL, "if now() < 3500 { m.ttl -= 1; }")]);
     let exercise = shortened_exercise();
     let grading = grade_fully(&exercise, &code, Scope::All);
@@ -616,8 +621,8 @@ fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
     while !sliced_grading.advance(7) {}
     assert_eq!(sliced_grading.items(), grading.items());
 
-    let fault = faults_of_rooms(&grading)[2].expect("the wall fails");
-    let failed_run = fault.run.as_ref().expect("a run");
+    let report = failures_of_rooms(&grading)[2].expect("the room with a partition fails");
+    let failed_run = report.run.as_ref().expect("a run");
     let link = Link::decode(&failed_run.link().encode()).expect("a link");
     let mut run = link.begin().expect("a run");
     run.run_to(link.moment.expect("a moment"))
@@ -628,11 +633,11 @@ fn a_failed_room_opens_at_its_moment_in_any_time_slices() {
         run.directory().label(node),
     );
     assert!(
-        fault
+        report
             .hint
             .starts_with(&format!("At {at}, {name} passed on")),
         "{}",
-        fault.hint
+        report.hint
     );
     assert_eq!(link.selected, node.port());
     let mut flights = run.network().flights_unsorted();
@@ -681,12 +686,12 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
             && broken_grading
                 .items()
                 .iter()
-                .all(|item| item.fault().is_some())
+                .all(|item| item.failure_report().is_some())
     );
 }
 
 #[test]
-fn empty_functions_earn_no_point() {
+fn empty_functions_pass_no_step() {
     let signatures = [
         "on_message(m, from)",
         "on_start(book)",
@@ -718,13 +723,17 @@ fn the_first_message_is_shown_with_the_state_before_and_after() {
 }
 
 #[test]
-fn hostile_and_broken_checks_end_with_a_sentence() {
+fn hostile_and_broken_checks_fail_with_an_explanation() {
     let failure_of = |code: &str, check_count: usize| {
         let check = format!("# check: A\n#     {code}\n").repeat(check_count);
         let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
         let mut printed = Vec::new();
         let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
-        assert!(printed.len() <= checks::PRINTED_MAX, "{}", printed.len());
+        assert!(
+            printed.len() <= checks::PRINTED_LINES_MAX,
+            "{}",
+            printed.len()
+        );
         let (_, failure) = failure.expect("a failure");
         failure.to_string()
     };
@@ -735,9 +744,11 @@ fn hostile_and_broken_checks_end_with_a_sentence() {
 }
 
 #[test]
-fn a_protocol_that_stops_sending_fails_in_the_long_room() {
+fn a_protocol_that_stops_sending_fails_in_the_check_room() {
     let mut exercise = Exercise::read(BUILT_IN).expect("an exercise");
-    exercise.steps[4].rooms.retain(|room| room.is_check);
+    exercise.steps[4]
+        .rooms
+        .retain(|room| room.is_specific_to_exercise);
     for (from, early_return, hint) in [
         (
             MAKE_OWN_NEWS,
@@ -757,7 +768,7 @@ fn a_protocol_that_stops_sending_fails_in_the_long_room() {
     ] {
         let code = changed_solution(&[(from, &format!("{early_return} {from}"))]);
         let grading = grade_fully(&exercise, &code, Scope::All);
-        let (step, actual_hint) = first_step_and_hint(&grading).expect(early_return);
+        let (step, actual_hint) = first_failing_step_and_hint(&grading).expect(early_return);
         assert!(
             step == 5 && actual_hint.contains(hint),
             "{early_return}: {actual_hint}"

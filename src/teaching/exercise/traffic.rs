@@ -1,4 +1,4 @@
-//! The messages of a room with a question: whether they go only to peers, and how many there are for each request.
+//! Watches the messages of a room: whether they go only to peers, and how many there are of each kind.
 
 use std::collections::BTreeMap;
 
@@ -10,29 +10,32 @@ use crate::simulation::Simulation;
 
 /// The messages that the nodes have sent.
 #[derive(Debug, Default)]
-pub(super) struct Traffic {
-    /// The number of the latest message that was counted.
-    latest_number: u64,
+pub(super) struct TrafficWatch {
+    /// The flight number of the latest message that was counted.
+    last_counted_flight_number: u64,
     /// The number of messages that had been sent at that time.
     sent_count: u64,
-    /// The number of messages of each kind.
+    /// The number of messages of each kind, apart from rumors.
     counts_by_kind: BTreeMap<String, u64>,
 }
 
-impl Traffic {
+impl TrafficWatch {
     /// Counts the messages of the latest event. Returns a violation if one went to a node that is no peer of its sender.
-    pub(super) fn observe(&mut self, run: &Simulation) -> Option<RuleViolation> {
+    pub(super) fn count_and_find_non_peer_send(
+        &mut self,
+        run: &Simulation,
+    ) -> Option<RuleViolation> {
         let sent = run.network().tally().sent;
         if std::mem::replace(&mut self.sent_count, sent) == sent {
             return None;
         }
-        let (last_counted_number, mut violation) = (self.latest_number, None);
+        let (last_counted_number, mut violation) = (self.last_counted_flight_number, None);
         for flight in run
             .network()
             .flights_unsorted()
             .filter(|flight| flight.number > last_counted_number)
         {
-            self.latest_number = self.latest_number.max(flight.number);
+            self.last_counted_flight_number = self.last_counted_flight_number.max(flight.number);
             if let Packet::Custom(_, packet) = &flight.packet {
                 *self.counts_by_kind.entry(packet.name.clone()).or_default() += 1;
             }

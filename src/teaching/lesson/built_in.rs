@@ -1,4 +1,4 @@
-//! The built-in lessons: the path for newcomers, and real failures.
+//! The built-in lessons: the introductory series, and the series of real failures.
 
 use super::Lesson;
 use crate::scenario::file::ScenarioFile;
@@ -23,7 +23,7 @@ impl BuiltIn {
         first_line.trim_start_matches("# ").to_owned()
     }
 
-    /// Returns the systems for which the failure was reported; empty if the lesson is no real failure.
+    /// Returns the systems for which the failure was reported, and the year; empty if the lesson is no real failure.
     #[must_use]
     pub fn whose(&self) -> &'static str {
         let mut lines = self.text.lines();
@@ -34,7 +34,7 @@ impl BuiltIn {
     /// Parses its lesson.
     ///
     /// # Panics
-    /// Never: a test reads every built-in lesson.
+    /// Not for [`LESSONS`] and [`FAILURES`]: a test reads them all.
     #[must_use]
     pub fn lesson(&self) -> Lesson {
         Lesson::read(self.text, 0).expect("a test reads every built-in lesson")
@@ -43,7 +43,7 @@ impl BuiltIn {
     /// Parses its scenario.
     ///
     /// # Panics
-    /// Never: a test reads every built-in lesson.
+    /// Not for [`LESSONS`] and [`FAILURES`]: a test reads them all.
     #[must_use]
     pub fn script(&self) -> ScenarioFile {
         ScenarioFile::parse(self.text).expect("a test reads every built-in lesson")
@@ -70,7 +70,7 @@ pub const FAILURES: &[BuiltIn] = lessons!(
 
 /// Finds the built-in lesson with that slug. Returns its series, [`LESSONS`] or [`FAILURES`], and its index there.
 ///
-/// Not inlined: what refers to the failures brings their texts into the page's first download.
+/// Not inlined: the page's code is split, and any part that refers to [`FAILURES`] directly would have to load their texts.
 #[inline(never)]
 #[must_use]
 pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
@@ -82,15 +82,15 @@ pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
 }
 
 /// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.
-pub fn recognise(opened: &mut LoadedRun) {
-    if !opened.story.is_empty() || opened.scenario.is_some() {
+pub fn recognise(loaded_run: &mut LoadedRun) {
+    if !loaded_run.story.is_empty() || loaded_run.scenario.is_some() {
         return;
     }
     let mut failures = FAILURES.iter().map(BuiltIn::script);
     if let Some(failure) =
-        failures.find(|failure| begins_like(&opened.beginning.simulation, failure))
+        failures.find(|failure| begins_like(&loaded_run.beginning.simulation, failure))
     {
-        (opened.title, opened.story) = (failure.title, failure.story);
+        (loaded_run.title, loaded_run.story) = (failure.title, failure.story);
     }
 }
 

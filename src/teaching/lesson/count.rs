@@ -1,4 +1,4 @@
-//! The numbers that grow during a lesson.
+//! The numbers that a lesson shows about its run, on the screen and in its captions.
 
 use crate::base::english::grouped;
 use crate::base::sort;
@@ -6,22 +6,22 @@ use crate::journal::EventKind;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::simulation::{NodeEntry, Simulation, Status};
 
-/// A number that grows during a lesson.
+/// What a lesson counts in its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Count {
-    /// The same as [`Heard`](Self::Heard), in a room where people know earlier favourites.
+    /// The same number as [`Heard`](Self::Heard), worded for a room where people know earlier favourites.
     Know,
     /// The other nodes that have heard the news.
     Heard,
     /// The messages sent.
     Messages,
-    /// The messages that carried news, without questions and short notes.
+    /// The messages that carried news: all but control messages.
     Copies,
-    /// The messages lost.
+    /// The messages that were lost or cut off.
     Lost,
-    /// The messages without news: questions, refusals and short notes.
+    /// The control messages, which carry no news.
     Notes,
-    /// The accusations of nodes that were up.
+    /// The accusations of nodes that were up; only those made by the node that the lesson is about, if there is one.
     FalseAlarms,
     /// The times that a node rightly declared another dead on its own evidence.
     Deaths,
@@ -29,9 +29,9 @@ pub enum Count {
     Apart,
     /// The frozen nodes.
     Frozen,
-    /// The other nodes that have a book of the node that the lesson is about.
+    /// The nodes, dead ones too, whose table has a book of the node that the lesson is about. Its own table has no such row.
     Owners,
-    /// The nodes outside the largest group of connected nodes.
+    /// The nodes that are up, and outside the largest group of connected nodes.
     Alone,
     /// The peers that nodes have lost, as far back as the log goes.
     Unlinked,
@@ -214,7 +214,8 @@ pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     heard
 }
 
-/// Replaces the `{placeholders}` of a caption by the numbers of a run. After the number 1, the words of its count become singular.
+/// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}` and `{time}`. After the number 1, the
+/// words of its count become singular.
 #[must_use]
 pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
     let mut filled = text.to_owned();
@@ -249,13 +250,13 @@ pub(crate) fn time_in_words(run: &Simulation) -> String {
     format!("{} s", seconds.trim_end_matches(".0"))
 }
 
-/// Finds the node that a lesson is `about`, by its name or its port.
+/// Finds a node by its name or its port.
 #[must_use]
-pub fn node(run: &Simulation, about: Option<&str>) -> Option<NodeId> {
-    let about = about?;
+pub fn node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
+    let name_or_port = name_or_port?;
     run.directory()
-        .named(about)
-        .or_else(|| about.parse().ok().map(NodeId))
+        .named(name_or_port)
+        .or_else(|| name_or_port.parse().ok().map(NodeId))
 }
 
 /// Returns the number of pairs of nodes that are up and think each other dead.
@@ -263,9 +264,9 @@ fn mutually_dead_pairs(run: &Simulation) -> u64 {
     let up_nodes = run.members().iter();
     let up_nodes = up_nodes.filter(|(_, member)| member.status == Status::Up);
     let up_nodes: Vec<(NodeId, &NodeEntry)> = up_nodes.collect();
-    let thinks_dead = |observer: &NodeEntry, subject: NodeId| {
+    let thinks_dead = |observer: &NodeEntry, accused: NodeId| {
         let members = observer.node.membership().members();
-        members.is_some_and(|members| members.thinks(subject, Liveness::Dead))
+        members.is_some_and(|members| members.thinks(accused, Liveness::Dead))
     };
     let mut pairs = 0;
     for (index, (id, entry)) in up_nodes.iter().enumerate() {

@@ -33,16 +33,17 @@ pub fn link_of_text(text: &str) -> String {
 ///
 /// # Errors
 /// One sentence if the link is cut off, damaged, or of a later version.
-pub fn text_of_link(link: &str) -> Result<String, String> {
+pub fn text_of_link(body: &str) -> Result<String, String> {
     let decode = |payload: &str| {
         let bytes = BASE64.decode(payload).ok();
         let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
         text.ok_or(DAMAGED_ERROR)
     };
-    let Some((version, rest)) = link.split_once('.') else {
-        return match link {
+    let Some((version, rest)) = body.split_once('.') else {
+        // The first version.
+        return match body {
             "" => Err(CUT_OFF_ERROR.to_owned()),
-            _ => Ok(decode(link)?),
+            _ => Ok(decode(body)?),
         };
     };
     match version.parse::<u32>() {
@@ -56,17 +57,20 @@ pub fn text_of_link(link: &str) -> Result<String, String> {
         _ => return Err(DAMAGED_ERROR.to_owned()),
     }
     let (payload, expected_checksum) = rest.split_once('.').ok_or(CUT_OFF_ERROR)?;
-    let text = Some(decode(payload)?).filter(|text| checksum(VERSION, text) == expected_checksum);
-    Ok(text.ok_or(DAMAGED_ERROR)?)
+    let text = decode(payload)?;
+    if checksum(VERSION, &text) != expected_checksum {
+        return Err(DAMAGED_ERROR.to_owned());
+    }
+    Ok(text)
 }
 
 /// Decodes a link like [`text_of_link`], and checks that it holds a lesson or an exercise. Also returns a warning if it looks shortened.
 ///
-/// Links of the first version have no checksum. Those that the page wrote end with a line break; others may have been made from a file
+/// Links of the first version have no checksum. The files that the page put into them end with a line break; others may be made from a file
 /// without one, so they open with the warning.
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) fn file_of_link(link: &str) -> Result<(String, Option<&'static str>), String> {
-    let text = text_of_link(link)?;
+pub(crate) fn file_of_link(body: &str) -> Result<(String, Option<&'static str>), String> {
+    let text = text_of_link(body)?;
     let validation = if is_exercise(&text) {
         Exercise::read(&text).map(drop)
     } else if is_lesson(&text) {
@@ -74,7 +78,8 @@ pub(crate) fn file_of_link(link: &str) -> Result<(String, Option<&'static str>),
     } else {
         Err("it contains neither a lesson nor an exercise".to_owned())
     };
-    let has_checksum = link.contains('.');
+    // Base64 has no dots, so only a link with a version has one.
+    let has_checksum = body.contains('.');
     match validation {
         Ok(()) if has_checksum || text.ends_with('\n') => Ok((text, None)),
         Ok(()) => Ok((text, Some(MAY_BE_CUT_WARNING))),

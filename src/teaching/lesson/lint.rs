@@ -21,7 +21,7 @@ const WORDS_THAT_NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
 /// The keys that nearly every lesson has.
 const TYPICAL_KEYS: [&str; 4] = ["question", "guesses", "at", "answer"];
 /// The keys that a lesson has at most once.
-const SINGLE_KEYS: [&str; 5] = ["question", "guesses", "answer", "about", "count"];
+const UNREPEATABLE_KEYS: [&str; 5] = ["question", "guesses", "answer", "about", "count"];
 /// The keys whose values are shown as prose, with placeholders and stars.
 const PROSE_KEYS: [&str; 5] = ["question", "at", "answer", "after", "next"];
 
@@ -34,7 +34,7 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
     let sources = split_into_lessons(text);
     let mut sentences: Vec<String> = sources
         .iter()
-        .flat_map(|source| lesson_problems(source, &mut work_left))
+        .flat_map(|source| lesson_sentences(source, &mut work_left))
         .collect();
     if sentences.len() > LISTED_PROBLEMS_MAX {
         let omitted = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
@@ -45,19 +45,19 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
 }
 
 /// Returns a sentence for each mistake in one lesson: first those in its lines, then one about the whole.
-fn lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
+fn lesson_sentences(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
     let LineProblems {
         mut problems,
         has_misspelt_key,
     } = check_lines(&source.text);
-    let about_whole_lesson = match Lesson::read_leniently(&source.text, source.lines_before) {
-        Ok((lesson, read_problems)) => {
+    let whole_lesson_error = match Lesson::read_leniently(&source.text, source.lines_before) {
+        Ok((lesson, parse_problems)) => {
             // A missing line is only a consequence of a misspelt one.
             let missing_line = lesson
                 .missing_line_sentence()
-                .filter(|_| !has_misspelt_key && read_problems.is_empty());
-            problems.extend(rehearse(&lesson, &read_problems, work_left));
-            problems.extend(read_problems);
+                .filter(|_| !has_misspelt_key && parse_problems.is_empty());
+            problems.extend(rehearsal_problems(&lesson, &parse_problems, work_left));
+            problems.extend(parse_problems);
             missing_line
         }
         Err(sentence) => Some(sentence),
@@ -67,10 +67,10 @@ fn lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
     let sentences = problems
         .iter()
         .map(|problem| problem.with_line_number(source.lines_before));
-    sentences.chain(about_whole_lesson).collect()
+    sentences.chain(whole_lesson_error).collect()
 }
 
-/// Returns whether a text has two kinds of lines that a scenario's story would hardly have, misspelt or not.
+/// Returns whether a text has two of the [`TYPICAL_KEYS`], misspelt or not. A scenario's story hardly has.
 fn is_meant_as_lesson(text: &str) -> bool {
     let key_of = |line| {
         KeyedLine::parse(line)
@@ -90,12 +90,17 @@ fn intended_key(line: &str) -> Option<&'static str> {
         .split_once(':')?;
     let head = head.trim();
     // Without its time or number.
-    let word = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
-    let begins_with_word =
-        |key: &&str| key.starts_with(&word.to_lowercase()) && word.len() >= PREFIX_BYTES_MIN;
-    let key = nearest(word, KEYS.into_iter()).or_else(|| KEYS.into_iter().find(begins_with_word));
-    // Too many words are near these.
-    key.filter(|key| !matches!(*key, "at" | "after") || word != head || word == *key)
+    let head_without_time = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
+    let begins_with_word = |key: &&str| {
+        key.starts_with(&head_without_time.to_lowercase())
+            && head_without_time.len() >= PREFIX_BYTES_MIN
+    };
+    let key = nearest(head_without_time, KEYS.into_iter())
+        .or_else(|| KEYS.into_iter().find(begins_with_word));
+    // Too many words are near `at` and `after`: these count only with a time after them, or if they are spelt exactly.
+    key.filter(|key| {
+        !matches!(*key, "at" | "after") || head_without_time != head || head_without_time == *key
+    })
 }
 
 /// The mistakes in single lines.
@@ -124,8 +129,8 @@ fn check_lines(text: &str) -> LineProblems {
         let continues_sentence = std::mem::take(&mut is_sentence_open);
         let Some(KeyedLine { key, value, .. }) = KeyedLine::parse(line) else {
             // The title is free, and so is the story unless it looks like the lines that every lesson has.
-            let is_in_lesson = !keys_so_far.is_empty();
-            let misspelling = misspelt_key_sentence(line, is_in_lesson, continues_sentence);
+            let is_after_first_key = !keys_so_far.is_empty();
+            let misspelling = misspelt_key_sentence(line, is_after_first_key, continues_sentence);
             if let Some(sentence) = misspelling.filter(|_| Some(number) != title_line) {
                 has_misspelt_key = true;
                 report(sentence);
@@ -134,17 +139,18 @@ fn check_lines(text: &str) -> LineProblems {
             }
             continue;
         };
-        if SINGLE_KEYS.contains(&key) && keys_so_far.contains(&key) {
+        if UNREPEATABLE_KEYS.contains(&key) && keys_so_far.contains(&key) {
             report(format!(
                 "this # {key}: replaces the one above; begin another lesson with # lesson:"
             ));
         }
         keys_so_far.push(key);
         let has_button = split_at_arrow(value).is_some();
+        // Prose that ends in a letter or a comma may be meant to continue in the next line.
         is_sentence_open = PROSE_KEYS.contains(&key)
             && !has_button
             && value.ends_with(|c: char| c.is_alphabetic() || c == ',');
-        value_problems(key, value, has_about)
+        value_sentences(key, value, has_about)
             .into_iter()
             .for_each(&mut report);
         if has_button && Some(number) == last_caption_line {
@@ -160,14 +166,14 @@ fn check_lines(text: &str) -> LineProblems {
 }
 
 /// Returns a sentence for each mistake in the value of a line, in a lesson that may have an `# about:` line.
-fn value_problems(key: &str, value: &str, has_about: bool) -> Vec<String> {
+fn value_sentences(key: &str, value: &str, has_about: bool) -> Vec<String> {
     match key {
         _ if PROSE_KEYS.contains(&key) => {
             let prose = split_at_arrow(value).map_or(value, |(prose, _)| prose);
             let has_lone_star = prose.matches('*').count() % 2 == 1;
             let lone_star = has_lone_star
                 .then(|| "a star has no partner; write new terms like *this*".to_owned());
-            placeholder_problems(prose, has_about)
+            placeholder_sentences(prose, has_about)
                 .chain(lone_star)
                 .collect()
         }
@@ -187,10 +193,10 @@ fn value_problems(key: &str, value: &str, has_about: bool) -> Vec<String> {
     }
 }
 
-/// Returns the sentence about a comment that was meant as a line of a lesson.
+/// Returns the sentence about a comment with a misspelt key, or with a key without its colon. Before the first key only typical keys count.
 fn misspelt_key_sentence(
     line: &str,
-    is_in_lesson: bool,
+    is_after_first_key: bool,
     continues_sentence: bool,
 ) -> Option<String> {
     let comment = comment_text(line)?;
@@ -198,7 +204,9 @@ fn misspelt_key_sentence(
         "at" | "after" => format!("# {key} 5s:"),
         key => format!("# {key}:"),
     };
-    if let Some(key) = intended_key(line).filter(|key| is_in_lesson || TYPICAL_KEYS.contains(key)) {
+    if let Some(key) =
+        intended_key(line).filter(|key| is_after_first_key || TYPICAL_KEYS.contains(key))
+    {
         let head = comment.split(':').next().unwrap_or_default();
         let (head, example) = (printable(head), example_of(key));
         return Some(format!(
@@ -210,7 +218,7 @@ fn misspelt_key_sentence(
     }
     let mut keys = KEYS
         .into_iter()
-        .filter(|key| is_in_lesson || *key == "question");
+        .filter(|key| is_after_first_key || *key == "question");
     let key = keys.find(|key| {
         comment
             .strip_prefix(key)
@@ -228,7 +236,7 @@ fn needs_about_sentence(word: &str) -> String {
 }
 
 /// Returns what is wrong with the words in braces.
-fn placeholder_problems(text: &str, has_about: bool) -> impl Iterator<Item = String> {
+fn placeholder_sentences(text: &str, has_about: bool) -> impl Iterator<Item = String> {
     let placeholders = || Count::keywords().chain(OTHER_PLACEHOLDERS);
     text.split('{').skip(1).filter_map(move |rest| {
         let Some((word, _)) = rest.split_once('}') else {
@@ -257,9 +265,13 @@ fn lines_with_keys<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = 
     })
 }
 
-/// Plays the lesson with every button that could be read, and returns what fails. `read_problems` are the lines that could not.
-fn rehearse(lesson: &Lesson, read_problems: &[Problem], work_left: &mut u64) -> Vec<Problem> {
-    let was_read = |line: &usize| read_problems.iter().all(|problem| problem.line != *line);
+/// Plays the lesson with every button that could be read, and returns what fails. `parse_problems` names the lines that were skipped.
+fn rehearsal_problems(
+    lesson: &Lesson,
+    parse_problems: &[Problem],
+    work_left: &mut u64,
+) -> Vec<Problem> {
+    let was_read = |line: &usize| parse_problems.iter().all(|problem| problem.line != *line);
     let line_numbers = |keys| lines_with_keys(&lesson.text, keys).map(|(number, _)| number);
     // Without one of its captions, the run would be another one.
     if lesson.steps.is_empty() || !line_numbers(&["at"]).all(|line| was_read(&line)) {
@@ -267,10 +279,11 @@ fn rehearse(lesson: &Lesson, read_problems: &[Problem], work_left: &mut u64) -> 
     }
     let start = match Rehearsal::begin(lesson, work_left) {
         Ok(start) => start,
+        // An error without a line is put at the title.
         Err(halt) => return vec![halt_problem(1, halt)],
     };
-    let (mut problems, mut end) = (Vec::new(), start.clone());
-    let has_reached_answer = play_captions(lesson, &mut end, work_left, &mut problems);
+    let (mut problems, mut main_run) = (Vec::new(), start.clone());
+    let has_reached_answer = play_captions(lesson, &mut main_run, work_left, &mut problems);
     let mut tried_runs = Vec::new();
     for (experiment, line) in lesson
         .tries
@@ -278,8 +291,12 @@ fn rehearse(lesson: &Lesson, read_problems: &[Problem], work_left: &mut u64) -> 
         .zip(line_numbers(&["try", "go on"]).filter(was_read))
     {
         if has_reached_answer {
-            problems.extend(early_result_problem(experiment, line, end.simulation()));
-            match Rehearsal::play_try(experiment, &start, &end, work_left) {
+            problems.extend(early_result_problem(
+                experiment,
+                line,
+                main_run.simulation(),
+            ));
+            match Rehearsal::play_try(experiment, &start, &main_run, work_left) {
                 Ok(run) => tried_runs.push(run),
                 Err(halt) => problems.push(halt_problem(line, halt)),
             }
@@ -292,12 +309,16 @@ fn rehearse(lesson: &Lesson, read_problems: &[Problem], work_left: &mut u64) -> 
             problems.extend(halt.map(|halt| halt_problem(line, halt)));
         }
     }
-    let runs: Vec<&Simulation> = [&start, &end]
+    let runs: Vec<&Simulation> = [&start, &main_run]
         .into_iter()
         .chain(&tried_runs)
         .map(Rehearsal::simulation)
         .collect();
-    problems.extend(unknown_name_problems(&lesson.text, &runs, end.simulation()));
+    problems.extend(unknown_name_problems(
+        &lesson.text,
+        &runs,
+        main_run.simulation(),
+    ));
     problems
 }
 
@@ -308,17 +329,18 @@ fn play_captions(
     work_left: &mut u64,
     problems: &mut Vec<Problem>,
 ) -> bool {
-    for (index, (step, (line, _))) in lesson
+    for (index, (stop, (line, _))) in lesson
         .steps
         .iter()
         .zip(lines_with_keys(&lesson.text, &["at"]))
         .enumerate()
     {
-        if let Err(halt) = rehearsal.play_to(step.at, work_left) {
+        if let Err(halt) = rehearsal.play_to(stop.at, work_left) {
             problems.push(halt_problem(line, halt));
             return false;
         }
-        let button = step
+        // The button of the last caption does nothing.
+        let button = stop
             .order
             .as_ref()
             .filter(|_| index + 1 < lesson.steps.len());
@@ -334,7 +356,7 @@ fn halt_problem(line: usize, halt: Halt) -> Problem {
         Halt::Scenario(error) if error.line > 0 => (error.line, error.sentence),
         Halt::Scenario(error) => (line, error.sentence),
         Halt::Refused(sentence) => (line, sentence),
-        Halt::TooLong => (
+        Halt::OutOfWork => (
             line,
             "the run is too long to check from here on; play it once before class".to_owned(),
         ),
@@ -342,9 +364,13 @@ fn halt_problem(line: usize, halt: Halt) -> Problem {
     Problem { line, sentence }
 }
 
-/// Returns a problem if a thing to try continues the run at the `answer`, and its result is due before that.
-fn early_result_problem(experiment: &Try, line: usize, answer: &Simulation) -> Option<Problem> {
-    let (result, now) = (&experiment.result, answer.now());
+/// Returns a problem if a thing to try continues the run from the answer, and its result is due before the answer.
+fn early_result_problem(
+    experiment: &Try,
+    line: usize,
+    run_at_answer: &Simulation,
+) -> Option<Problem> {
+    let (result, now) = (&experiment.result, run_at_answer.now());
     let is_early = !experiment.begins_again && !result.text.is_empty() && result.at < now;
     is_early.then(|| Problem {
         line,
@@ -354,7 +380,7 @@ fn early_result_problem(experiment: &Try, line: usize, answer: &Simulation) -> O
 
 /// Returns a problem for each name in `# about:` or on a card that none of the `runs` has. It suggests a name from the run at the `end`.
 fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> Vec<Problem> {
-    let subjects = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
+    let about_names = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
     let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
         let (options, _) = PictureOptions::parse(value);
         Some((line, options.card?))
@@ -362,7 +388,7 @@ fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> 
     let has_node = |run: &Simulation, name: &str| {
         node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
     };
-    subjects
+    about_names
         .chain(cards)
         .filter(|(_, name)| !runs.iter().any(|run| has_node(run, name)))
         .map(|(line, name)| Problem {
@@ -398,7 +424,7 @@ mod tests {
                         # go on: Wake him -> restart bob\n# after 12s: Back.\n";
 
     #[test]
-    fn a_mistake_is_named_with_its_line_and_a_suggestion() {
+    fn a_mistake_is_reported_with_its_line_and_a_suggestion() {
         assert_eq!(problems(GOOD_LESSON), [""; 0]);
         let cases = [
             "# question|# qestion|line 7: a lesson has no line # qestion:; did you mean # question:?",
@@ -452,7 +478,7 @@ mod tests {
             "try: Stop him -> kill bobb",
         );
         let lesson = Lesson::read(&text.replace("at 9s", "at 9h"), 0).expect("a lesson");
-        let reported = rehearse(&lesson, &[], &mut 2_000);
+        let reported = rehearsal_problems(&lesson, &[], &mut 2_000);
         let lines: Vec<usize> = reported.iter().map(|problem| problem.line).collect();
         assert_eq!(lines, [12, 14], "{reported:?}");
         assert!(reported[0].sentence.contains("too long") && reported[1].sentence.contains("bob?"));

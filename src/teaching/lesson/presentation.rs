@@ -27,7 +27,7 @@ pub(crate) enum Arrangement {
 pub(crate) struct PictureOptions {
     /// `None` chooses one that suits the room.
     pub arrangement: Option<Arrangement>,
-    /// The person whose card stands beside the picture.
+    /// The name of the node whose card, with its table of books, stands beside the picture.
     pub card: Option<String>,
     /// Whether books are shown with their versions.
     pub shows_versions: bool,
@@ -43,7 +43,7 @@ pub(super) const SHOW_WORDS: [&str; 10] = [
 ];
 
 impl PictureOptions {
-    /// Reads a list of options. Also returns a sentence for each that cannot be read.
+    /// Reads a list of options, up to the first unknown word. Also returns a sentence for each mistake.
     pub(super) fn parse(text: &str) -> (Self, Vec<String>) {
         let (mut options, mut problems) = (Self::default(), Vec::new());
         let mut words = text.split([',', ' ']).filter(|word| !word.is_empty());
@@ -98,7 +98,7 @@ pub(crate) struct LessonPresentation {
 }
 
 impl LessonPresentation {
-    /// Reads them from the text of a lesson. A `# show:` line holds for all lines below it, up to the next.
+    /// Reads them from the text of a lesson. A `# show:` line holds for all lines below it, up to the next, which resets every option.
     pub(crate) fn of(lesson: &Lesson) -> Self {
         let (mut presentation, mut options) = (Self::default(), PictureOptions::default());
         for KeyedLine { key, value, .. } in lesson.text.lines().filter_map(KeyedLine::parse) {

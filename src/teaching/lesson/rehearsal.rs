@@ -7,7 +7,7 @@ use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
-/// The most work for a file. The built-in lessons need far less together.
+/// The most [work](Simulation::work) for all rehearsals of a file. The built-in lessons need far less together.
 pub(crate) const WORK_MAX: u64 = 2_000_000;
 
 /// The reason why a rehearsal cannot go on.
@@ -18,21 +18,22 @@ pub(crate) enum Halt {
     /// A command of a button is refused.
     Refused(String),
     /// The work is used up.
-    TooLong,
+    OutOfWork,
 }
 
 /// A run of a lesson. Methods that play it subtract their work from `work_left`, and halt when that is used up.
 #[derive(Clone)]
 pub(crate) struct Rehearsal {
-    scenario: ScheduledRun,
+    scheduled_run: ScheduledRun,
 }
 
 impl Rehearsal {
     /// Sets up the room of a lesson.
     pub(crate) fn begin(lesson: &Lesson, work_left: &mut u64) -> Result<Self, Halt> {
-        let scenario = ScenarioFile::parse(&lesson.text).and_then(|file| file.begin(None, &[]));
+        let scheduled_run =
+            ScenarioFile::parse(&lesson.text).and_then(|file| file.begin(None, &[]));
         let mut rehearsal = Self {
-            scenario: scenario.map_err(Halt::Scenario)?,
+            scheduled_run: scheduled_run.map_err(Halt::Scenario)?,
         };
         rehearsal.play_within_work(work_left, ScheduledRun::set_up_in)?;
         Ok(rehearsal)
@@ -40,7 +41,7 @@ impl Rehearsal {
 
     /// Returns the simulation.
     pub(crate) fn simulation(&self) -> &Simulation {
-        &self.scenario.simulation
+        &self.scheduled_run.simulation
     }
 
     /// Runs `play`, which gets a limit on its work and returns whether it has finished within it.
@@ -49,28 +50,28 @@ impl Rehearsal {
         work_left: &mut u64,
         play: impl FnOnce(&mut ScheduledRun, u64) -> Result<bool, ScenarioError>,
     ) -> Result<(), Halt> {
-        let work_before = self.scenario.work();
+        let work_before = self.scheduled_run.work();
         let is_done =
-            *work_left > 0 && play(&mut self.scenario, *work_left).map_err(Halt::Scenario)?;
-        *work_left = work_left.saturating_sub(self.scenario.work() - work_before);
-        is_done.then_some(()).ok_or(Halt::TooLong)
+            *work_left > 0 && play(&mut self.scheduled_run, *work_left).map_err(Halt::Scenario)?;
+        *work_left = work_left.saturating_sub(self.scheduled_run.work() - work_before);
+        is_done.then_some(()).ok_or(Halt::OutOfWork)
     }
 
     /// Plays to the end of the instant `at`, unless that has passed.
     pub(crate) fn play_to(&mut self, at: SimTime, work_left: &mut u64) -> Result<(), Halt> {
         let moment = Moment::end_of(at.max(self.simulation().now()));
-        self.play_within_work(work_left, |scenario, work_left| {
-            scenario.run_to_in(moment, work_left)
+        self.play_within_work(work_left, |scheduled_run, work_left| {
+            scheduled_run.run_to_in(moment, work_left)
         })
     }
 
-    /// Applies the commands of a button.
+    /// Applies the commands of a button, which were checked when the lesson was read.
     pub(super) fn apply_commands(&mut self, commands: &str) -> Result<(), Halt> {
         for piece in statements(commands) {
             if let Ok(Some(parsed)) = parse(piece.text)
                 && let Statement::Do(command) = parsed.line.statement
             {
-                self.scenario
+                self.scheduled_run
                     .simulation
                     .apply(&command)
                     .map_err(Halt::Refused)?;
@@ -79,15 +80,15 @@ impl Rehearsal {
         Ok(())
     }
 
-    /// Plays from the beginning to the answer, with the button of each caption but the last.
+    /// Plays a run that has just begun to the answer. The button of the last caption does nothing, as in the page.
     pub(crate) fn play_to_answer(
         mut self,
         lesson: &Lesson,
         work_left: &mut u64,
     ) -> Result<Self, Halt> {
-        for (index, step) in lesson.steps.iter().enumerate() {
-            self.play_to(step.at, work_left)?;
-            if let Some(button) = step
+        for (index, stop) in lesson.steps.iter().enumerate() {
+            self.play_to(stop.at, work_left)?;
+            if let Some(button) = stop
                 .order
                 .as_ref()
                 .filter(|_| index + 1 < lesson.steps.len())
@@ -98,17 +99,17 @@ impl Rehearsal {
         Ok(self)
     }
 
-    /// Plays a thing to try up to its result, in a copy of the run at its `start` or at its `answer`.
+    /// Plays a thing to try up to its result, in a copy of one of the two runs.
     pub(crate) fn play_try(
         experiment: &Try,
-        start: &Self,
-        answer: &Self,
+        run_at_start: &Self,
+        run_at_answer: &Self,
         work_left: &mut u64,
     ) -> Result<Self, Halt> {
         let mut rehearsal = if experiment.begins_again {
-            start
+            run_at_start
         } else {
-            answer
+            run_at_answer
         }
         .clone();
         rehearsal.apply_commands(&experiment.order.commands)?;

@@ -13,7 +13,7 @@ use crate::base::text::printable;
 use crate::message::NodeId;
 use crate::protocol::script::Mistake;
 use crate::teaching::exercise::Exercise;
-use crate::teaching::exercise::grading::{FailedRun, Fault, GradedItem, Grading, Scope};
+use crate::teaching::exercise::grading::{FailedRun, FailureReport, GradedItem, Grading, Scope};
 use crate::terminal::knowledge_table::wrapped;
 use crate::terminal::rows;
 
@@ -129,19 +129,21 @@ impl<'a> Sheet<'a> {
     pub(super) fn grade(&self, name: &str, grading: Result<&Grading, &str>) -> Grade {
         let parts = grading.map_or_else(|_| Vec::new(), |grading| self.passed(grading));
         let items = grading.map_or(&[][..], Grading::items);
-        let first = grading.ok().and_then(Grading::first_fault);
+        let first = grading.ok().and_then(Grading::first_failure);
         let (status, hint) = match grading.map(Grading::compile_error) {
             Ok(None) => (
                 Status::Graded,
                 first
-                    .map(|(_, fault)| fault.hint.clone())
+                    .map(|(_, report)| report.hint.clone())
                     .unwrap_or_default(),
             ),
             Ok(Some(mistake)) => (Status::DoesNotCompile, does_not_compile(mistake)),
             Err(why) => (Status::NotGraded, format!("Not graded: {why}.")),
         };
         let first = first.filter(|_| status == Status::Graded);
-        let run = items.iter().find_map(|item| item.fault()?.run.as_ref());
+        let run = items
+            .iter()
+            .find_map(|item| item.failure_report()?.run.as_ref());
         let passes = grading.is_ok() && !parts.contains(&false);
         let titles = self.parts.iter().zip(&parts);
         let titles = titles.map(|(title, passes)| json!({ "title": title, "passes": passes }));
@@ -172,9 +174,9 @@ impl<'a> Sheet<'a> {
     }
 
     fn json_of(&self, item: &GradedItem) -> Value {
-        let fault = item.fault();
-        let mistake = fault.and_then(|fault| fault.mistake.as_ref());
-        let run = fault.and_then(|fault| fault.run.as_ref()).map(|run| {
+        let report = item.failure_report();
+        let mistake = report.and_then(|report| report.mistake.as_ref());
+        let run = report.and_then(|report| report.run.as_ref()).map(|run| {
             json!({
                 "seed": run.seed.to_string(),
                 "time_s": run.recording.end.at.as_secs_f64(),
@@ -187,7 +189,7 @@ impl<'a> Sheet<'a> {
             "check": item.title,
             "is_room": item.seeds.is_some(),
             "passes": item.passes(),
-            "why": fault.map(|fault| &fault.hint),
+            "why": report.map(|report| &report.hint),
             "line": mistake.map(|mistake| mistake.place.line),
             "run": run,
             "cost": item.cost.map(|cost| json!({ "messages_per_request": cost.messages, "slowest_s": cost.slowest.as_secs_f64() })),
@@ -205,7 +207,7 @@ impl<'a> Sheet<'a> {
             );
         }
         let mut text = String::new();
-        let (mut step, mut above): (_, Option<&Fault>) = (None, None);
+        let (mut step, mut above): (_, Option<&FailureReport>) = (None, None);
         for item in grading.items() {
             if !self.is_by_rooms && step.replace(item.step) != Some(item.step) {
                 let gap = if text.is_empty() { "" } else { "\n" };
@@ -213,7 +215,7 @@ impl<'a> Sheet<'a> {
                 let _ = writeln!(text, "{gap}Step {}: {title}", item.step + 1);
             }
             let title = printable(&item.title);
-            let Some(fault) = item.fault() else {
+            let Some(report) = item.failure_report() else {
                 let cost = item.cost.map(|cost| {
                     format!(
                         " ({} messages for each request, {} at most)",
@@ -224,11 +226,11 @@ impl<'a> Sheet<'a> {
                 let _ = writeln!(text, "works    {title}{}", cost.unwrap_or_default());
                 continue;
             };
-            let hint = match above.replace(fault) {
-                Some(above) if above.hint == fault.hint => "As above.".into(),
-                _ => printable(&fault.hint),
+            let hint = match above.replace(report) {
+                Some(above) if above.hint == report.hint => "As above.".into(),
+                _ => printable(&report.hint),
             };
-            let seed = fault
+            let seed = report
                 .run
                 .as_ref()
                 .map(|run| format!(" (seed {})", run.seed));

@@ -1,6 +1,7 @@
 //! Replacements for those of Rhai's functions that can panic, run without end, or do much more work than their arguments are long.
 //!
-//! They give the same results. All other functions take time and memory in proportion to their arguments and results, which the
+//! They give the same results for the arguments that they accept. All other functions take time and memory in
+//! proportion to their arguments and results, which the
 //! [probes](super::probes) count.
 
 use std::rc::Rc;
@@ -26,7 +27,7 @@ const REPLACEMENT_WORK: u64 = 20;
 /// The bytes of two texts that are compared for a unit of work.
 const COMPARED_BYTES_PER_WORK: u64 = 8;
 /// The passes through a value that copying and comparing it take.
-const EQUALITY_READS: u64 = 4;
+const PASSES_PER_EQUALITY_TEST: u64 = 4;
 
 /// The direction of a sort.
 #[derive(Clone, Copy)]
@@ -37,13 +38,13 @@ enum Direction {
 
 /// Adds the replacements to an engine.
 pub(super) fn register_replacements(engine: &mut Engine, meter: &Rc<Meter>) {
-    /// Registers a function that gets the meter and the call. It `changes` its first argument, or only `reads` it.
+    /// Registers a function that gets the meter and Rhai's context. One that `changes` its first argument is refused for a constant.
     macro_rules! register {
         (changes $($rest:tt)*) => { register!(false, $($rest)*) };
         (reads $($rest:tt)*) => { register!(true, $($rest)*) };
-        ($is_pure:literal, $name:tt($meter:ident, $call:pat_param, $($argument:ident: $type:ty),*) => $body:expr) => {{
+        ($is_pure:literal, $name:tt($meter:ident, $context:pat_param, $($argument:ident: $type:ty),*) => $body:expr) => {{
             let $meter = Rc::clone(meter);
-            let function = move |$call: CallContext<'_>, $($argument: $type),*| $body;
+            let function = move |$context: CallContext<'_>, $($argument: $type),*| $body;
             FuncRegistration::new($name).with_purity($is_pure).register_into_engine(engine, function);
         }};
     }
@@ -54,14 +55,16 @@ pub(super) fn register_replacements(engine: &mut Engine, meter: &Rc<Meter>) {
     register!(changes "replace"(meter, _, text: &mut Text, old: Text, new: Text) => replace(&meter, text, &old, &new));
     register!(changes "replace"(meter, _, text: &mut Text, old: char, new: Text) => replace(&meter, text, &old.to_string(), &new));
     for name in ["sort", "sort_by"] {
-        register!(changes name(meter, call, list: &mut Array, comparator: FnPtr) => sort(&meter, &call, list, &comparator));
+        register!(changes name(meter, context, list: &mut Array, comparator: FnPtr) => sort_by_script(&meter, &context, list, &comparator));
     }
-    register!(changes "sort"(meter, call, list: &mut Array, comparator: Text) => sort(&meter, &call, list, &FnPtr::new(comparator)?));
+    register!(changes "sort"(meter, context, list: &mut Array, comparator: Text) => {
+        sort_by_script(&meter, &context, list, &FnPtr::new(comparator)?)
+    });
     for (name, direction) in [
         ("sort", Direction::Ascending),
         ("sort_desc", Direction::Descending),
     ] {
-        register!(changes name(meter, _, list: &mut Array) => sort_naturally(&meter, list, direction));
+        register!(changes name(meter, _, list: &mut Array) => sort_by_value(&meter, list, direction));
     }
     for (name, direction) in [
         ("order", Direction::Ascending),
@@ -69,29 +72,33 @@ pub(super) fn register_replacements(engine: &mut Engine, meter: &Rc<Meter>) {
     ] {
         register!(changes name(meter, _, list: &mut Array) => {
             let mut list = list.clone();
-            sort_naturally(&meter, &mut list, direction).map(|()| list)
+            sort_by_value(&meter, &mut list, direction).map(|()| list)
         });
     }
     for name in ["order", "order_by"] {
-        register!(changes name(meter, call, list: &mut Array, comparator: FnPtr) => {
-            let mut list = list.clone();
-            sort(&meter, &call, &mut list, &comparator).map(|()| list)
-        });
+        register!(changes name(meter, context, list: &mut Array, comparator: FnPtr) => {
+                    let mut list = list.clone();
+        sort_by_script(&meter, &context, &mut list, &comparator).map(|()| list)
+                });
     }
-    register!(changes "dedup"(meter, call, list: &mut Array, comparator: FnPtr) => dedup(&meter, &call, list, &comparator));
-    register!(changes "dedup"(meter, call, list: &mut Array, comparator: Text) => dedup(&meter, &call, list, &FnPtr::new(comparator)?));
-    register!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic) => index_of(&meter, &call, list, &item, 0));
-    register!(reads "index_of"(meter, call, list: &mut Array, item: Dynamic, start: i64) => index_of(&meter, &call, list, &item, start));
-    register!(reads "parse_json"(meter, call, json: Text) => parse_json(&meter, &call, &json));
+    register!(changes "dedup"(meter, context, list: &mut Array, comparator: FnPtr) => dedup(&meter, &context, list, &comparator));
+    register!(changes "dedup"(meter, context, list: &mut Array, comparator: Text) => {
+        dedup(&meter, &context, list, &FnPtr::new(comparator)?)
+    });
+    register!(reads "index_of"(meter, context, list: &mut Array, item: Dynamic) => index_of(&meter, &context, list, &item, 0));
+    register!(reads "index_of"(meter, context, list: &mut Array, item: Dynamic, start: i64) => {
+        index_of(&meter, &context, list, &item, start)
+    });
+    register!(reads "parse_json"(meter, context, json: Text) => parse_json(&meter, &context, &json));
 }
 
 /// Parses a JSON object into a map.
-fn parse_json(meter: &Meter, call: &CallContext<'_>, json: &str) -> RhaiResult<rhai::Map> {
-    meter.count_work(JSON_BYTE_WORK * json.len() as u64)?;
+fn parse_json(meter: &Meter, context: &CallContext<'_>, json: &str) -> RhaiResult<rhai::Map> {
+    meter.charge_work(JSON_BYTE_WORK * json.len() as u64)?;
     // Rhai would run any expression, and without probes.
     serde_json::from_str::<serde::de::IgnoredAny>(json)
         .map_err(|error| format!("the function parse_json needs JSON: {error}"))?;
-    call.engine().parse_json(json, true)
+    context.engine().parse_json(json, true)
 }
 
 /// Converts a length that a script asks for; 0 for a negative one.
@@ -114,8 +121,8 @@ fn pad_text(
             "the function pad cannot fill a text with \"\"; give it at least one character".into(),
         );
     }
-    meter.count_allocation(CHAR_BYTES * missing as u64)?;
-    meter.count_work(PAD_CHAR_WORK * missing as u64)?;
+    meter.charge_allocation(CHAR_BYTES * missing as u64)?;
+    meter.charge_work(PAD_CHAR_WORK * missing as u64)?;
     text.make_mut().extend(filler.chars().cycle().take(missing));
     Ok(())
 }
@@ -125,8 +132,8 @@ fn pad_list(meter: &Meter, list: &mut Array, length: i64, filler: Dynamic) -> Rh
     let length = to_length(length);
     meter.check(Limit::ListItems, length <= LIST_ITEMS_MAX)?;
     let missing = length.saturating_sub(list.len()) as u64;
-    meter.count_copies(&filler, missing)?;
-    meter.count_allocation(ITEM_BYTES * missing)?;
+    meter.charge_copies(&filler, missing)?;
+    meter.charge_allocation(ITEM_BYTES * missing)?;
     list.resize(length.max(list.len()), filler);
     Ok(())
 }
@@ -140,8 +147,8 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
     let length =
         text.len() as u64 - occurrences * old.len() as u64 + occurrences * new.len() as u64;
     meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX as u64)?;
-    meter.count_allocation(length)?;
-    meter.count_work(REPLACEMENT_WORK * occurrences)?;
+    meter.charge_allocation(length)?;
+    meter.charge_work(REPLACEMENT_WORK * occurrences)?;
     *text = text.replace(old, new).into();
     Ok(())
 }
@@ -149,46 +156,46 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
 /// Calls a script's comparator with two items. As in Rhai, an error in it gives `()`, unless it is about a limit.
 fn compare(
     meter: &Meter,
-    call: &CallContext<'_>,
+    context: &CallContext<'_>,
     comparator: &FnPtr,
     pair: [&Dynamic; 2],
 ) -> RhaiResult<Dynamic> {
     pair.iter()
-        .try_for_each(|item| meter.count_copies(item, 1))?;
-    match comparator.call_raw(call, None, pair.map(Dynamic::clone)) {
+        .try_for_each(|item| meter.charge_copies(item, 1))?;
+    match comparator.call_raw(context, None, pair.map(Dynamic::clone)) {
         Err(error) if error.is_system_exception() => Err(error),
         result => Ok(result.unwrap_or_default()),
     }
 }
 
 /// Sorts a list with a script's comparator, which returns a negative number or `true` for "less".
-fn sort(
+fn sort_by_script(
     meter: &Meter,
-    call: &CallContext<'_>,
+    context: &CallContext<'_>,
     list: &mut Array,
     comparator: &FnPtr,
 ) -> RhaiResult<()> {
-    sort_with(list, &|left, right| {
-        let result = compare(meter, call, comparator, [left, right])?;
+    try_sort_by(list, &|left, right| {
+        let result = compare(meter, context, comparator, [left, right])?;
         Ok(result.as_int().is_ok_and(|sign| sign < 0) || result.as_bool() == Ok(true))
     })
 }
 
 /// Sorts numbers, texts, characters or booleans in their natural order.
-fn sort_naturally(meter: &Meter, list: &mut Array, direction: Direction) -> RhaiResult<()> {
+fn sort_by_value(meter: &Meter, list: &mut Array, direction: Direction) -> RhaiResult<()> {
     let as_number = |item: &Dynamic| {
         let number = item
             .as_int()
             .or_else(|_| item.as_char().map(|character| u32::from(character).into()));
         number.or_else(|_| item.as_bool().map(i64::from)).ok()
     };
-    sort_with(list, &|left, right| {
+    try_sort_by(list, &|left, right| {
         let order = match (
             left.as_immutable_string_ref(),
             right.as_immutable_string_ref(),
         ) {
             (Ok(left), Ok(right)) => {
-                meter.count_work(left.len() as u64 / COMPARED_BYTES_PER_WORK)?;
+                meter.charge_work(left.len() as u64 / COMPARED_BYTES_PER_WORK)?;
                 left.cmp(&right)
             }
             _ if left.type_id() == right.type_id()
@@ -202,7 +209,7 @@ fn sort_naturally(meter: &Meter, list: &mut Array, direction: Direction) -> Rhai
                 );
             }
         };
-        meter.count_work(COMPARISON_WORK)?;
+        meter.charge_work(COMPARISON_WORK)?;
         Ok(match direction {
             Direction::Ascending => order.is_lt(),
             Direction::Descending => order.is_gt(),
@@ -211,7 +218,7 @@ fn sort_naturally(meter: &Meter, list: &mut Array, direction: Direction) -> Rhai
 }
 
 /// Sorts a list. It stays as it was if a comparison fails.
-fn sort_with(
+fn try_sort_by(
     list: &mut Array,
     is_less: &dyn Fn(&Dynamic, &Dynamic) -> RhaiResult<bool>,
 ) -> RhaiResult<()> {
@@ -253,14 +260,14 @@ fn merge_sort(
 /// Removes each item that a script's comparator finds equal to the one before it.
 fn dedup(
     meter: &Meter,
-    call: &CallContext<'_>,
+    context: &CallContext<'_>,
     list: &mut Array,
     comparator: &FnPtr,
 ) -> RhaiResult<()> {
     let mut status = Ok(());
     list.dedup_by(|item, previous| {
         status.is_ok()
-            && compare(meter, call, comparator, [previous, item])
+            && compare(meter, context, comparator, [previous, item])
                 .map_err(|error| status = Err(error))
                 .is_ok_and(|result| result.as_bool() == Ok(true))
     });
@@ -270,9 +277,9 @@ fn dedup(
 /// Returns the index of the first equal item from `start` on, or -1. A negative `start` counts from the end.
 fn index_of(
     meter: &Meter,
-    call: &CallContext<'_>,
+    context: &CallContext<'_>,
     list: &mut Array,
-    item: &Dynamic,
+    needle: &Dynamic,
     start: i64,
 ) -> RhaiResult<i64> {
     let length = i64::try_from(list.len()).unwrap_or_default();
@@ -282,14 +289,15 @@ fn index_of(
         .zip(0..)
         .filter(|(_, index)| *index >= start)
     {
-        meter.count_work(SEARCH_ITEM_WORK)?;
-        if candidate.type_id() != item.type_id()
-            && !(is_text_or_char(candidate) && is_text_or_char(item))
+        meter.charge_work(SEARCH_ITEM_WORK)?;
+        if candidate.type_id() != needle.type_id()
+            && !(is_text_or_char(candidate) && is_text_or_char(needle))
         {
             continue;
         }
-        meter.count_reads(item, EQUALITY_READS)?;
-        let result = call.call_native_fn_raw("==", true, &mut [candidate, &mut item.clone()])?;
+        meter.charge_passes(needle, PASSES_PER_EQUALITY_TEST)?;
+        let result =
+            context.call_native_fn_raw("==", true, &mut [candidate, &mut needle.clone()])?;
         if result.as_bool() == Ok(true) {
             return Ok(index);
         }

@@ -10,9 +10,9 @@ use super::tokens::{Token, Tokens};
 
 const IDIOM_TABLE: &str = include_str!("foreign_idioms.txt");
 /// The most tokens that an idiom may extend to either side of the mistake.
-const REACH_TOKENS_MAX: usize = 60;
+const TOKENS_AROUND_MISTAKE_MAX: usize = 60;
 /// The most characters of a piece of the script that is repeated in a sentence.
-const PIECE_CHARS_MAX: usize = 70;
+const CAPTURE_CHARS_MAX: usize = 70;
 /// The most characters of the whole idiom that are repeated.
 const IDIOM_CHARS_MAX: usize = 90;
 
@@ -28,17 +28,19 @@ pub(super) fn explain(
         let (row, remark) = row.split_once(" ## ").unwrap_or((row, ""));
         let (pattern, replacement) = row.split_once(" ==> ").unwrap_or((row, ""));
         let pattern = Tokens::new(pattern).all;
-        (mistake_index.saturating_sub(REACH_TOKENS_MAX)..=mistake_index).find_map(|start| {
-            let mut matcher = Matcher {
-                tokens,
-                mistake_index,
-                start,
-                captures: Vec::new(),
-            };
-            let end = matcher.match_from(&pattern, start)?;
-            let advice = matcher.advice(end, replacement.trim(), remark);
-            Some(Mistake::new(tokens.all[start].place, &advice))
-        })
+        (mistake_index.saturating_sub(TOKENS_AROUND_MISTAKE_MAX)..=mistake_index).find_map(
+            |start| {
+                let mut matcher = Matcher {
+                    tokens,
+                    mistake_index,
+                    start,
+                    captures: Vec::new(),
+                };
+                let end = matcher.match_from(&pattern, start)?;
+                let advice = matcher.advice(end, replacement.trim(), remark);
+                Some(Mistake::new(tokens.all[start].place, &advice))
+            },
+        )
     })
 }
 
@@ -70,8 +72,9 @@ impl Matcher<'_> {
         };
         let mut ends = self.possible_ends(element.text, index).into_iter();
         ends.find_map(|end| {
-            let excludes_mistake = matches!(element.text, "$v" | "$w" | "$x" | "$y" | "$z" | "$r");
-            if excludes_mistake && (index..end).contains(&self.mistake_index) {
+            let must_exclude_mistake =
+                matches!(element.text, "$v" | "$w" | "$x" | "$y" | "$z" | "$r");
+            if must_exclude_mistake && (index..end).contains(&self.mistake_index) {
                 return None;
             }
             self.captures.push((element.text, index..end));
@@ -111,7 +114,7 @@ impl Matcher<'_> {
             "$q" => one_token_if(token.is_quoted() && token.text.starts_with('\'')),
             "$u" | "$v" | "$w" => self.value_ends(index),
             "$e" | "$x" | "$y" | "$z" => self.expression_ends(index),
-            "$r" | "$p" => self.list_ends(index).collect(),
+            "$r" | "$p" => self.token_run_ends(index).collect(),
             "$_" => {
                 let ends_expression = token.is_closing_bracket() || matches!(token.text, ";" | ",");
                 Vec::from_iter(ends_expression.then_some(index))
@@ -142,14 +145,14 @@ impl Matcher<'_> {
         self.tokens.chain_ends(index).into_iter().rev().collect()
     }
 
-    /// Returns the possible ends of a list, from the empty one up to the closing bracket or the end of the statement.
-    fn list_ends(&self, index: usize) -> impl Iterator<Item = usize> {
+    /// Returns the possible ends of any run of tokens, from the empty one up to the closing bracket or the end of the statement.
+    fn token_run_ends(&self, index: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(index), |&end| {
             let token = self.tokens.all.get(end)?;
-            let is_over = token.is_closing_bracket()
+            let is_at_end = token.is_closing_bracket()
                 || token.text == ";"
-                || end > self.mistake_index + REACH_TOKENS_MAX;
-            self.tokens.index_after(end).filter(|_| !is_over)
+                || end > self.mistake_index + TOKENS_AROUND_MISTAKE_MAX;
+            self.tokens.index_after_group(end).filter(|_| !is_at_end)
         })
     }
 
@@ -158,9 +161,10 @@ impl Matcher<'_> {
         let is_inside = |end: &usize| {
             self.tokens.text(*end) != "," && (*end == index || !self.begins_line(*end))
         };
-        let starts_of_parts = self.list_ends(index).take_while(is_inside);
+        // Each part ends where the next begins.
+        let starts_of_parts = self.token_run_ends(index).take_while(is_inside);
         starts_of_parts
-            .zip(self.list_ends(index).skip(1))
+            .zip(self.token_run_ends(index).skip(1))
             .map(|(_, end)| end)
             .collect()
     }
@@ -171,14 +175,17 @@ impl Matcher<'_> {
         if replacement.is_empty() {
             return remark;
         }
-        let mut typed = self.tokens.source_text(self.start..end).to_owned();
-        if typed.contains('\n') {
-            typed = typed.split_whitespace().collect::<Vec<_>>().join(" ");
+        let mut written_code = self.tokens.source_text(self.start..end).to_owned();
+        if written_code.contains('\n') {
+            written_code = written_code
+                .split_whitespace()
+                .collect::<Vec<_>>()
+                .join(" ");
         }
-        if let Some((offset, _)) = typed.char_indices().nth(IDIOM_CHARS_MAX) {
-            typed.replace_range(offset.., "…");
+        if let Some((offset, _)) = written_code.char_indices().nth(IDIOM_CHARS_MAX) {
+            written_code.replace_range(offset.., "…");
         }
-        let sentence = format!("write {replacement} instead of {typed}");
+        let sentence = format!("write {replacement} instead of {written_code}");
         if remark.is_empty() {
             sentence
         } else {
@@ -194,17 +201,22 @@ impl Matcher<'_> {
             let Some(name) = element.strip_prefix('$') else {
                 continue;
             };
-            let piece = self.tokens.source_text(range.clone());
-            let unquoted = piece
-                .get(1..piece.len().saturating_sub(1))
+            let captured_text = self.tokens.source_text(range.clone());
+            let unquoted = captured_text
+                .get(1..captured_text.len().saturating_sub(1))
                 .unwrap_or_default();
-            let piece = match name {
+            let captured_text = match name {
                 "q" => format!("\"{}\"", unquoted.replace("\\'", "'").replace('"', "\\\"")),
+                // Python's f"{x}" becomes `${x}`.
                 "s" if text.contains("`\0s`") => unquoted.replace('{', "${"),
-                _ if piece.contains('\n') || piece.chars().count() > PIECE_CHARS_MAX => "…".into(),
-                _ => piece.to_owned(),
+                _ if captured_text.contains('\n')
+                    || captured_text.chars().count() > CAPTURE_CHARS_MAX =>
+                {
+                    "…".into()
+                }
+                _ => captured_text.to_owned(),
             };
-            text = text.replace(&format!("\0{name}"), &piece);
+            text = text.replace(&format!("\0{name}"), &captured_text);
         }
         text.replace('\0', "$")
     }

@@ -10,8 +10,8 @@ use rhai::packages::{
 use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 
 use super::meter::Meter;
-use super::trace::REPORT_CONDITION;
-use super::variables::Variables;
+use super::trace::REPORT_CONDITION_FUNCTION;
+use super::variables::ConstantsAndCaptures;
 use super::{
     CALL_DEPTH_MAX, IdSource, NESTING_MAX, OUTPUTS_MAX, Outgoing, RhaiResult, STEPS_MAX,
     TimerRequest, Turn, Unmet, bounded, to_place,
@@ -21,8 +21,8 @@ use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
-use crate::protocol::script::line_reports::REPORT_LINE;
-use crate::protocol::script::messages::no_receiver_mistake;
+use crate::protocol::script::line_reports::REPORT_LINE_FUNCTION;
+use crate::protocol::script::messages::invalid_receiver_mistake;
 use crate::protocol::script::values::{map_of, port_of, port_text, to_json, written};
 use crate::protocol::{DrawKey, identity};
 
@@ -35,7 +35,7 @@ const OUTPUT_WORK: u64 = 1_000;
 /// The work of a random draw.
 const DRAW_WORK: u64 = 20;
 /// The work of turning a value into JSON, in passes through it.
-const JSON_READS: u64 = 10;
+const TO_JSON_PASSES: u64 = 10;
 /// The most characters of a printed line.
 const PRINTED_CHARS_MAX: usize = 200;
 
@@ -55,7 +55,7 @@ thread_local! {
     static FUNCTION_NAMES: OnceCell<Rc<BTreeSet<String>>> = const { OnceCell::new() };
 }
 
-/// Returns the names of all functions that an engine from [`new_engine`] has.
+/// Returns the names of all functions that an engine from [`new_engine`] has. They are the same for each, so only the first is asked.
 pub(super) fn function_names(engine: &Engine) -> Rc<BTreeSet<String>> {
     let name_of = |function: rhai::FuncInfo<'_>| Some(function.metadata.name.to_string());
     let collect_names = || {
@@ -86,7 +86,7 @@ pub(super) fn contains_text(list: &Array, text: &ImmutableString) -> bool {
 pub(super) fn new_engine(
     turn: &SharedTurn,
     meter: &Rc<Meter>,
-    variables: &Rc<Variables>,
+    variables: &Rc<ConstantsAndCaptures>,
 ) -> Engine {
     let mut engine = Engine::new_raw();
     for package in PACKAGES.with(Clone::clone) {
@@ -100,19 +100,19 @@ pub(super) fn new_engine(
         .disable_symbol("eval");
     bounded::register_replacements(&mut engine, meter);
     let step_meter = Rc::clone(meter);
-    engine.on_progress(move |step| step_meter.count_step(step).err().map(|_| Dynamic::UNIT));
+    engine.on_progress(move |step| step_meter.charge_step(step).err().map(|_| Dynamic::UNIT));
     register_send(&mut engine, turn.clone(), meter.clone(), variables.clone());
     register_new_id(&mut engine, turn.clone(), meter.clone());
     register_random(&mut engine, turn.clone());
     register_random_peers(&mut engine, turn.clone(), meter.clone());
-    register_peers_for_message(&mut engine, turn.clone(), meter.clone());
+    register_random_peers_for_rumor(&mut engine, turn.clone(), meter.clone());
     register_shuffle(&mut engine, turn.clone(), meter.clone());
     register_now(&mut engine, turn.clone());
     register_wake(&mut engine, turn.clone(), variables.clone());
     register_print(&mut engine, turn.clone(), meter.clone());
     register_contains(&mut engine, meter.clone());
     register_trace_reports(&mut engine, turn.clone());
-    register_sent(&mut engine, turn.clone(), meter.clone());
+    register_take_sent(&mut engine, turn.clone(), meter.clone());
     register_expect(&mut engine, turn.clone(), meter.clone());
     engine.register_fn("parse_int", |number: i64| number);
     engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
@@ -136,19 +136,19 @@ fn register_send(
     engine: &mut Engine,
     turn: SharedTurn,
     meter: Rc<Meter>,
-    variables: Rc<Variables>,
+    variables: Rc<ConstantsAndCaptures>,
 ) {
-    let send = move |call: NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
-        variables.refuse_closures(&mut message, "a message")?;
-        meter.count_work(OUTPUT_WORK)?;
+    let send = move |context: NativeCallContext<'_>, to: Dynamic, mut message: Dynamic| {
+        variables.refuse_capturing_closures(&mut message, "a message")?;
+        meter.charge_work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
-        meter.count_copies(&to, 1)?;
+        meter.charge_copies(&to, 1)?;
         let sent = &mut turn.borrow_mut().sent;
         check_output_count(sent.len(), "messages")?;
         sent.push(Outgoing {
             to,
             message,
-            place: to_place(call.call_position()),
+            place: to_place(context.call_position()),
         });
         RhaiResult::Ok(())
     };
@@ -156,8 +156,8 @@ fn register_send(
     // The engine finds a function sooner if the types are exact.
     engine.register_fn(
         "send",
-        move |call: NativeCallContext<'_>, to: ImmutableString, message: rhai::Map| {
-            send(call, to.into(), message.into())
+        move |context: NativeCallContext<'_>, to: ImmutableString, message: rhai::Map| {
+            send(context, to.into(), message.into())
         },
     );
 }
@@ -165,7 +165,7 @@ fn register_send(
 /// Registers `new_id()`. Outside a room, the IDs are those of node 0 with seed 0.
 fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("new_id", move || {
-        meter.count_work(ID_WORK)?;
+        meter.charge_work(ID_WORK)?;
         let mut turn = turn.borrow_mut();
         let IdSource { seed, node, next } = turn.id_source.get_or_insert(IdSource {
             seed: Seed(0),
@@ -177,11 +177,11 @@ fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     });
 }
 
-/// Registers `random(below)`.
+/// Registers `random(upper_bound)`. A bound of 0 or less gives 0.
 fn register_random(engine: &mut Engine, turn: SharedTurn) {
-    engine.register_fn("random", move |below: i64| {
-        let below = u32::try_from(below).unwrap_or_default().max(1);
-        i64::from(turn.borrow_mut().draw(below))
+    engine.register_fn("random", move |upper_bound: i64| {
+        let upper_bound = u32::try_from(upper_bound).unwrap_or_default().max(1);
+        i64::from(turn.borrow_mut().draw(upper_bound))
     });
 }
 
@@ -195,14 +195,14 @@ fn register_random_peers(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>
 }
 
 /// Registers `random_peers(count, message)`, which always picks the same peers for the same origin and version.
-fn register_peers_for_message(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_random_peers_for_rumor(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
         let mut turn = turn.borrow_mut();
         let port = message.get("port").and_then(port_of).unwrap_or_default();
         let version = message
             .get("version")
             .and_then(|version| version.as_int().ok());
-        turn.peers_key = turn.next_key.map(|_| DrawKey {
+        turn.peers_draw_key = turn.next_draw_key.map(|_| DrawKey {
             what: PURPOSE_RUMOR_PEERS,
             whose: port.into(),
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
@@ -215,7 +215,7 @@ fn register_peers_for_message(engine: &mut Engine, turn: SharedTurn, meter: Rc<M
 /// Registers `shuffle(list)`, which shuffles the list in place and returns a copy.
 fn register_shuffle(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("shuffle", move |list: &mut Array| {
-        meter.count_work(DRAW_WORK * list.len() as u64)?;
+        meter.charge_work(DRAW_WORK * list.len() as u64)?;
         let mut turn = turn.borrow_mut();
         for last in (1..list.len()).rev() {
             let distance = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
@@ -234,33 +234,34 @@ fn register_now(engine: &mut Engine, turn: SharedTurn) {
     });
 }
 
-/// Registers `wake(after_ms)` and `wake(after_ms, value)`.
-fn register_wake(engine: &mut Engine, turn: SharedTurn, variables: Rc<Variables>) {
-    let wake = move |call: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
+/// Registers `wake(after_ms)` and `wake(after_ms, value)`. A timer waits at least 1 ms.
+fn register_wake(engine: &mut Engine, turn: SharedTurn, variables: Rc<ConstantsAndCaptures>) {
+    let wake = move |context: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
         let after_ms = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
-        variables.refuse_closures(&mut value, "a timer")?;
+        variables.refuse_capturing_closures(&mut value, "a timer")?;
         let timers = &mut turn.borrow_mut().timers;
         check_output_count(timers.len(), "timers")?;
         let after = Span::from_micros(after_ms.max(1).saturating_mul(1_000));
         timers.push(TimerRequest {
             after,
             value,
-            place: to_place(call.call_position()),
+            place: to_place(context.call_position()),
         });
         RhaiResult::Ok(())
     };
     engine.register_fn("wake", wake.clone());
-    engine.register_fn("wake", move |call: NativeCallContext<'_>, after_ms: i64| {
-        wake(call, after_ms, Dynamic::UNIT)
-    });
+    engine.register_fn(
+        "wake",
+        move |context: NativeCallContext<'_>, after_ms: i64| wake(context, after_ms, Dynamic::UNIT),
+    );
 }
 
 /// Makes `print` add its text to the call's printed lines.
 fn register_print(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.on_print(move |text| {
         let printed = &mut turn.borrow_mut().printed;
-        if meter.count_work(OUTPUT_WORK).is_ok() && printed.len() < OUTPUTS_MAX {
+        if meter.charge_work(OUTPUT_WORK).is_ok() && printed.len() < OUTPUTS_MAX {
             printed.push(text.chars().take(PRINTED_CHARS_MAX).collect());
         }
     });
@@ -273,15 +274,16 @@ fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
         "contains",
         move |list: &mut Array, text: ImmutableString| {
             text_meter
-                .count_search(list, text.len())
+                .charge_search(list, text.len())
                 .map(|()| contains_text(list, &text))
         },
     );
     engine.register_fn("contains", move |list: &mut Array, value: Dynamic| {
-        meter.count_search(list, 0)?;
+        meter.charge_search(list, 0)?;
         let value = to_json(&value);
+        // Only a text equals a text, and the function above searches for those.
         for item in list.iter().filter(|item| !item.is_string()) {
-            meter.count_reads(item, JSON_READS)?;
+            meter.charge_passes(item, TO_JSON_PASSES)?;
             if to_json(item) == value {
                 return Ok(true);
             }
@@ -293,20 +295,21 @@ fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
 /// Registers the functions with which the [traced](super::trace) copy of a script reports its lines and conditions.
 fn register_trace_reports(engine: &mut Engine, turn: SharedTurn) {
     let line_turn = Rc::clone(&turn);
-    engine.register_fn(REPORT_LINE, move |line: i64| {
+    engine.register_fn(REPORT_LINE_FUNCTION, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
-        line_turn.borrow_mut().lines.insert(line);
+        line_turn.borrow_mut().executed_lines.insert(line);
     });
     engine.register_fn(
-        REPORT_CONDITION,
-        move |number: i64, line: i64, is_true: bool| {
-            turn.borrow_mut().note_condition(number, line, is_true)
+        REPORT_CONDITION_FUNCTION,
+        move |condition_number: i64, line: i64, is_true: bool| {
+            turn.borrow_mut()
+                .record_and_override_condition(condition_number, line, is_true)
         },
     );
 }
 
 /// Registers `sent()`, with which the check of an exercise takes the messages that were sent so far.
-fn register_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_take_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("sent", move || {
         let sent = std::mem::take(&mut turn.borrow_mut().sent);
         // A room refuses such a message. Here it is the likely cause if the check fails.
@@ -316,7 +319,7 @@ fn register_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
                 .iter()
                 .all(|warning| warning.place != outgoing.place)
             {
-                warnings.push(no_receiver_mistake(outgoing));
+                warnings.push(invalid_receiver_mistake(outgoing));
             }
         }
         let to_map = |Outgoing { to, message, .. }| {
@@ -331,8 +334,8 @@ fn register_expect(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn(
         "expect",
         move |actual: Dynamic, expected: Dynamic, hint: ImmutableString| {
-            meter.count_reads(&actual, JSON_READS)?;
-            meter.count_reads(&expected, JSON_READS)?;
+            meter.charge_passes(&actual, TO_JSON_PASSES)?;
+            meter.charge_passes(&expected, TO_JSON_PASSES)?;
             let (actual, expected) = (written(&actual), written(&expected));
             if actual == expected {
                 return RhaiResult::Ok(());
@@ -359,7 +362,7 @@ fn parse_int(text: &str, radix: i64) -> RhaiResult<i64> {
 impl Turn {
     /// Reserves `count` draws, and returns the key of the first; `None` outside a room.
     fn reserve_draws(&mut self, count: u32) -> Option<DrawKey> {
-        let key = self.next_key.as_mut()?;
+        let key = self.next_draw_key.as_mut()?;
         key.draw += count;
         Some(DrawKey {
             draw: key.draw - count,
@@ -368,21 +371,24 @@ impl Turn {
     }
 
     /// Returns a random number below a bound; 0 outside a room.
-    fn draw(&mut self, below: u32) -> u32 {
+    fn draw(&mut self, upper_bound: u32) -> u32 {
         let key_and_draws = self.reserve_draws(1).zip(self.draws);
-        key_and_draws.map_or(0, |(key, draws)| draws.draw(key, below))
+        key_and_draws.map_or(0, |(key, draws)| draws.draw(key, upper_bound))
     }
 
     /// Returns the ports of `count` peers, picked at random.
     fn pick_peers(&mut self, count: i64, meter: &Meter) -> RhaiResult<Array> {
         let count = u32::try_from(count).unwrap_or_default();
-        let count = count.min(u32::try_from(self.peer_pool.len()).unwrap_or_default());
-        meter.count_work(u64::from(count) * PORT_WORK)?;
-        let key = self.peers_key.take().or_else(|| self.reserve_draws(count));
+        let count = count.min(u32::try_from(self.peer_candidates.len()).unwrap_or_default());
+        meter.charge_work(u64::from(count) * PORT_WORK)?;
+        let key = self
+            .peers_draw_key
+            .take()
+            .or_else(|| self.reserve_draws(count));
         let chosen = match key.zip(self.draws) {
-            Some((key, draws)) => draws.some_others(&self.peer_pool, count, key),
+            Some((key, draws)) => draws.some_others(&self.peer_candidates, count, key),
             // Outside a room, so that checks have known results.
-            None => self.peer_pool[..count as usize].to_vec(),
+            None => self.peer_candidates[..count as usize].to_vec(),
         };
         Ok(chosen.into_iter().map(port_text).collect())
     }

@@ -10,24 +10,24 @@ use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Pos
 
 use super::{LIST_ITEMS_MAX, Mistake, RhaiResult, STEP_WORK, TEXT_BYTES_MAX, to_place};
 use crate::base::english::grouped;
-use crate::protocol::script::books::BooksChange;
+use crate::protocol::script::books::PendingBookWrites;
 
 /// The most work of one call.
-pub(super) const WORK_MAX: u64 = 200_000_000;
+pub(super) const CALL_WORK_MAX: u64 = 200_000_000;
 /// The most bytes that one call copies. It cannot occupy more than that.
 const COPIED_BYTES_MAX: u64 = 128_000_000;
 /// The most bytes of one value.
 const VALUE_BYTES_MAX: u64 = 8_000_000;
 /// How deep lists, maps and curried arguments may be nested. Each level takes a piece of the stack to copy, compare, print or drop.
-const LEVELS_MAX: u64 = 100;
+const VALUE_DEPTH_MAX: u64 = 100;
 /// The most nesting of statements and expressions in all functions that have not returned. The page has a stack of 1 MB.
 const STACK_LEVELS_MAX: u64 = 640;
 /// The work of calling a function from one of Rhai's own, as `map` or `to_string` do for each item.
 const CALLBACK_WORK: u64 = 400;
-/// The length from which the work on a text in a list or map grows with it.
+/// A text inside a list or a map costs work for each byte only if it is longer than this.
 const LONG_TEXT_BYTES: u64 = 1_000;
-/// The most bytes that a step adds to a value without a probe, by a small constant.
-const STEP_BYTES: u64 = 100;
+/// The most bytes by which a step without a probe can make a value grow, as with a small literal.
+const STEP_GROWTH_BYTES_MAX: u64 = 100;
 /// The most bytes that one of Rhai's functions makes of each byte of a text, as `split("")` does.
 const TEXT_GROWTH_FACTOR: u64 = 64;
 /// The number of items that a list moves for a unit of work.
@@ -44,26 +44,26 @@ pub(super) const ITEM_BYTES: u64 = 16;
 /// The most bytes of a character.
 pub(super) const CHAR_BYTES: u64 = 4;
 /// The bytes of an empty text.
-const TEXT_BYTES: u64 = 32;
+const EMPTY_TEXT_BYTES: u64 = 32;
 /// The bytes of an empty list or blob.
-const LIST_BYTES: u64 = 48;
+const EMPTY_LIST_BYTES: u64 = 48;
 /// The bytes of an empty map. Its smallest tree has room for eleven entries.
-const MAP_BYTES: u64 = 480;
+const EMPTY_MAP_BYTES: u64 = 480;
 /// The bytes that each entry adds to a map.
 const ENTRY_BYTES: u64 = 32;
 /// The bytes of a function pointer without its name and its curried arguments.
-const POINTER_BYTES: u64 = 96;
+const FN_POINTER_BYTES: u64 = 96;
 
 /// The work of reading an empty list.
-const LIST_WORK: u64 = 10;
+const EMPTY_LIST_WORK: u64 = 10;
 /// The work that each item adds to that.
 const ITEM_WORK: u64 = 4;
 /// The work of reading an empty map.
-const MAP_WORK: u64 = 20;
+const EMPTY_MAP_WORK: u64 = 20;
 /// The work that each entry adds to that.
 const ENTRY_WORK: u64 = 10;
 /// The work of reading a function pointer without its curried arguments.
-const POINTER_WORK: u64 = 20;
+const FN_POINTER_WORK: u64 = 20;
 /// The work of reading a byte of a text.
 const TEXT_BYTE_WORK: u64 = 2;
 
@@ -85,7 +85,7 @@ impl Limit {
         match self {
             Self::Work => format!(
                 "stopped after the work of {} million steps; long lists and texts take many, so use fewer or shorter ones",
-                WORK_MAX / STEP_WORK / 1_000_000
+                CALL_WORK_MAX / STEP_WORK / 1_000_000
             ),
             Self::CopiedBytes => format!(
                 "one call copies more than {} MB of lists, maps and texts; use fewer or shorter ones",
@@ -104,7 +104,7 @@ impl Limit {
                 grouped(LIST_ITEMS_MAX as u64)
             ),
             Self::ValueNesting => format!(
-                "a value is nested more than {LEVELS_MAX} deep; does it contain copies of itself?"
+                "a value is nested more than {VALUE_DEPTH_MAX} deep; does it contain copies of itself?"
             ),
             Self::StackLevels => format!(
                 "calls, blocks and brackets are nested more than {STACK_LEVELS_MAX} deep; does a function call itself without end?"
@@ -115,7 +115,7 @@ impl Limit {
 
 /// The size of a value, and the work of reading all of it.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct ValueSize {
+pub(super) struct ValueCost {
     pub(super) bytes: u64,
     work: u64,
     /// The depth of its nesting.
@@ -137,25 +137,27 @@ pub(super) struct MeterReading {
     pub(super) exceeded_limit: Option<Mistake>,
     /// The position at which it has ended.
     pub(super) end_position: Position,
-    pub(super) books_change: Option<BooksChange>,
+    pub(super) pending_book_writes: Option<PendingBookWrites>,
     /// The warnings, one for each place.
     pub(super) warnings: Vec<Mistake>,
 }
 
-/// Counts what the current call uses. Once it has exceeded a limit, each further step fails: some of Rhai's functions ignore errors.
+/// Counts what the current call uses, and collects its warnings and its writes to `this.books`. Once the call has exceeded a limit, each
+/// further step fails: some of Rhai's functions ignore errors.
 #[derive(Debug, Default)]
 pub(super) struct Meter {
     work: Cell<u64>,
     /// The bytes that were copied or allocated.
-    copied_bytes: Cell<u64>,
+    allocated_bytes: Cell<u64>,
     /// The levels of nesting in all functions that have not returned.
     stack_levels: Cell<u64>,
     /// The number of steps.
     steps: Cell<u64>,
     /// Rhai's number of the latest step.
-    latest_step: Cell<u64>,
-    /// The most bytes and work that a callback can take without a probe, with the values seen so far.
+    latest_step_number: Cell<u64>,
+    /// The most bytes that a callback can allocate without a probe, with the values seen so far.
     callback_bytes: Cell<u64>,
+    /// The same for its work.
     callback_work: Cell<u64>,
     /// The latest known position in the script.
     pub(super) position: Cell<Position>,
@@ -163,44 +165,44 @@ pub(super) struct Meter {
     exceeded_limit: Cell<Option<(Limit, Position)>>,
     /// The position at which Rhai has stopped the call at a limit of its own. Its error forgets that.
     pub(super) stopped_at: Cell<Option<Position>>,
-    books_change: RefCell<Option<BooksChange>>,
+    pending_book_writes: RefCell<Option<PendingBookWrites>>,
     /// The warnings, one for each place.
     pub(super) warnings: RefCell<Vec<Mistake>>,
     /// The names of the engine's functions.
-    pub(super) built_in_functions: OnceCell<Rc<BTreeSet<String>>>,
+    pub(super) built_in_names: OnceCell<Rc<BTreeSet<String>>>,
 }
 
 impl Meter {
     /// Ends a call: returns what it has used, and resets the counters.
     pub(super) fn finish(&self) -> MeterReading {
-        self.latest_step.take();
+        self.latest_step_number.take();
         self.callback_bytes.take();
         self.callback_work.take();
         let to_mistake =
             |(limit, position): (Limit, _)| Mistake::new(to_place(position), &limit.sentence());
         MeterReading {
-            work: self.work.take().min(WORK_MAX),
+            work: self.work.take().min(CALL_WORK_MAX),
             growth_bytes: self
-                .copied_bytes
+                .allocated_bytes
                 .take()
-                .saturating_add(STEP_BYTES * self.steps.take()),
+                .saturating_add(STEP_GROWTH_BYTES_MAX * self.steps.take()),
             exceeded_limit: self.exceeded_limit.take().map(to_mistake),
             end_position: self.stopped_at.take().unwrap_or(self.position.take()),
-            books_change: self.books_change.take(),
+            pending_book_writes: self.pending_book_writes.take(),
             warnings: self.warnings.take(),
         }
     }
 
     pub(super) fn is_built_in(&self, function: &str) -> bool {
-        self.built_in_functions
+        self.built_in_names
             .get()
             .is_some_and(|names| names.contains(function))
     }
 
     /// Notes that the row of `this.books` with that key may change now, or any row if the key is `None`.
     pub(super) fn note_books_write(&self, key: Option<ImmutableString>) {
-        let change = BooksChange::new(to_place(self.position.get()), key);
-        change.merge_into(&mut self.books_change.borrow_mut());
+        let change = PendingBookWrites::new(to_place(self.position.get()), key);
+        change.merge_into(&mut self.pending_book_writes.borrow_mut());
     }
 
     /// Fails if a limit is exceeded, now or earlier in the call.
@@ -225,34 +227,35 @@ impl Meter {
     }
 
     /// Adds work, and fails if the call has done too much.
-    pub(super) fn count_work(&self, work: u64) -> RhaiResult<()> {
+    pub(super) fn charge_work(&self, work: u64) -> RhaiResult<()> {
         self.work.set(self.work.get().saturating_add(work));
-        self.check(Limit::Work, self.work.get() <= WORK_MAX)
+        self.check(Limit::Work, self.work.get() <= CALL_WORK_MAX)
     }
 
-    /// Counts the step with that number. Rhai forgets the steps of a callback, so that the numbers begin again for the next.
-    pub(super) fn count_step(&self, number: u64) -> RhaiResult<()> {
+    /// Charges the step with that number. Rhai forgets the steps of a callback, so that the numbers begin again for the next.
+    pub(super) fn charge_step(&self, number: u64) -> RhaiResult<()> {
         self.steps.set(self.steps.get() + 1);
-        if number <= self.latest_step.replace(number) {
-            self.count_allocation(self.callback_bytes.get())?;
-            self.count_work(CALLBACK_WORK + self.callback_work.get())?;
+        if number <= self.latest_step_number.replace(number) {
+            self.charge_allocation(self.callback_bytes.get())?;
+            self.charge_work(CALLBACK_WORK + self.callback_work.get())?;
         }
-        self.count_work(STEP_WORK)
+        self.charge_work(STEP_WORK)
     }
 
     /// Notes that a probe has lowered Rhai's count of steps to `number`, so that the next step is not taken for a callback.
-    pub(super) fn rewind_to(&self, number: u64) {
-        self.latest_step.set(number);
+    pub(super) fn set_latest_step_number(&self, number: u64) {
+        self.latest_step_number.set(number);
     }
 
-    /// Counts `times` passes through a value, and returns its size. Fails if the value is too large.
-    pub(super) fn count_reads(&self, value: &Dynamic, times: u64) -> RhaiResult<ValueSize> {
-        let size = self.size_of(value);
-        self.check(Limit::ValueNesting, size.levels <= LEVELS_MAX)?;
+    /// Charges `times` passes through a value, and returns its size. Fails if the value is too large. Also raises the estimated cost of a
+    /// callback.
+    pub(super) fn charge_passes(&self, value: &Dynamic, times: u64) -> RhaiResult<ValueCost> {
+        let size = self.measure(value);
+        self.check(Limit::ValueNesting, size.levels <= VALUE_DEPTH_MAX)?;
         self.check(Limit::ValueBytes, size.bytes <= VALUE_BYTES_MAX)?;
         self.check(Limit::TextBytes, size.longest_text_bytes <= TEXT_BYTES_MAX)?;
         self.check(Limit::ListItems, size.longest_list_items <= LIST_ITEMS_MAX)?;
-        self.count_work(size.work.saturating_mul(times))?;
+        self.charge_work(size.work.saturating_mul(times))?;
         self.callback_bytes
             .set(self.callback_bytes.get().max(size.callback_bytes));
         // `drain` and `retain` move the rest of the list for each item that they remove.
@@ -264,55 +267,55 @@ impl Meter {
         Ok(size)
     }
 
-    /// Counts finding or changing a part of a value, which takes time only in a text.
-    pub(super) fn count_lookup(&self, value: &Dynamic) -> RhaiResult<()> {
+    /// Charges finding or changing a part of a value, which takes time only in a text.
+    pub(super) fn charge_lookup(&self, value: &Dynamic) -> RhaiResult<()> {
         if value.is_string() {
-            self.count_copies(value, 1)
+            self.charge_copies(value, 1)
         } else {
             Ok(())
         }
     }
 
-    /// Counts a method that does not look inside the items of a list or a map.
-    pub(super) fn count_shallow_method(&self, value: &Dynamic, method: &str) -> RhaiResult<()> {
+    /// Charges a method that does not look inside the items of a list or a map.
+    pub(super) fn charge_shallow_method(&self, value: &Dynamic, method: &str) -> RhaiResult<()> {
         if let Some(list) = value.read_lock::<Array>() {
             self.check(Limit::ListItems, list.len() <= LIST_ITEMS_MAX)?;
-            return self.count_work(list.len() as u64);
+            return self.charge_work(list.len() as u64);
         }
         // A field with the name of the method is called in its place, and can have curried arguments.
         match value.read_lock::<Map>() {
             Some(map) => map
                 .get(method)
-                .map_or(Ok(()), |field| self.count_copies(field, 1)),
-            None => self.count_reads(value, 1).map(drop),
+                .map_or(Ok(()), |field| self.charge_copies(field, 1)),
+            None => self.charge_passes(value, 1).map(drop),
         }
     }
 
-    /// Counts a search through a list for a number, or for a text of that length.
-    pub(super) fn count_search(&self, list: &Array, text_length: usize) -> RhaiResult<()> {
-        self.count_work(
+    /// Charges a search through a list for a number, or for a text of that length.
+    pub(super) fn charge_search(&self, list: &Array, text_length: usize) -> RhaiResult<()> {
+        self.charge_work(
             list.len() as u64 * (SEARCH_ITEM_WORK + text_length as u64 / SEARCHED_BYTES_PER_WORK),
         )
     }
 
-    /// Counts `times` copies of a value.
-    pub(super) fn count_copies(&self, value: &Dynamic, times: u64) -> RhaiResult<()> {
-        let size = self.count_reads(value, times)?;
-        self.count_allocation(size.bytes.saturating_mul(times))
+    /// Charges `times` copies of a value.
+    pub(super) fn charge_copies(&self, value: &Dynamic, times: u64) -> RhaiResult<()> {
+        let size = self.charge_passes(value, times)?;
+        self.charge_allocation(size.bytes.saturating_mul(times))
     }
 
-    /// Counts new data.
-    pub(super) fn count_allocation(&self, bytes: u64) -> RhaiResult<()> {
-        self.copied_bytes
-            .set(self.copied_bytes.get().saturating_add(bytes));
+    /// Charges new data.
+    pub(super) fn charge_allocation(&self, bytes: u64) -> RhaiResult<()> {
+        self.allocated_bytes
+            .set(self.allocated_bytes.get().saturating_add(bytes));
         self.check(
             Limit::CopiedBytes,
-            self.copied_bytes.get() <= COPIED_BYTES_MAX,
+            self.allocated_bytes.get() <= COPIED_BYTES_MAX,
         )?;
-        self.count_work(bytes / ALLOCATED_BYTES_PER_WORK)
+        self.charge_work(bytes / ALLOCATED_BYTES_PER_WORK)
     }
 
-    /// Runs the body of a function that takes `depth` levels of the stack. Fails if they are not left.
+    /// Runs the body of a function that takes `depth` levels of the stack. Fails if the stack has no room for them.
     pub(super) fn run_nested<T>(
         &self,
         depth: u64,
@@ -328,49 +331,50 @@ impl Meter {
 
     /// Returns the bytes of a value outside a call, or the sentence for one that is nested too deep.
     pub(super) fn bytes_of(&self, value: &Dynamic) -> Result<u64, String> {
-        let ValueSize { bytes, levels, .. } = self.size_of(value);
-        let is_within = levels <= LEVELS_MAX;
+        let ValueCost { bytes, levels, .. } = self.measure(value);
+        let is_within = levels <= VALUE_DEPTH_MAX;
         is_within
             .then_some(bytes)
             .ok_or_else(|| Limit::ValueNesting.sentence())
     }
 
     /// Returns the size of a value, which includes keys, curried arguments and streams of characters.
-    pub(super) fn size_of(&self, value: &Dynamic) -> ValueSize {
-        let mut size = ValueSize::default();
+    pub(super) fn measure(&self, value: &Dynamic) -> ValueCost {
+        let mut size = ValueCost::default();
         self.add_size(value, 0, &mut size);
         size
     }
 
     /// Adds the size of a value at that level of nesting to `size`.
-    fn add_size(&self, value: &Dynamic, level: u64, size: &mut ValueSize) {
-        // Printing and comparing go through a value again at each level.
+    fn add_size(&self, value: &Dynamic, level: u64, size: &mut ValueCost) {
+        // Printing and comparing go through a value again at each level; the first two are included in the constants.
         let passes = 1 + level.saturating_sub(2);
         size.levels = size.levels.max(level);
-        if value.is_int() || level > LEVELS_MAX {
+        if value.is_int() || level > VALUE_DEPTH_MAX {
             return;
         }
         // Unlike `as_array_ref` and its like, `read_lock` does not look up the name of another type.
         if let Some(text) = value.read_lock::<ImmutableString>() {
             size.add_text(&text, level, passes);
         } else if let Some(list) = value.read_lock::<Array>() {
-            size.bytes += LIST_BYTES + ITEM_BYTES * list.len() as u64;
-            size.work += passes * (LIST_WORK + ITEM_WORK * list.len() as u64);
+            size.bytes += EMPTY_LIST_BYTES + ITEM_BYTES * list.len() as u64;
+            size.work += passes * (EMPTY_LIST_WORK + ITEM_WORK * list.len() as u64);
             size.longest_list_items = size.longest_list_items.max(list.len());
             if !list.is_empty() {
                 size.levels = size.levels.max(level + 1);
             }
-            let passes = 1 + level.saturating_sub(1);
+            // The items are one level deeper.
+            let item_passes = 1 + level.saturating_sub(1);
             for item in list.iter() {
                 // Most long lists are of IDs.
                 match item.read_lock::<ImmutableString>() {
-                    Some(text) => size.add_text(&text, level + 1, passes),
+                    Some(text) => size.add_text(&text, level + 1, item_passes),
                     None => self.add_size(item, level + 1, size),
                 }
             }
         } else if let Some(map) = value.read_lock::<Map>() {
-            size.bytes += MAP_BYTES + ENTRY_BYTES * map.len() as u64;
-            size.work += passes * (MAP_WORK + ENTRY_WORK * map.len() as u64);
+            size.bytes += EMPTY_MAP_BYTES + ENTRY_BYTES * map.len() as u64;
+            size.work += passes * (EMPTY_MAP_WORK + ENTRY_WORK * map.len() as u64);
             for (key, item) in map.iter() {
                 size.add_text(key, level + 1, passes);
                 self.add_size(item, level + 1, size);
@@ -378,7 +382,7 @@ impl Meter {
         } else if let Some(pointer) = value.read_lock::<FnPtr>() {
             self.add_pointer_size(&pointer, level, size);
         } else if let Some(bytes) = value.read_lock::<Blob>() {
-            size.bytes += LIST_BYTES + bytes.len() as u64;
+            size.bytes += EMPTY_LIST_BYTES + bytes.len() as u64;
             size.work += bytes.len() as u64;
             size.longest_text_bytes = size.longest_text_bytes.max(bytes.len());
         } else if value.is_variant() && value.type_name().ends_with("CharsStream") {
@@ -388,8 +392,8 @@ impl Meter {
     }
 
     /// Adds the size of a function pointer and its curried arguments to `size`.
-    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut ValueSize) {
-        let mut curried = ValueSize::default();
+    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut ValueCost) {
+        let mut curried = ValueCost::default();
         for item in pointer.iter_curry() {
             curried.bytes += ITEM_BYTES;
             self.add_size(item, level + 1, &mut curried);
@@ -401,17 +405,18 @@ impl Meter {
             size.callback_bytes = size.callback_bytes.max(result_bytes);
         }
         size.callback_bytes = size.callback_bytes.max(curried.callback_bytes);
-        size.bytes += POINTER_BYTES + pointer.fn_name().len() as u64 + curried.bytes;
-        size.work += POINTER_WORK + curried.work;
+        size.bytes += FN_POINTER_BYTES + pointer.fn_name().len() as u64 + curried.bytes;
+        size.work += FN_POINTER_WORK + curried.work;
         size.levels = size.levels.max(curried.levels);
     }
 }
 
-impl ValueSize {
-    /// Adds a text at that level of nesting, which is read `passes` times. Reading a short one inside a list or a map is included in that.
+impl ValueCost {
+    /// Adds a text at that level of nesting, which is read `passes` times. The work of an item or an entry already covers one pass through
+    /// a short text.
     fn add_text(&mut self, text: &str, level: u64, passes: u64) {
         let length = text.len() as u64;
-        self.bytes += TEXT_BYTES + length;
+        self.bytes += EMPTY_TEXT_BYTES + length;
         self.longest_text_bytes = self.longest_text_bytes.max(text.len());
         if level == 0 || length > LONG_TEXT_BYTES {
             self.work += TEXT_BYTE_WORK * length;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::tokens::Tokens;
-use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, nearest};
+use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, closest_spelling};
 use super::{CALL_DEPTH_MAX, CLOSURE_PREFIX, Mistake, STEPS_MAX, foreign_idioms, to_place};
 use crate::base::text::printable;
 use crate::message::Place;
@@ -19,14 +19,14 @@ const TYPE_WORDS: [(&str, &str); 8] = [
     ("()", "nothing"),
     ("i64", "a number"),
     ("string", "a text"),
-    (TEXT_TYPE, "a text"),
+    (TEXT_TYPE_IN_SIGNATURE, "a text"),
     ("map", "a map"),
     ("array", "a list"),
     ("bool", "true or false"),
     ("Fn", "a function"),
 ];
 /// Rhai's name for the type of a text in the signature of a function.
-const TEXT_TYPE: &str = "&str | ImmutableString | String";
+const TEXT_TYPE_IN_SIGNATURE: &str = "&str | ImmutableString | String";
 /// An example of a call for each function of a node.
 const CALL_EXAMPLES: [&str; 8] = [
     "send(peer, m)",
@@ -48,7 +48,8 @@ fn type_in_words(name: &str) -> &str {
 }
 
 impl Mistake {
-    /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything.
+    /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything. Only a bare `throw` has an empty
+    /// sentence.
     pub(in crate::protocol::script) fn new(place: Place, sentence: &str) -> Self {
         let shortened: String = sentence.chars().take(SENTENCE_CHARS_MAX).collect();
         let sentence = printable(&shortened)
@@ -100,13 +101,14 @@ pub(super) fn explain_runtime_error(
     error: &EvalAltResult,
     fallback_place: Place,
     tokens: &Tokens<'_>,
-    functions: &BTreeSet<String>,
+    built_in_names: &BTreeSet<String>,
     warnings: &[Mistake],
 ) -> Mistake {
     use EvalAltResult as Error;
     // Rhai wraps an error once for each function that it leaves.
     let (mut error, mut error_place, mut innermost_call) = (error, fallback_place, None);
     loop {
+        // The position in the error of a limit is not where the call stood.
         if !error.position().is_none() && !error.unwrap_inner().is_system_exception() {
             error_place = to_place(error.position());
         }
@@ -125,9 +127,9 @@ pub(super) fn explain_runtime_error(
         Error::ErrorUnboundThis(_) => Some(site.explain_unbound_this(innermost_call)),
         Error::ErrorVariableNotFound(name, _) => Some(site.explain_unknown_variable(name)),
         Error::ErrorFunctionNotFound(signature, _) => {
-            Some(site.explain_unknown_function(signature, functions, warnings))
+            Some(site.explain_unknown_function(signature, built_in_names, warnings))
         }
-        Error::ErrorDotExpr(message, _) => site.explain_field_access(message, functions),
+        Error::ErrorDotExpr(message, _) => site.explain_field_access(message, built_in_names),
         Error::ErrorIndexingType(type_name, _) if type_name.starts_with("()") => {
             Some(site.explain_index_into_nothing())
         }
@@ -172,17 +174,21 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains `value.field` for a value that has no fields. Rhai's `message` names the field and the type, each in single quotes.
-    fn explain_field_access(&self, message: &str, functions: &BTreeSet<String>) -> Option<Mistake> {
-        let mut quoted = message.split('\'').skip(1).step_by(2);
+    fn explain_field_access(
+        &self,
+        message: &str,
+        built_in_names: &BTreeSet<String>,
+    ) -> Option<Mistake> {
+        let mut quoted_parts = message.split('\'').skip(1).step_by(2);
         if message.contains("type '()'") {
-            let field = quoted.next().unwrap_or_default();
+            let field = quoted_parts.next().unwrap_or_default();
             return Some(
                 self.explain_missing_value(self.token_index.wrapping_sub(2), &format!(".{field}")),
             );
         }
         self.explain_foreign_idiom(&["call"]).or_else(|| {
-            let (field, type_words) = (quoted.next()?, type_in_words(quoted.last()?));
-            Some(self.mistake(&if functions.contains(field) {
+            let (field, type_words) = (quoted_parts.next()?, type_in_words(quoted_parts.last()?));
+            Some(self.mistake(&if built_in_names.contains(field) {
                 format!("write .{field}() instead of .{field}")
             } else {
                 format!("this is {type_words}, which has no field {field}")
@@ -201,31 +207,32 @@ impl<'a> ErrorSite<'a> {
         self.explain_missing_value(value_end, "[…]")
     }
 
-    /// Returns the place of the `{}` in `name = {}`, which is an empty block and so `()`, if it sets the value whose last token is `last`.
-    fn assigned_empty_block(&self, last: usize) -> Option<Place> {
+    /// Returns the place of the `{}` in `name = {}`, which is an empty block and so `()`, if it sets the value whose
+    /// last token is `last_index`.
+    fn empty_block_assignment_place(&self, last_index: usize) -> Option<Place> {
         let tokens = self.tokens;
         let is_field = |index: usize| matches!(tokens.text_before(index), "." | "?.");
         let function_start =
             |index: usize| (0..index).rfind(|earlier| tokens.text(*earlier) == "fn");
         let is_in_scope = |index: usize| {
-            tokens.all[index].depth == 0 || function_start(index) == function_start(last)
+            tokens.all[index].depth == 0 || function_start(index) == function_start(last_index)
         };
-        let is_same_value = |index: &usize| match self.missing_value(last) {
+        let is_same_value = |index: &usize| match self.missing_value(last_index) {
             MissingValue::Field(_) => is_field(*index),
             MissingValue::Variable(_) => !is_field(*index) && is_in_scope(*index),
             MissingValue::Other => true,
         };
         let name_index = tokens
-            .find(&[tokens.text(last), "=", "{", "}"])
+            .find(&[tokens.text(last_index), "=", "{", "}"])
             .find(is_same_value)?;
         Some(tokens.all[name_index + 2].place)
     }
 
-    /// Returns how to name a value that is `()`, given the index of its `last` token.
-    fn missing_value(&self, last: usize) -> MissingValue {
+    /// Returns how to name a value that is `()`, given the index of its `last_index` token.
+    fn missing_value(&self, last_index: usize) -> MissingValue {
         let tokens = self.tokens;
-        match tokens.all.get(last).filter(|token| token.is_name()) {
-            Some(field) if last > 0 && tokens.all[last - 1].is_dot() => {
+        match tokens.all.get(last_index).filter(|token| token.is_name()) {
+            Some(field) if last_index > 0 && tokens.all[last_index - 1].is_dot() => {
                 MissingValue::Field(field.text.to_owned())
             }
             Some(variable) => MissingValue::Variable(variable.text.to_owned()),
@@ -233,22 +240,22 @@ impl<'a> ErrorSite<'a> {
         }
     }
 
-    /// Explains that an operation has got `()` from the value that ends with the `last` token.
-    fn explain_missing_value(&self, last: usize, operation: &str) -> Mistake {
+    /// Explains that an operation has got `()` from the value that ends with the `last_index` token.
+    fn explain_missing_value(&self, last_index: usize, operation: &str) -> Mistake {
         let tokens = self.tokens;
-        if let Some(place) = self.assigned_empty_block(last) {
+        if let Some(place) = self.empty_block_assignment_place(last_index) {
             return Mistake::new(place, EMPTY_BLOCK_SENTENCE);
         }
-        let missing = self.missing_value(last);
+        let missing = self.missing_value(last_index);
         let place = match missing {
             MissingValue::Other => self.place,
-            _ => tokens.all[last].place,
+            _ => tokens.all[last_index].place,
         };
         Mistake::new(place, &missing.sentence(operation, tokens))
     }
 
     /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.
-    fn end_of_value(&self, mut index: usize) -> usize {
+    fn last_token_of_value(&self, mut index: usize) -> usize {
         index += usize::from(matches!(self.tokens.text(index), "." | "?."));
         self.tokens
             .chain_ends(index)
@@ -258,9 +265,10 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains the value here if it ends with a misspelt field.
     fn explain_misspelt_field(&self, operation: &str) -> Option<Mistake> {
-        let last = self.end_of_value(self.token_index);
-        self.missing_value(last).suggested_field(self.tokens)?;
-        Some(self.explain_missing_value(last, operation))
+        let last_index = self.last_token_of_value(self.token_index);
+        self.missing_value(last_index)
+            .suggested_replacement(self.tokens)?;
+        Some(self.explain_missing_value(last_index, operation))
     }
 
     /// Explains `this` in a function that `call` has called without it.
@@ -285,7 +293,7 @@ impl<'a> ErrorSite<'a> {
         let is_field =
             || BUILT_IN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
         if let Some(top_level_variable) = tokens
-            .declared_names("let")
+            .top_level_names("let")
             .find(|token| token.text == name)
         {
             return top_level_variable_mistake(name, top_level_variable.place);
@@ -294,15 +302,16 @@ impl<'a> ErrorSite<'a> {
             "=" if is_top_level => format!(": write const {name} = instead of {name} ="),
             _ if is_field() => format!("; did you mean this.{name}?"),
             "=" => format!(": write let {name} = instead of {name} ="),
-            _ if tokens.declared_names("fn").any(|token| token.text == name) => {
+            _ if tokens.top_level_names("fn").any(|token| token.text == name) => {
                 format!(" yet: write Fn(\"{name}\") instead of {name}")
             }
             _ => {
                 let earlier = (0..index.min(tokens.all.len())).rev();
-                let variables = earlier.filter(|earlier| {
+                let variable_indices = earlier.filter(|earlier| {
                     tokens.all[*earlier].is_name() && tokens.text_before(*earlier) != "."
                 });
-                let suggestion = nearest(name, variables.map(|variable| tokens.text(variable)));
+                let suggestion =
+                    closest_spelling(name, variable_indices.map(|earlier| tokens.text(earlier)));
                 suggestion.map_or(String::new(), |suggestion| {
                     format!("; did you mean {suggestion}?")
                 })
@@ -315,13 +324,13 @@ impl<'a> ErrorSite<'a> {
     fn explain_unknown_function(
         &self,
         signature: &str,
-        functions: &BTreeSet<String>,
+        built_in_names: &BTreeSet<String>,
         warnings: &[Mistake],
     ) -> Mistake {
         let call = self.read_unresolved_call(signature);
-        self.explain_missing_argument(&call, warnings)
+        self.explain_unit_argument(&call, warnings)
             .or_else(|| self.explain_wrong_call_form(&call))
-            .unwrap_or_else(|| self.mistake(&self.unknown_function_sentence(&call, functions)))
+            .unwrap_or_else(|| self.mistake(&self.unknown_function_sentence(&call, built_in_names)))
     }
 
     /// Reads the call here from the signature in Rhai's error.
@@ -336,34 +345,40 @@ impl<'a> ErrorSite<'a> {
         }
     }
 
-    /// Explains a call if an operand, or the value that it is a method of, is `()`.
-    fn explain_missing_argument(
+    /// Explains a call if one of these is `()`: an operand, the value that it is a method of, or the list after `in`.
+    fn explain_unit_argument(
         &self,
         call: &UnresolvedCall<'_>,
         warnings: &[Mistake],
     ) -> Option<Mistake> {
         let (index, name) = (self.token_index, call.name);
-        let (token_text, is_first_missing) = (self.tokens.text(index), call.first_type() == "()");
+        let (token_text, is_first_unit) = (self.tokens.text(index), call.first_type() == "()");
         if call.is_operator && name != "!" && call.argument_types.contains(&"()") {
+            // A probe's warning on this line names the operand best, unless Rhai got here through another operator, like `+=`.
             let warning = warnings
                 .iter()
                 .rfind(|warning| warning.place.line == self.place.line);
             return Some(
-                match warning.filter(|_| token_text == name || !is_first_missing) {
+                match warning.filter(|_| token_text == name || !is_first_unit) {
                     Some(warning) => warning.clone(),
-                    None if is_first_missing => {
+                    None if is_first_unit => {
                         self.explain_missing_value(index.wrapping_sub(1), token_text)
                     }
-                    None => self.explain_missing_value(self.end_of_value(index + 1), token_text),
+                    None => {
+                        self.explain_missing_value(self.last_token_of_value(index + 1), token_text)
+                    }
                 },
             );
         }
-        if is_first_missing && call.is_method {
+        // The value of a method ends before the dot, two tokens back.
+        if is_first_unit && call.is_method {
             return Some(self.explain_missing_value(index.wrapping_sub(2), &format!(".{name}")));
         }
-        if is_first_missing && name == "contains" && matches!(token_text, "in" | "!") {
-            let container = index + 1 + usize::from(token_text == "!");
-            return Some(self.explain_missing_value(self.end_of_value(container), "in"));
+        if is_first_unit && name == "contains" && matches!(token_text, "in" | "!") {
+            let container_index = index + 1 + usize::from(token_text == "!");
+            return Some(
+                self.explain_missing_value(self.last_token_of_value(container_index), "in"),
+            );
         }
         None
     }
@@ -371,15 +386,19 @@ impl<'a> ErrorSite<'a> {
     /// Explains a call that has to be written differently: with other arguments, as in Rhai, or with `.call` for a closure.
     fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Mistake> {
         let (tokens, name) = (self.tokens, call.name);
-        if let Some(keyword) = tokens.find(&["fn", name, "("]).next() {
-            let head = tokens
-                .source_text(keyword + 1..tokens.index_after(keyword + 2).unwrap_or_default());
+        if let Some(keyword_index) = tokens.find(&["fn", name, "("]).next() {
+            let signature_text = tokens.source_text(
+                keyword_index + 1
+                    ..tokens
+                        .index_after_group(keyword_index + 2)
+                        .unwrap_or_default(),
+            );
             return Some(self.mistake(&format!(
-                "call this function with all its values and no more: {head}"
+                "call this function with all its values and no more: {signature_text}"
             )));
         }
         let receiver_type = match call.first_type() {
-            TEXT_TYPE => "string",
+            TEXT_TYPE_IN_SIGNATURE => "string",
             type_name => type_name,
         };
         self.explain_foreign_idiom(&[&format!("call {receiver_type}"), "call"])
@@ -393,33 +412,33 @@ impl<'a> ErrorSite<'a> {
     fn unknown_function_sentence(
         &self,
         call: &UnresolvedCall<'_>,
-        functions: &BTreeSet<String>,
+        built_in_names: &BTreeSet<String>,
     ) -> String {
         let (tokens, name) = (self.tokens, call.name);
         let is_on_this = call.is_method && tokens.text(self.token_index.wrapping_sub(2)) == "this";
         let types = call.argument_types.iter().skip(is_on_this.into());
         let types: Vec<&str> = types.map(|type_name| type_in_words(type_name)).collect();
-        let arguments = match types[..] {
+        let argument_words = match types[..] {
             [] => "nothing".to_owned(),
             _ => types.join(" and "),
         };
-        let script_functions = tokens.declared_names("fn").map(|function| function.text);
-        let all_functions = script_functions.chain(functions.iter().map(String::as_str));
+        let script_functions = tokens.top_level_names("fn").map(|function| function.text);
+        let all_functions = script_functions.chain(built_in_names.iter().map(String::as_str));
         let example = CALL_EXAMPLES
             .iter()
             .find(|example| example.split('(').next() == Some(name));
         match example {
             _ if name.starts_with(CLOSURE_PREFIX) => {
-                format!("this closure has another number of parameters: it gets {arguments}")
+                format!("this closure has another number of parameters: it gets {argument_words}")
             }
             _ if call.is_operator && !types.is_empty() => {
-                format!("the sign {name} does not work with {arguments}")
+                format!("the sign {name} does not work with {argument_words}")
             }
-            Some(example) => format!("call {name} like {example}, not with {arguments}"),
-            None if functions.contains(name) => {
-                format!("there is no function {name} that takes {arguments}")
+            Some(example) => format!("call {name} like {example}, not with {argument_words}"),
+            None if built_in_names.contains(name) => {
+                format!("there is no function {name} that takes {argument_words}")
             }
-            None => match nearest(name, all_functions) {
+            None => match closest_spelling(name, all_functions) {
                 Some(suggestion) => {
                     format!("there is no function {name}; did you mean {suggestion}?")
                 }
@@ -451,8 +470,8 @@ fn runtime_error_sentence(error: &EvalAltResult) -> String {
             format!("this needs {}, but is {}", type_in_words(expected), type_in_words(actual))
         }
         Error::ErrorIndexingType(type_name, _) => {
-            let type_name = type_in_words(type_name.split(' ').next().unwrap_or_default());
-            format!("only a list, a map or a text can be looked into, and this is {type_name}")
+            let type_words = type_in_words(type_name.split(' ').next().unwrap_or_default());
+            format!("only a list, a map or a text can be looked into, and this is {type_words}")
         }
         Error::ErrorArrayBounds(length, index, _) => {
             format!("there is no item {index}: the list has {length}, and the first is number 0")
@@ -517,12 +536,12 @@ pub(super) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mi
     }
     // Rhai notices a missing sign at the next token, which may be many lines later.
     let is_at_token = tokens.all.get(site.token_index).map(|token| token.place) == Some(site.place);
-    let previous = if is_at_token {
+    let previous_index = if is_at_token {
         site.token_index.wrapping_sub(1)
     } else {
         site.token_index
     };
-    if let Some(previous) = tokens.all.get(previous)
+    if let Some(previous) = tokens.all.get(previous_index)
         && previous.place.line < site.place.line
         && (!missing_token.is_empty() || !is_at_token)
     {

@@ -6,12 +6,12 @@
 //!
 //! | the script says | it runs |
 //! |---|---|
-//! | `a.b[i]`, `a.b.push(1)`, `a.b = 1` | `probe ?? a.b[i]`: the probe looks at the variable first, and is `()` or an [`Shortcut`] |
+//! | `a.b[i]`, `a.b.push(1)`, `a.b = 1` | `probe ?? a.b[i]`: the probe looks at the variable first, and is `()` or a [`Shortcut`] |
 //! | `f(1)`, `a[i + 1]`, `[a, b]` | `{ let probe = f(1); loop { probe } }`: the probe looks at the result, and ends the loop with it |
-//! | `fn f() { … }` | `fn f() { probe }`: the probe runs the body, which Rhai offers no way to replace |
+//! | `fn f() { … }` | `fn f() { probe }`: the probe runs a copy of the body with probes, since Rhai's own cannot be edited |
 //!
 //! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX). Probes also warn of an operand
-//! that is `()`, notice changes of `this.books`, and give functions and closures their [`Variables`].
+//! that is `()`, notice changes of `this.books`, and give functions and closures their [`ConstantsAndCaptures`].
 
 use std::cell::OnceCell;
 use std::mem::take;
@@ -24,7 +24,7 @@ use rhai::{
 use super::functions::contains_text;
 use super::meter::Meter;
 use super::tokens::Tokens;
-use super::variables::Variables;
+use super::variables::ConstantsAndCaptures;
 use super::warnings::MissingValue;
 use super::{Mistake, RhaiResult, to_place};
 use path::{Path, PathEnd};
@@ -54,20 +54,20 @@ pub(super) struct EntryPoint {
 /// What a probe does.
 enum Action {
     /// Counts a copy of the value.
-    Copy(Path),
+    CountCopy(Path),
     /// Counts passes through the value.
-    Read { path: Path, passes: u64 },
+    CountRead { path: Path, passes: u64 },
     /// Counts finding or changing a part of the value, which takes time only in a text.
-    Lookup(Path),
+    CountLookup(Path),
     /// Counts a method that does not look inside the items of a list or a map.
-    ShallowMethod { path: Path, method: ImmutableString },
+    CountShallowMethod { path: Path, method: ImmutableString },
     /// Counts a copy of the result of an expression.
-    Result,
+    CountResult,
     /// Searches a list or a map for a text or a number, because Rhai would copy the list or the map first.
     Search { container: Path, item: Path },
     /// Runs the body of a function.
     FunctionBody(FunctionBody),
-    /// Captures a variable for a closure. It `is_receiver` if the closure is an argument of a method of that variable.
+    /// Captures a variable for a closure. `is_receiver` says that the closure is an argument of a method of that variable.
     Capture {
         name: ImmutableString,
         is_receiver: bool,
@@ -75,7 +75,7 @@ enum Action {
     /// Lends `this` to the closure of that name, which is about to be given to a method.
     LendThis(ImmutableString),
     /// Makes a constant at the top of the script known to the functions.
-    Define(ImmutableString),
+    DefineConstant(ImmutableString),
 }
 
 /// The value that a probe returns in place of its expression, to save Rhai from finding it again. Rhai makes that value read-only, so a
@@ -105,23 +105,23 @@ struct FunctionBody {
     stack_levels: u64,
     parameters: Vec<ImmutableString>,
     /// Whether its parameters may be curried.
-    is_curried: bool,
+    may_be_curried: bool,
     /// The name of the function if it is a closure.
     closure_name: Option<ImmutableString>,
 }
 
 /// How a warning names an expression that is `()`, and where.
 #[derive(Clone)]
-struct NamedValue {
+struct OperandDescription {
     missing: MissingValue,
     position: Position,
 }
 
 /// An operand that should not be `()`.
 struct WatchedOperand {
-    value: NamedValue,
+    description: OperandDescription,
     /// If it is a variable, the expression that it was set to.
-    source_value: Option<NamedValue>,
+    initializer: Option<OperandDescription>,
     operator: ImmutableString,
     /// The warning, once it is needed.
     warning: OnceCell<Mistake>,
@@ -130,7 +130,7 @@ struct WatchedOperand {
 /// What the probes of a script share.
 pub(super) struct ProbeEnvironment {
     pub(super) meter: Rc<Meter>,
-    pub(super) variables: Rc<Variables>,
+    pub(super) variables: Rc<ConstantsAndCaptures>,
     pub(super) source: Rc<str>,
 }
 
@@ -138,17 +138,17 @@ pub(super) struct ProbeEnvironment {
 struct Probe {
     action: Action,
     /// The number of steps that Rhai counts for the probe itself.
-    steps: u64,
+    overhead_steps: u64,
     position: Position,
     /// The operand that it watches for `()`.
-    operand: Option<Box<WatchedOperand>>,
+    watched_operand: Option<Box<WatchedOperand>>,
     shortcut: Option<Shortcut>,
     books_write: Option<BooksWrite>,
     /// Whether it refuses an assignment to a read-only copy. Rhai would let such a map get new fields.
-    refuses_read_only: bool,
+    rejects_write_to_read_only: bool,
 }
 
-/// Returns a script with probes, and makes the engine run them.
+/// Returns a script with probes. Makes the engine run them, and find the constants at the top of the script.
 ///
 /// # Errors
 /// A mistake if the script has a kind of statement or expression that the probes do not know.
@@ -174,7 +174,7 @@ pub(super) fn install(
         let constant = environment.variables.constant(name);
         let constant = constant.filter(|_| !context.scope().contains(name));
         if let Some(value) = &constant {
-            environment.meter.count_copies(value, 1)?;
+            environment.meter.charge_copies(value, 1)?;
         }
         Ok(constant)
     });
@@ -190,8 +190,8 @@ impl Probe {
     ) -> RhaiResult<Dynamic> {
         let meter = &*environment.meter;
         let steps = &mut context.global_runtime_state_mut().num_operations;
-        *steps = steps.saturating_sub(self.steps);
-        meter.rewind_to(*steps);
+        *steps = steps.saturating_sub(self.overhead_steps);
+        meter.set_latest_step_number(*steps);
         meter.position.set(self.position);
         match &self.action {
             Action::FunctionBody(body) => Err(body.run(environment, context)),
@@ -211,24 +211,27 @@ impl Probe {
             meter.note_books_write(None);
         }
         let result = match &self.action {
-            Action::Copy(path) => return self.count_path_copy(path, environment, context),
-            Action::Read { path, passes } => self.count_in_place(path, context, |value| {
-                meter.count_reads(value, *passes).map(drop)
+            Action::CountCopy(path) => return self.run_copy_probe(path, environment, context),
+            Action::CountRead { path, passes } => self.charge_in_place(path, context, |value| {
+                meter.charge_passes(value, *passes).map(drop)
             }),
-            Action::Lookup(path) => {
-                self.count_in_place(path, context, |value| meter.count_lookup(value))
+            Action::CountLookup(path) => {
+                self.charge_in_place(path, context, |value| meter.charge_lookup(value))
             }
-            Action::ShallowMethod { path, method } => self.count_in_place(path, context, |value| {
-                meter.count_shallow_method(value, method)
-            }),
-            Action::Result => {
+            Action::CountShallowMethod { path, method } => {
+                self.charge_in_place(path, context, |value| {
+                    meter.charge_shallow_method(value, method)
+                })
+            }
+            Action::CountResult => {
                 let value = context
                     .scope_mut()
                     .get_mut(PROBE_PREFIX)
                     .map(take)
                     .unwrap_or_default();
-                self.observe(Some(&value), environment);
-                meter.count_copies(&value, 1)?;
+                self.warn_and_note_row_key(Some(&value), environment);
+                meter.charge_copies(&value, 1)?;
+                // No failure: this ends the loop around the probe, with the value as its result.
                 Err(EvalAltResult::LoopBreak(true, value, self.position).into())
             }
             Action::Search { container, item } => {
@@ -243,63 +246,69 @@ impl Probe {
                     meter,
                 );
             }
-            Action::Define(name) => variables.define_constant(name, context.scope()),
-            Action::LendThis(closure) => variables.lend_this(closure, context.this_ptr(), meter),
+            Action::DefineConstant(name) => variables.define_constant(name, context.scope()),
+            Action::LendThis(closure_name) => {
+                variables.copy_this_for(closure_name, context.this_ptr(), meter)
+            }
+            // `run` has handled this.
             Action::FunctionBody(_) => Ok(()),
         };
         result.map(|()| Dynamic::UNIT)
     }
 
     /// Calls `count` with the value of a path that Rhai uses without copying it.
-    fn count_in_place(
+    fn charge_in_place(
         &self,
         path: &Path,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
         count: impl FnOnce(&Dynamic) -> RhaiResult<()>,
     ) -> RhaiResult<()> {
-        if self.refuses_read_only && path.root(context).is_some_and(Dynamic::is_read_only) {
+        if self.rejects_write_to_read_only
+            && path.root_value(context).is_some_and(Dynamic::is_read_only)
+        {
             return Err(
                 EvalAltResult::ErrorAssignmentToConstant(String::new(), self.position).into(),
             );
         }
         let result = path.follow(context, |path_end| match path_end {
-            PathEnd::Value(value) | PathEnd::Container(value) => count(value),
+            PathEnd::Value(value) | PathEnd::StoppedAt(value) => count(value),
             PathEnd::ListProperty => Ok(()),
         });
         result.unwrap_or(Ok(()))
     }
 
     /// Counts a copy of the value of a path. Returns the shortcut's value, or `()` if there is none.
-    fn count_path_copy(
+    fn run_copy_probe(
         &self,
         path: &Path,
         environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let shortcut = path.follow(context, |path_end| {
+        let shortcut_value = path.follow(context, |path_end| {
             let PathEnd::Value(value) = path_end else {
                 return None;
             };
-            self.observe(Some(value), environment);
-            Some(self.shortcut_value(value, &environment.meter))
+            self.warn_and_note_row_key(Some(value), environment);
+            Some(self.charge_copy_and_get_shortcut(value, &environment.meter))
         });
-        let Some(shortcut) = shortcut.flatten().transpose()? else {
-            self.observe(None, environment);
-            return count_parts(path, &environment.meter, context).map(|()| Dynamic::UNIT);
+        let Some(shortcut_value) = shortcut_value.flatten().transpose()? else {
+            self.warn_and_note_row_key(None, environment);
+            return charge_worst_case_copies(path, &environment.meter, context)
+                .map(|()| Dynamic::UNIT);
         };
-        if !shortcut.is_unit() {
+        if !shortcut_value.is_unit() {
             context.global_runtime_state_mut().num_operations += path.steps();
         }
-        Ok(shortcut)
+        Ok(shortcut_value)
     }
 
     /// Counts a copy of a value, if there will be one. Returns the shortcut's value, or `()` if there is none.
-    fn shortcut_value(&self, value: &Dynamic, meter: &Meter) -> RhaiResult<Dynamic> {
+    fn charge_copy_and_get_shortcut(&self, value: &Dynamic, meter: &Meter) -> RhaiResult<Dynamic> {
         if self.shortcut == Some(Shortcut::Presence) && !value.is_unit() {
             return Ok(Dynamic::TRUE);
         }
         if !value.is_int() {
-            meter.count_copies(value, 1)?;
+            meter.charge_copies(value, 1)?;
         }
         Ok(match self.shortcut {
             Some(Shortcut::Value) => value.clone(),
@@ -311,8 +320,8 @@ impl Probe {
     /// Looks at the value of its expression, if that is known: warns of an operand that is `()`, and notes the key of a row that is
     /// written.
     #[inline]
-    fn observe(&self, value: Option<&Dynamic>, environment: &ProbeEnvironment) {
-        if let Some(operand) = &self.operand
+    fn warn_and_note_row_key(&self, value: Option<&Dynamic>, environment: &ProbeEnvironment) {
+        if let Some(operand) = &self.watched_operand
             && value.is_some_and(Dynamic::is_unit)
         {
             operand.add_warning(environment);
@@ -327,18 +336,18 @@ impl Probe {
 }
 
 /// Counts the most that Rhai can copy for a path that a probe cannot follow: the value on the way, and the indices.
-fn count_parts(
+fn charge_worst_case_copies(
     path: &Path,
     meter: &Meter,
     context: &EvalContext<'_, '_, '_, '_, '_, '_>,
 ) -> RhaiResult<()> {
     let result = path.follow(context, |path_end| match path_end {
-        PathEnd::Value(value) | PathEnd::Container(value) => meter.count_copies(value, 1),
+        PathEnd::Value(value) | PathEnd::StoppedAt(value) => meter.charge_copies(value, 1),
         PathEnd::ListProperty => Ok(()),
     });
     result.transpose()?;
-    path.indices()
-        .try_for_each(|index| count_parts(index, meter, context))
+    path.index_paths()
+        .try_for_each(|index| charge_worst_case_copies(index, meter, context))
 }
 
 /// Returns whether a list has a text or a number, or a map has a key; `()` for values of other types, which Rhai searches.
@@ -348,7 +357,7 @@ fn search_container(
     meter: &Meter,
     context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
 ) -> RhaiResult<Dynamic> {
-    let Some(item) = item.scalar(context) else {
+    let Some(item) = item.int_or_text_value(context) else {
         return Ok(Dynamic::UNIT);
     };
     let is_found = container.follow(context, |path_end| -> RhaiResult<Option<bool>> {
@@ -358,13 +367,13 @@ fn search_container(
         let text = item.read_lock::<ImmutableString>();
         if let (Some(map), Some(key)) = (container.read_lock::<Map>(), &text) {
             return meter
-                .count_work(key.len() as u64)
+                .charge_work(key.len() as u64)
                 .map(|()| Some(map.contains_key(key.as_str())));
         }
         let Some(list) = container.read_lock::<Array>() else {
             return Ok(None);
         };
-        meter.count_search(&list, text.as_ref().map_or(0, |text| text.len()))?;
+        meter.charge_search(&list, text.as_ref().map_or(0, |text| text.len()))?;
         Ok(Some(match text {
             Some(text) => contains_text(&list, &text),
             None => list
@@ -385,11 +394,12 @@ impl WatchedOperand {
     fn add_warning(&self, environment: &ProbeEnvironment) {
         let warning = self.warning.get_or_init(|| {
             let tokens = Tokens::new(&environment.source);
-            let misspelt_origin = self
-                .source_value
+            let misspelt_initializer = self
+                .initializer
                 .as_ref()
-                .filter(|source_value| source_value.missing.suggested_field(&tokens).is_some());
-            let NamedValue { missing, position } = misspelt_origin.unwrap_or(&self.value);
+                .filter(|initializer| initializer.missing.suggested_replacement(&tokens).is_some());
+            let OperandDescription { missing, position } =
+                misspelt_initializer.unwrap_or(&self.description);
             Mistake::new(
                 to_place(*position),
                 &missing.sentence(&self.operator, &tokens),
@@ -414,11 +424,11 @@ impl FunctionBody {
     ) -> Box<EvalAltResult> {
         let meter = &*environment.meter;
         // All other arguments were counted where the function is called.
-        for name in self.parameters.iter().filter(|_| self.is_curried) {
+        for name in self.parameters.iter().filter(|_| self.may_be_curried) {
             if let Some(Err(error)) = context
                 .scope()
                 .get(name)
-                .map(|argument| meter.count_copies(argument, 1))
+                .map(|argument| meter.charge_copies(argument, 1))
             {
                 return error;
             }
@@ -433,16 +443,16 @@ impl FunctionBody {
             Some(name) => environment.variables.run_closure(name, code, context),
             None => context.eval_expression_tree(code),
         };
-        let error = match meter.run_nested(self.stack_levels, run) {
+        let exit = match meter.run_nested(self.stack_levels, run) {
             Ok(value) => return EvalAltResult::Return(value, Position::NONE).into(),
-            Err(error) => error,
+            Err(exit) => exit,
         };
-        let position = error.position().or_else(meter.position.get());
-        if error.is_system_exception() && meter.stopped_at.get().is_none() {
+        let position = exit.position().or_else(meter.position.get());
+        if exit.is_system_exception() && meter.stopped_at.get().is_none() {
             meter.stopped_at.set(Some(position));
-        } else if matches!(*error, EvalAltResult::Return(..)) {
+        } else if matches!(*exit, EvalAltResult::Return(..)) {
             meter.position.set(position);
         }
-        error
+        exit
     }
 }

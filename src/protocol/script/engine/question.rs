@@ -5,18 +5,19 @@ use std::rc::Rc;
 use rhai::Dynamic;
 
 use super::tokens::Tokens;
-use super::variables::Variables;
+use super::variables::ConstantsAndCaptures;
 use super::{Hook, Mistake, Program, Returned, SCRIPT_START, Signature, Turn};
 use crate::base::time::SimTime;
 
-use crate::protocol::script::values::{describe_briefly, port_of, to_json};
+use crate::protocol::script::values::{describe_for_error, port_of, to_json};
 use crate::protocol::{Answer, Question};
 
 const QUESTION_CONSTANT: &str = "QUESTION";
 const ANSWER_FUNCTION: &str = "answer";
+/// The hook that gets a request.
 pub(in crate::protocol::script) const ON_REQUEST: &str = "on_request";
 /// The values of the constant, for a warning.
-const QUESTION_NAMES: &str = "\"members\", \"set\", \"sum\" or \"same\"";
+const QUESTION_CHOICES_TEXT: &str = "\"members\", \"set\", \"sum\" or \"same\"";
 
 /// Returns the functions besides `answer` that the simulator calls for a question.
 pub(super) fn hooks(question: Question) -> &'static [Hook] {
@@ -26,39 +27,40 @@ pub(super) fn hooks(question: Question) -> &'static [Hook] {
     }
 }
 
-/// Returns the question of a script, after its constants are defined. A `QUESTION` with any other value is an ordinary constant.
-pub(super) fn find(
-    variables: &Variables,
+/// Returns the question of a script, after its constants are defined. Fails if `fn answer()` is missing. A `QUESTION` with any other value
+/// is an ordinary constant, and gets a warning if there is an `answer`.
+pub(super) fn read_and_check(
+    variables: &ConstantsAndCaptures,
     tokens: &Tokens<'_>,
     signatures: &[Signature],
     warnings: &mut Vec<Mistake>,
 ) -> Result<Option<Question>, Mistake> {
     let constant_place = || {
         let declaration = tokens
-            .declared_names("const")
+            .top_level_names("const")
             .find(|token| token.text == QUESTION_CONSTANT);
         declaration.map_or(SCRIPT_START, |token| token.place)
     };
     let has_answer = signatures
         .iter()
         .any(|function| function.is_parameterless(ANSWER_FUNCTION));
-    let name = variables
+    let constant_text = variables
         .constant(QUESTION_CONSTANT)
         .map(|constant| constant.to_string());
     let question = Question::OF_SCRIPTS
         .into_iter()
-        .find(|question| name.as_deref() == Some(question.name()));
-    match (question, name) {
+        .find(|question| constant_text.as_deref() == Some(question.name()));
+    match (question, constant_text) {
         (Some(question), _) if !has_answer => {
             let sentence = format!(
                 "a script with this question needs fn answer(), which returns {}",
-                expected_answer_words(question)
+                expected_answer_description(question)
             );
             return Err(Mistake::new(constant_place(), &sentence));
         }
         (None, Some(_)) if has_answer => {
             let sentence = format!(
-                "the constant {QUESTION_CONSTANT} has no effect: it needs {QUESTION_NAMES}"
+                "the constant {QUESTION_CONSTANT} has no effect: it needs {QUESTION_CHOICES_TEXT}"
             );
             warnings.push(Mistake::new(constant_place(), &sentence));
         }
@@ -68,7 +70,7 @@ pub(super) fn find(
 }
 
 /// Returns what an answer to a question looks like.
-fn expected_answer_words(question: Question) -> &'static str {
+fn expected_answer_description(question: Question) -> &'static str {
     match question {
         Question::Members => "a list of ports",
         Question::Set => "a list of numbers",
@@ -82,7 +84,7 @@ fn expected_answer_words(question: Question) -> &'static str {
 pub(in crate::protocol::script) struct AnswerCall {
     pub result: Result<Answer, Mistake>,
     /// The time, if the call has read it.
-    pub read_at: Option<SimTime>,
+    pub clock_read_at: Option<SimTime>,
     pub work: u64,
 }
 
@@ -105,7 +107,7 @@ impl Program {
         now: SimTime,
     ) -> Option<AnswerCall> {
         let question = self.question?;
-        let (turn, returned) = self.run(
+        let (turn, returned) = self.call_metered(
             ANSWER_FUNCTION,
             Vec::new(),
             &mut state.clone(),
@@ -124,19 +126,19 @@ impl Program {
                 place,
                 "the function answer only reads; send and wake belong into the other functions",
             )),
-            None => read_answer(question, &value, port).map_err(|actual| {
+            None => read_answer(question, &value, port).map_err(|returned_description| {
                 Mistake::new(
                     end,
                     &format!(
-                        "the function answer has to return {}, and it returned {actual}",
-                        expected_answer_words(question)
+                        "the function answer has to return {}, and it returned {returned_description}",
+                        expected_answer_description(question)
                     ),
                 )
             }),
         });
         Some(AnswerCall {
             result,
-            read_at: turn.has_read_clock.then_some(now),
+            clock_read_at: turn.has_read_clock.then_some(now),
             work: turn.work,
         })
     }
@@ -156,7 +158,7 @@ fn read_answer(question: Question, value: &Dynamic, port: u16) -> Result<Answer,
         Question::Sum => value
             .as_int()
             .map(Answer::Sum)
-            .map_err(|_| describe_briefly(value)),
+            .map_err(|_| describe_for_error(value)),
         _ => Ok(Answer::Any(Rc::new(to_json(value)))),
     }
 }
@@ -167,9 +169,9 @@ fn read_set<T: Ord>(
     implied: Option<T>,
     read_item: impl Fn(&Dynamic) -> Option<T>,
 ) -> Result<Rc<[T]>, String> {
-    let items = list.as_array_ref().map_err(|_| describe_briefly(list))?;
+    let items = list.as_array_ref().map_err(|_| describe_for_error(list))?;
     let items = items.iter().map(|item| {
-        read_item(item).ok_or_else(|| format!("a list with {}", describe_briefly(item)))
+        read_item(item).ok_or_else(|| format!("a list with {}", describe_for_error(item)))
     });
     let mut items: Vec<T> = items.chain(implied.map(Ok)).collect::<Result<_, _>>()?;
     crate::base::sort::sort(&mut items);

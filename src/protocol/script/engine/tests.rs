@@ -13,7 +13,8 @@ use crate::base::rng::mix;
 const DECLARE_LARGE_S_AND_A: &str =
     r#"let s = ""; s.pad(100000, "x"); let a = []; a.pad(900, #{ k: 1 });"#;
 
-/// Returns the state after a call of `on_timer` with that body, or its mistake. The stack is as small as that of the page.
+/// Returns the state after a call of `on_timer` with that body, or its mistake. The body can call the helpers `f`, `less` and `grow`. The
+/// stack is as small as that of the page.
 fn run_body(body: &str) -> Result<String, String> {
     let source = format!(
         "fn f(a, b) {{ }} fn less(a, b) {{ a < b }} fn grow() {{ this.push(1); }}\nfn on_timer() {{ {body} }}"
@@ -23,7 +24,7 @@ fn run_body(body: &str) -> Result<String, String> {
         let mut state = Dynamic::from(Map::new());
         let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
         assert!(
-            turn.work <= meter::WORK_MAX + STOPPED_WORK + CALL_WORK,
+            turn.work <= meter::CALL_WORK_MAX + LIMIT_ERROR_WORK + CALL_WORK,
             "{source}"
         );
         result
@@ -200,7 +201,7 @@ fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
 
 #[test]
 fn closures_use_local_variables() {
-    for (body, result) in [
+    for (body, expected) in [
         (
             "let least = 2; this.r = [1, 2, 3].filter(|x| x >= least);",
             "[2, 3]",
@@ -270,10 +271,14 @@ fn closures_use_local_variables() {
     ] {
         assert_eq!(
             run_body(body),
-            Ok(format!("#{{\"r\": {result}}}")),
+            Ok(format!("#{{\"r\": {expected}}}")),
             "{body}"
         );
     }
+}
+
+#[test]
+fn misused_closures_are_refused() {
     for (body, expected) in [
         (
             "let x = 1; this.a = [#{ f: || x }];",
@@ -385,8 +390,8 @@ fn functions_see_the_constants_at_the_top() {
     let source = "fn on_timer() { let a = LIST; a.push(TTL); this.r = a.map(|x| x + TTL + shadows_ttl(1));
         this.s = [2 in LIST, LIST.contains(3), LIST.len(), LIST[0], MAP.a]; }
         fn shadows_ttl(TTL) { TTL } fn twice() { 2 * TTL } const TTL = 8; const LIST = [2, twice()]; const MAP = #{ a: 1 };";
-    let state = r#"#{"r": [11, 25, 17], "s": [true, false, 2, 2, 1]}"#;
-    assert_eq!(state_after_call(source), Ok(state.to_owned()));
+    let expected_state = r#"#{"r": [11, 25, 17], "s": [true, false, 2, 2, 1]}"#;
+    assert_eq!(state_after_call(source), Ok(expected_state.to_owned()));
     for (source, expected) in [
         ("const A = 1; fn on_timer() { A = 2; }", "can only be read"),
         (
@@ -471,10 +476,12 @@ fn a_closure_is_printed_by_its_number() {
 
 #[test]
 fn probes_do_not_count_as_steps() {
-    let loop_of = |rounds| {
-        format!("let a = [0]; for i in 0..{rounds} {{ a[0] = i; f(a, this); this.a = a.len(); }}")
+    let loop_of = |iterations| {
+        format!(
+            "let a = [0]; for i in 0..{iterations} {{ a[0] = i; f(a, this); this.a = a.len(); }}"
+        )
     };
-    // Without probes, 3,845 rounds fit into 50,000 steps.
+    // Without probes, 3,845 iterations fit into 50,000 steps. The test allows for one more or less.
     assert_eq!(run_body(&loop_of(3_844)), Ok(r#"#{"a": 1}"#.to_owned()));
     assert!(run_body(&loop_of(3_846)).is_err_and(|sentence| sentence.contains("50000 steps")));
 }
@@ -526,7 +533,7 @@ impl ScriptGenerator {
     }
 
     /// Returns an expression, of that type if the type is known.
-    fn random_value(&mut self, type_id: std::any::TypeId) -> &'static str {
+    fn random_expression(&mut self, type_id: std::any::TypeId) -> &'static str {
         use std::any::TypeId as Type;
         let values_by_type: [(Type, &[&str]); 9] = [
             (
@@ -587,7 +594,7 @@ impl ScriptGenerator {
     fn random_call(&mut self, (name, parameter_types): &(String, Vec<std::any::TypeId>)) -> String {
         let arguments: Vec<&str> = parameter_types
             .iter()
-            .map(|type_id| self.random_value(*type_id))
+            .map(|type_id| self.random_expression(*type_id))
             .collect();
         // Rhai names the accessors of a property like `get$len`.
         match (name.split_once('$'), &arguments[..]) {
@@ -612,7 +619,10 @@ impl ScriptGenerator {
     fn random_body(&mut self, function_index: usize) -> String {
         let call = self.random_call(&self.functions[function_index].clone());
         let any_type = std::any::TypeId::of::<Dynamic>();
-        let (index, value) = (self.random_value(any_type), self.random_value(any_type));
+        let (index, value) = (
+            self.random_expression(any_type),
+            self.random_expression(any_type),
+        );
         let feedback_statement = self.pick(&[
             "a.push(r)",
             "a[0] = r",
@@ -633,10 +643,10 @@ impl ScriptGenerator {
                 String::new(),
             ])
             .clone();
-        let rounds = self.pick(&[1, 1, 3, 12]);
+        let iterations = self.pick(&[1, 1, 3, 12]);
         format!(
             "let s = \"a b\"; let a = [3, 1, 2]; let m = #{{ t: s, l: a }}; let p = Fn(\"f\"); let r = ();
-            for i in 0..{rounds} {{ r = {call}; {feedback_statement}; {extra_statement}; }} this.all = [r, s, a, m];"
+            for i in 0..{iterations} {{ r = {call}; {feedback_statement}; {extra_statement}; }} this.all = [r, s, a, m];"
         )
     }
 }

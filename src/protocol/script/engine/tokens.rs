@@ -6,7 +6,7 @@ use crate::base::text::{is_blank, is_joiner};
 use crate::message::Place;
 
 /// The signs of several characters, in Rhai, JavaScript and Python; longer ones first.
-const MULTI_CHAR_SIGNS: [&str; 25] = [
+const MULTI_CHAR_OPERATORS: [&str; 25] = [
     "===", "!==", "...", "..=", "??=", "||=", "#{", "==", "!=", "<=", ">=", "=>", "->", "&&", "||",
     "??", "?.", "++", "--", "+=", "-=", "*=", "/=", "**", "..",
 ];
@@ -82,6 +82,7 @@ impl<'a> Tokens<'a> {
             };
             depth = (depth + usize::from(token.is_opening_bracket()))
                 .saturating_sub(token.is_closing_bracket().into());
+            // A closing bracket is outside the brackets, like the opening one.
             token.depth = token.depth.min(depth);
             let is_comment = text.starts_with("//") || text.starts_with("/*");
             if !is_comment && !text.starts_with(char::is_whitespace) {
@@ -122,10 +123,10 @@ impl<'a> Tokens<'a> {
 
     /// Returns the index of the last token that begins at a place or before it.
     pub(crate) fn index_at(&self, place: Place) -> usize {
-        let is_reached = |token: &Token<'_>| {
+        let begins_by_place = |token: &Token<'_>| {
             (token.place.line, token.place.column) <= (place.line, place.column)
         };
-        self.all.partition_point(is_reached).saturating_sub(1)
+        self.all.partition_point(begins_by_place).saturating_sub(1)
     }
 
     /// Returns each index at which a sequence of tokens with these texts begins.
@@ -137,15 +138,18 @@ impl<'a> Tokens<'a> {
         (0..self.all.len()).filter(matches_at)
     }
 
-    /// Returns the names that a keyword like `fn` or `const` declares outside all brackets.
-    pub(crate) fn declared_names(&self, keyword: &'static str) -> impl Iterator<Item = &Token<'a>> {
+    /// Returns the tokens of the names that a keyword like `fn` or `const` declares outside all brackets.
+    pub(crate) fn top_level_names(
+        &self,
+        keyword: &'static str,
+    ) -> impl Iterator<Item = &Token<'a>> {
         let pairs = self.all.windows(2);
         let pairs = pairs.filter(move |pair| pair[0].text == keyword && pair[0].depth == 0);
         pairs.map(|pair| &pair[1]).filter(|name| name.is_name())
     }
 
-    /// Returns the index after a token, or after its closing bracket if it opens one.
-    pub(crate) fn index_after(&self, index: usize) -> Option<usize> {
+    /// Returns the index after a token, or after its closing bracket if it opens one. `None` if that is missing.
+    pub(crate) fn index_after_group(&self, index: usize) -> Option<usize> {
         let token = self.all.get(index)?;
         if !token.is_opening_bracket() {
             return Some(index + 1);
@@ -163,10 +167,10 @@ impl<'a> Tokens<'a> {
                 || token.is_opening_bracket() && token.text != "{"
         };
         let has_value = self.all.get(start).is_some_and(begins_value);
-        let first_end = self.index_after(start).filter(|_| has_value);
+        let first_end = self.index_after_group(start).filter(|_| has_value);
         let next_end = |end: &usize| match self.text(*end) {
             "." | "?." => Some(end + 2).filter(|end| *end <= self.all.len()),
-            "(" | "[" => self.index_after(*end),
+            "(" | "[" => self.index_after_group(*end),
             _ => None,
         };
         std::iter::successors(first_end, next_end).collect()
@@ -174,7 +178,7 @@ impl<'a> Tokens<'a> {
 }
 
 /// Replaces Unicode spaces in code by ordinary ones, and removes invisible characters. Comments and texts in quotes stay as they are.
-pub(super) fn with_plain_spaces(mut code: &str) -> String {
+pub(super) fn normalize_invisible_chars(mut code: &str) -> String {
     let mut plain = String::with_capacity(code.len());
     while let Some(first) = code.chars().next() {
         let (piece, rest) = code.split_at(token_length(code));
@@ -218,10 +222,10 @@ fn token_length(rest: &str) -> usize {
         _ if is_word_char(first) => word_length(rest),
         _ if first.is_whitespace() => first.len_utf8(),
         _ => {
-            let sign = MULTI_CHAR_SIGNS
+            let operator = MULTI_CHAR_OPERATORS
                 .iter()
-                .find(|sign| rest.starts_with(**sign));
-            sign.map_or(first.len_utf8(), |sign| sign.len())
+                .find(|operator| rest.starts_with(**operator));
+            operator.map_or(first.len_utf8(), |operator| operator.len())
         }
     }
 }

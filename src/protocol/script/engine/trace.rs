@@ -10,7 +10,7 @@ use crate::protocol::script::line_reports::with_line_reports;
 use crate::protocol::script::values::{port_of, to_json};
 
 /// The function around each condition. The engine has it for all scripts, and only such copies call it.
-pub(super) const REPORT_CONDITION: &str = "__if";
+pub(super) const REPORT_CONDITION_FUNCTION: &str = "__if";
 
 /// The condition of an `if`, with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,7 +45,12 @@ pub(crate) struct TracedSend {
 
 impl Turn {
     /// Notes the result of a condition. Returns that result, or the opposite if this is the reversed condition.
-    pub(super) fn note_condition(&mut self, number: i64, line: i64, is_true: bool) -> bool {
+    pub(super) fn record_and_override_condition(
+        &mut self,
+        number: i64,
+        line: i64,
+        is_true: bool,
+    ) -> bool {
         let line = usize::try_from(line).unwrap_or_default();
         let condition = Condition {
             number,
@@ -69,16 +74,17 @@ impl Program {
     /// Returns the copy of the script that reports its lines and conditions; `None` if the rewritten text does not compile.
     pub(super) fn traced_copy(&self) -> Option<&Self> {
         let build = |source: &str| {
-            Self::compile_without_limits(&self.name, &with_line_reports(source))
+            Self::compile_any_length(&self.name, &with_line_reports(source))
                 .ok()
                 .map(Box::new)
         };
-        let build_best =
+        // If the conditions cannot be rewritten, the lines are still reported.
+        let build_with_fallback =
             || build(&with_condition_reports(&self.source)).or_else(|| build(&self.source));
-        self.traced_copy.get_or_init(build_best).as_deref()
+        self.traced_copy.get_or_init(build_with_fallback).as_deref()
     }
 
-    /// Returns the numbers of the lines that run in a call, in order.
+    /// Repeats a call, and returns the numbers of the lines that run in it.
     #[must_use]
     pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
         self.trace(call).lines
@@ -88,7 +94,7 @@ impl Program {
     pub(crate) fn trace(&self, call: &Call) -> CallTrace {
         let Some(traced) = self.traced_copy() else {
             return CallTrace {
-                lines: BTreeSet::from([self.place_of(&call.function).line]),
+                lines: BTreeSet::from([self.function_place(&call.function).line]),
                 ..CallTrace::default()
             };
         };
@@ -103,7 +109,7 @@ impl Program {
                     line: outgoing.place.line,
                 })
                 .collect(),
-            lines: turn.lines,
+            lines: turn.executed_lines,
             conditions: turn.conditions,
             timer_line: turn.timers.last().map(|timer| timer.place.line),
             state: to_json(&call.state),
@@ -132,12 +138,12 @@ impl Program {
 }
 
 /// A field of `this` before a call.
-pub(super) struct KeptField {
+pub(super) struct SavedField {
     name: rhai::Identifier,
     value: Option<rhai::Dynamic>,
 }
 
-impl KeptField {
+impl SavedField {
     /// Saves a field of a state.
     pub(super) fn save(name: rhai::Identifier, state: &rhai::Dynamic) -> Self {
         let value = state
@@ -159,11 +165,11 @@ impl KeptField {
     }
 }
 
-/// Returns a script with a call of [`REPORT_CONDITION`] around each condition. Its lines keep their numbers.
+/// Returns a script with a call of [`REPORT_CONDITION_FUNCTION`] around each condition. Its lines keep their numbers.
 fn with_condition_reports(source: &str) -> String {
     let tokens = Tokens::new(source);
     let mut rewritten = String::new();
-    let (mut copied_bytes, mut number) = (0, 0);
+    let (mut copied_up_to, mut number) = (0, 0);
     // The depths of the conditions that have begun.
     let mut open_depths = Vec::new();
     for token in &tokens.all {
@@ -171,17 +177,20 @@ fn with_condition_reports(source: &str) -> String {
             matches!(token.text, "{" | "=>") && open_depths.last() == Some(&token.depth);
         if ends_condition {
             open_depths.pop();
-            rewritten = rewritten + &source[copied_bytes..token.offset] + ")";
-            copied_bytes = token.offset;
+            rewritten = rewritten + &source[copied_up_to..token.offset] + ")";
+            copied_up_to = token.offset;
         } else if token.text == "if" {
             open_depths.push(token.depth);
             number += 1;
-            let call = format!("if {REPORT_CONDITION}({number}, {},", token.place.line);
-            rewritten = rewritten + &source[copied_bytes..token.offset] + &call;
-            copied_bytes = token.offset + token.text.len();
+            let call = format!(
+                "if {REPORT_CONDITION_FUNCTION}({number}, {},",
+                token.place.line
+            );
+            rewritten = rewritten + &source[copied_up_to..token.offset] + &call;
+            copied_up_to = token.offset + token.text.len();
         }
     }
-    rewritten + &source[copied_bytes..]
+    rewritten + &source[copied_up_to..]
 }
 
 #[cfg(test)]
@@ -242,6 +251,7 @@ mod tests {
             || sum_and_calls(&program),
         );
         let (plain_sum, _) = sum_and_calls(&program);
+        // Without its `continue`, the second iteration adds 2.
         assert_eq!((reversed_sum, plain_sum), (33, 31));
     }
 }

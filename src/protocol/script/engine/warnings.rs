@@ -1,19 +1,20 @@
-//! Warnings about code that runs, but probably does not do what was meant.
+//! Warnings about code that runs, but probably does not do what was meant; and the words for missing values and misspelt names, which
+//! errors use too.
 
 use super::tokens::{Token, Tokens};
 use super::{HOOKS, Mistake, SCRIPT_START};
 
 /// The fields of `this`, of a message and of a row of `this.books`.
-const STANDARD_FIELDS: [&str; 11] = [
+const WELL_KNOWN_FIELD_NAMES: [&str; 11] = [
     "port", "peers", "books", "seen", "uuid", "address", "version", "ttl", "payload", "book",
     "kind",
 ];
-/// The most warnings about a text.
-const WARNINGS_MAX: usize = 10;
+/// The most warnings that are found without running a script.
+const STATIC_WARNINGS_MAX: usize = 10;
 /// The lowest number that is taken for a port where it is compared.
-const PORT_MIN: u16 = 80;
+const LIKELY_PORT_MIN: u16 = 80;
 /// The most tokens between the declaration of a variable and a use that gets a warning.
-const NEARBY_TOKENS: usize = 200;
+const NEARBY_TOKENS_MAX: usize = 200;
 
 /// Returns the warnings that are found in the text of a script, without running it.
 pub(super) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
@@ -27,13 +28,13 @@ pub(super) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
             &warning_at(tokens, index, token)?,
         ))
     });
-    warnings.take(WARNINGS_MAX).collect()
+    warnings.take(STATIC_WARNINGS_MAX).collect()
 }
 
 /// Returns the sentence of the warning about the token with that index, if it gets one.
 fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<String> {
     let (text, previous) = (token.text, tokens.text_before(index));
-    let is_port = || text.parse().is_ok_and(|port: u16| port >= PORT_MIN);
+    let is_port = || text.parse().is_ok_and(|port: u16| port >= LIKELY_PORT_MIN);
     match (tokens.text_before(index.wrapping_sub(1)), previous, text) {
         ("port", ":", _) if is_port() => Some(format!(
             "ports are texts, like this.port: write \"{text}\" instead of {text}"
@@ -46,7 +47,7 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
         }
         (_, "fn", _) => misspelt_hook_warning(tokens, text),
         (_, ".", "for_each") if tokens.text(index + 2) == "|" => {
-            let call_tokens = &tokens.all[index..tokens.index_after(index + 1)?];
+            let call_tokens = &tokens.all[index..tokens.index_after_group(index + 1)?];
             let sentence = "the parameter of for_each is the position, not the item; write a loop, like for item in list { … }";
             call_tokens
                 .iter()
@@ -104,35 +105,36 @@ fn lost_change_warning(tokens: &Tokens<'_>, statement_start: usize) -> Option<St
             "fn" | "for" | "while" | "loop" | "do" | "|"
         )
     };
-    let earlier = (statement_start.saturating_sub(NEARBY_TOKENS)..statement_start).rev();
+    let earlier = (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
     let mut earlier = earlier.take_while(is_straight_line_code);
-    let declaration =
+    let declaration_index =
         earlier.find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
-    let value_tokens = declaration + 2..tokens.chain_ends(declaration + 2).pop()?;
+    let value_tokens = declaration_index + 2..tokens.chain_ends(declaration_index + 2).pop()?;
     let is_plain_copy = tokens.text(value_tokens.end) == ";";
-    let original = tokens.source_text(value_tokens);
-    if !is_plain_copy || !original.starts_with("this.") || original.contains('(') {
+    let copied_path = tokens.source_text(value_tokens);
+    if !is_plain_copy || !copied_path.starts_with("this.") || copied_path.contains('(') {
         return None;
     }
     let depth = tokens.all[statement_start].depth;
-    let later = tokens.all[statement_start..].iter();
-    let later = later.skip_while(|later| later.depth >= depth && later.text != ";");
-    let mut later = later.take_while(|later| later.depth > 0);
-    let is_read = later.any(|later| {
-        later.text == name || later.text.starts_with('`') && later.text.contains(name)
+    let mut rest_of_function = tokens.all[statement_start..]
+        .iter()
+        .skip_while(|token| token.depth >= depth && token.text != ";")
+        .take_while(|token| token.depth > 0);
+    let is_read = rest_of_function.any(|token| {
+        token.text == name || token.text.starts_with('`') && token.text.contains(name)
     });
     (!is_read).then(|| {
-        format!("this changes only a copy; store it afterwards, with {original} = {name};")
+        format!("this changes only a copy; store it afterwards, with {copied_path} = {name};")
     })
 }
 
-/// Returns whether the variable that a token declares has the name of a function, which a closure nearby gets in its place.
-fn is_shadowed_in_closure(tokens: &Tokens<'_>, declaration: usize) -> bool {
-    let name = tokens.text(declaration);
-    let nearby = tokens.all[declaration..]
+/// Returns whether a closure nearby uses the declared variable, and gets a function of the same name in its place.
+fn is_shadowed_in_closure(tokens: &Tokens<'_>, declaration_index: usize) -> bool {
+    let name = tokens.text(declaration_index);
+    let nearby = tokens.all[declaration_index..]
         .iter()
-        .take(NEARBY_TOKENS)
-        .zip(declaration..);
+        .take(NEARBY_TOKENS_MAX)
+        .zip(declaration_index..);
     let mut closure_line = 0;
     let is_used_in_closure =
         nearby
@@ -148,7 +150,7 @@ fn is_shadowed_in_closure(tokens: &Tokens<'_>, declaration: usize) -> bool {
         && tokens
             .find(&["fn", name])
             .next()
-            .is_some_and(|function| function < declaration)
+            .is_some_and(|function| function < declaration_index)
 }
 
 /// The sentence for `{}`, which is an empty block.
@@ -165,7 +167,7 @@ pub(super) enum MissingValue {
 
 impl MissingValue {
     /// Returns the field that was probably meant, if this is a misspelt one.
-    pub(super) fn suggested_field<'a>(&self, tokens: &Tokens<'a>) -> Option<&'a str> {
+    pub(super) fn suggested_replacement<'a>(&self, tokens: &Tokens<'a>) -> Option<&'a str> {
         let Self::Field(name) = self else { return None };
         let is_assigned = |index: &usize| match tokens.text(index + 1) {
             "=" => tokens.text_before(*index) == ".",
@@ -174,13 +176,13 @@ impl MissingValue {
         let assigned = (0..tokens.all.len()).filter(is_assigned);
         let known_fields: Vec<&str> = assigned
             .map(|index| tokens.text(index))
-            .chain(STANDARD_FIELDS)
+            .chain(WELL_KNOWN_FIELD_NAMES)
             .collect();
         match name.as_str() {
             _ if known_fields.contains(&name.as_str()) => None,
             "length" | "size" | "len" => Some("len()"),
             "id" => Some("uuid"),
-            _ => nearest(name, known_fields.into_iter()),
+            _ => closest_spelling(name, known_fields.into_iter()),
         }
     }
 
@@ -191,7 +193,7 @@ impl MissingValue {
             Self::Variable(name) => format!("the variable {name} is nothing"),
             Self::Other => "there is nothing here".to_owned(),
         };
-        let advice = match (self.suggested_field(tokens), self) {
+        let advice = match (self.suggested_replacement(tokens), self) {
             (Some(suggestion), _) => format!("did you mean {suggestion}?"),
             (None, Self::Field(_)) => "set it first, or check with == ()".to_owned(),
             (None, _) => "check with == () first, or give a default with ??".to_owned(),
@@ -201,7 +203,7 @@ impl MissingValue {
 }
 
 /// Returns the candidate that is closest to a misspelt name, if any is close.
-pub(super) fn nearest<'a>(
+pub(super) fn closest_spelling<'a>(
     name: &str,
     candidates: impl Iterator<Item = &'a str>,
 ) -> Option<&'a str> {

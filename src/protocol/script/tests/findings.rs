@@ -1,12 +1,13 @@
 //! Tests of what a run learns from a script outside its log: books, warnings, the invariant and the claim to flood.
+//! Also timers and `shuffle`.
 
 use super::*;
 use crate::invariants::Invariant;
 
 /// Returns the number of rows that each node shows, after checking them and the coverage against `this.books`.
-fn shown_row_counts(run: &Simulation) -> Vec<usize> {
+fn checked_row_counts(run: &Simulation) -> Vec<usize> {
     let ids = run.members().ids();
-    let newest_favourites_at = |id: &NodeId| {
+    let newest_favourite_count_at = |id: &NodeId| {
         ids.iter()
             .filter(|origin| run.holds_newest(*id, **origin))
             .count()
@@ -14,16 +15,16 @@ fn shown_row_counts(run: &Simulation) -> Vec<usize> {
     let (covered_pairs, _) = run.coverage().pairs();
     assert_eq!(
         covered_pairs,
-        ids.iter().map(newest_favourites_at).sum::<usize>() as u64
+        ids.iter().map(newest_favourite_count_at).sum::<usize>() as u64
     );
-    let rows = run.members().values().map(|member| {
-        let rows = member.node.books().len() + 1;
+    let row_counts = run.members().values().map(|member| {
+        let row_count = member.node.books().len() + 1;
         if let Some(books) = member.node.dissemination().variables()["books"].as_object() {
-            assert_eq!(rows, books.len());
+            assert_eq!(row_count, books.len());
         }
-        rows
+        row_count
     });
-    rows.collect()
+    row_counts.collect()
 }
 
 #[test]
@@ -31,13 +32,13 @@ fn a_node_shows_what_its_script_believes() {
     let mut run = scripted_room(1, "mine", SOLUTION, "new 5");
     run.tell("run 8s\nkill 8001\nrestart 8001")
         .expect("a restart");
-    assert_eq!(shown_row_counts(&run), [1, 5, 5, 5, 5]);
+    assert_eq!(checked_row_counts(&run), [1, 5, 5, 5, 5]);
     assert!(!run.coverage().is_complete());
     run.tell("run until converged").expect("it learns again");
-    assert_eq!(shown_row_counts(&run), [5; 5]);
+    assert_eq!(checked_row_counts(&run), [5; 5]);
     run.tell("run 8s\nkill 8002\nrestart 8002\nprotocol flooding")
         .expect("another protocol");
-    assert_eq!(shown_row_counts(&run), [5; 5]);
+    assert_eq!(checked_row_counts(&run), [5; 5]);
     assert_eq!(run.script_warnings(), []);
 }
 
@@ -48,7 +49,12 @@ fn a_field_that_a_rumor_does_not_carry_gets_a_warning() {
     run.tell("run 3s").expect("time passes");
     let warnings = run.script_warnings().iter().map(|finding| &finding.mistake);
     let lines_and_sentences: Vec<_> = warnings
-        .map(|warning| (warning.place.line, &warning.sentence[..26]))
+        .map(|warning| {
+            (
+                warning.place.line,
+                warning.sentence.split(',').next().unwrap_or_default(),
+            )
+        })
         .collect();
     assert_eq!(lines_and_sentences, [(21, "the field path is not sent")]);
 }
@@ -69,13 +75,13 @@ fn every_way_to_change_the_books_is_seen_at_once() {
         let mut run = scripted_room(1, "mine", &text, "new 2\nrun 8s");
         run.tell("run 1s").expect("time passes");
         assert_eq!(
-            shown_row_counts(&run),
+            checked_row_counts(&run),
             [2, 2],
             "what a node knew before the script"
         );
         run.tell("book 8001 Emma").expect("news");
         assert_eq!(
-            (shown_row_counts(&run), run.mistakes()),
+            (checked_row_counts(&run), run.mistakes()),
             (vec![1, 2], 0),
             "{forgetting_code}"
         );
@@ -127,7 +133,7 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
 
 #[test]
 fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
-    let run = |invariant_body: &str| {
+    let events_and_violation = |invariant_body: &str| {
         let text = format!("fn invariant() {{\n{invariant_body}\n}}\n{SOLUTION}");
         let mut run = scripted_room(1, "mine", &text, "new 3");
         run.tell("run 8s").expect("time passes");
@@ -138,7 +144,7 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
         let events = entries.filter(|(_, kind)| !matches!(kind, EventKind::Commanded(_)));
         (events.collect::<Vec<_>>(), run.broken_invariant().cloned())
     };
-    let (events, violation) = run(
+    let (events, violation) = events_and_violation(
         "send(this.peers[0], 1); print(new_id()); random(6); wake(1); this.seen.contains(1) || true",
     );
     assert_eq!(violation, None);
@@ -160,7 +166,7 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
             2,
         ),
     ] {
-        let (events_with_rule, violation) = run(invariant_body);
+        let (events_with_rule, violation) = events_and_violation(invariant_body);
         let Finding { node, at, mistake } = violation.expect(invariant_body);
         assert!(
             mistake.sentence.starts_with(expected) && mistake.place.line == line,
@@ -174,7 +180,7 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
 }
 
 #[test]
-fn the_rules_of_flooding_hold_only_for_scripts_that_claim_them() {
+fn the_rules_of_flooding_are_checked_only_for_scripts_that_claim_them() {
     let code_that_keeps_ttl = SOLUTION.replace("m.ttl -= 1;", "");
     let code_that_repeats = SOLUTION
         .replace("if m.uuid in this.seen { return; }", "")
@@ -221,6 +227,10 @@ fn a_timer_carries_any_value_and_each_copy_of_a_run_its_own() {
     );
     copy.run_until(run.now(), u64::MAX);
     assert_eq!(logged_notes(&copy), logged_notes(&run));
+}
+
+#[test]
+fn the_values_of_timers_count_as_memory() {
     let text =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { wake(99999, a); } }";
     let mut run = scripted_room(1, "mine", text, "new 1");

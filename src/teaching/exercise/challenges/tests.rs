@@ -11,19 +11,19 @@ macro_rules! solutions {
     };
 }
 
-const COUNTERS: [&str; 3] = solutions!("counter": "counts" "log" "pull");
-const BROADCASTS: [&str; 3] = solutions!("broadcast": "batches" "cursors" "repair");
-const DETECTORS: [&str; 3] = solutions!("alive": "heartbeats" "all-to-all" "probes");
+const COUNTER_SOLUTIONS: [&str; 3] = solutions!("counter": "counts" "log" "pull");
+const BROADCAST_SOLUTIONS: [&str; 3] = solutions!("broadcast": "batches" "cursors" "repair");
+const DETECTOR_SOLUTIONS: [&str; 3] = solutions!("alive": "heartbeats" "all-to-all" "probes");
 
 /// A wrong counter: it takes the highest sum for the total.
-const ONE_SUM: &str = r#"const QUESTION = "sum";
+const MAX_OF_SUMS_COUNTER: &str = r#"const QUESTION = "sum";
 fn on_start(book) { this.sum = 0; }
 fn on_request(request) { this.sum += request.value; this.on_timer(); }
 fn on_timer() { for peer in this.peers { send(peer, #{ sum: this.sum }); } }
 fn on_message(m, from) { this.sum = max(this.sum, m.sum); }
 fn answer() { this.sum }"#;
 
-/// Returns a challenge with one seed for each room, and with a fifth of the requests in the grid. The benchmark grades it whole.
+/// Returns a challenge that is quick to grade: with one seed for each room, and with fewer requests and less time in its largest.
 fn shortened_challenge(name: &str) -> Exercise {
     let text = Challenge::named(name)
         .expect(name)
@@ -46,48 +46,49 @@ fn grade_fully(exercise: &Exercise, code: &str) -> Grading {
 fn assert_all_pass(name: &str, solutions: [&str; 3]) {
     for code in solutions {
         let grading = grade_fully(&shortened_challenge(name), code);
-        let fault = grading
-            .first_fault()
-            .map(|(item, fault)| (&item.title, &fault.hint));
-        assert_eq!((fault, grading.warnings()), (None, &[][..]), "{code}");
+        let report = grading
+            .first_failure()
+            .map(|(item, report)| (&item.title, &report.hint));
+        assert_eq!((report, grading.warnings()), (None, &[][..]), "{code}");
     }
 }
 
-/// A right solution with one part replaced.
+/// A script with one part replaced, which makes it wrong unless it already is.
 struct WrongSolution {
-    solution: &'static str,
-    from: &'static str,
-    to: &'static str,
+    base_code: &'static str,
+    original: &'static str,
+    replacement: &'static str,
     /// The step that it fails, from 1.
-    step: usize,
+    failing_step_number: usize,
     /// Texts that the hint has to contain.
     hint_parts: [&'static str; 2],
 }
 
 fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
-    let wrong_hints = solutions.iter().filter_map(
+    let mismatches = solutions.iter().filter_map(
         |WrongSolution {
-             solution,
-             from,
-             to,
-             step,
+             base_code,
+             original,
+             replacement,
+             failing_step_number,
              hint_parts,
          }| {
-            assert!(solution.contains(from), "{from}");
+            assert!(base_code.contains(original), "{original}");
             let mut exercise = shortened_challenge(name);
-            exercise.steps = vec![exercise.steps.swap_remove(step - 1)];
-            let grading = grade_fully(&exercise, &solution.replacen(from, to, 1));
+            exercise.steps = vec![exercise.steps.swap_remove(failing_step_number - 1)];
+            let grading = grade_fully(&exercise, &base_code.replacen(original, replacement, 1));
             let hint = grading
-                .first_fault()
-                .map_or("it passes", |(_, fault)| &fault.hint);
-            (!hint_parts.iter().all(|part| hint.contains(part))).then(|| format!("{to}: {hint}"))
+                .first_failure()
+                .map_or("it passes", |(_, report)| &report.hint);
+            (!hint_parts.iter().all(|part| hint.contains(part)))
+                .then(|| format!("{replacement}: {hint}"))
         },
     );
-    assert_eq!(wrong_hints.collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
-fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
+fn the_starter_code_of_each_challenge_compiles_and_fails_step_one() {
     for challenge in CHALLENGES {
         let mut exercise = shortened_challenge(challenge.name);
         assert_eq!(
@@ -98,7 +99,9 @@ fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
         exercise.steps.truncate(1);
         let grading = grade_fully(&exercise, &exercise.steps[0].begin);
         assert!(
-            grading.obstacle().is_none() && grading.warnings().is_empty() && !grading.passes(0)
+            grading.reason_nothing_runs().is_none()
+                && grading.warnings().is_empty()
+                && !grading.passes(0)
         );
     }
 }
@@ -106,9 +109,9 @@ fn the_beginning_of_each_challenge_compiles_and_earns_nothing() {
 #[test]
 fn a_script_for_another_question_does_not_run() {
     let obstacle_of = |exercise: &Exercise| {
-        grade_fully(exercise, COUNTERS[0])
-            .obstacle()
-            .map(|fault| (fault.hint.clone(), fault.mistake.is_some()))
+        grade_fully(exercise, COUNTER_SOLUTIONS[0])
+            .reason_nothing_runs()
+            .map(|report| (report.hint.clone(), report.mistake.is_some()))
     };
     assert_eq!(
         obstacle_of(&shortened_challenge("alive")),
@@ -126,79 +129,79 @@ fn a_script_for_another_question_does_not_run() {
 
 #[test]
 fn right_counters_pass() {
-    assert_all_pass("counter", COUNTERS);
+    assert_all_pass("counter", COUNTER_SOLUTIONS);
 }
 
 #[test]
 fn right_broadcasts_pass() {
-    assert_all_pass("broadcast", BROADCASTS);
+    assert_all_pass("broadcast", BROADCAST_SOLUTIONS);
 }
 
 #[test]
 fn right_detectors_pass() {
-    assert_all_pass("alive", DETECTORS);
+    assert_all_pass("alive", DETECTOR_SOLUTIONS);
 }
 
 #[test]
 fn wrong_counters_get_true_hints() {
-    let [counts, log, _] = COUNTERS;
+    let [counts, log, _] = COUNTER_SOLUTIONS;
     assert_all_fail(
         "counter",
         &[
             WrongSolution {
-                solution: counts,
-                from: "+ request.value",
-                to: "+ 0",
-                step: 1,
+                base_code: counts,
+                original: "+ request.value",
+                replacement: "+ 0",
+                failing_step_number: 1,
                 hint_parts: ["answers 0, but the sum is", "itself. Does on_request keep"],
             },
             WrongSolution {
-                solution: counts,
-                from: "+ request.value",
-                to: "+ 1",
-                step: 1,
+                base_code: counts,
+                original: "+ request.value",
+                replacement: "+ 1",
+                failing_step_number: 1,
                 hint_parts: ["answers 10, but the sum is", "itself. Does on_request keep"],
             },
             WrongSolution {
-                solution: ONE_SUM,
-                from: "",
-                to: "",
-                step: 2,
+                base_code: MAX_OF_SUMS_COUNTER,
+                original: "",
+                replacement: "",
+                failing_step_number: 2,
                 hint_parts: ["but the sum is", "higher of two sums"],
             },
             WrongSolution {
-                solution: counts,
-                from: "max(this.counts[port] ?? 0, m.counts[port])",
-                to: "m.counts[port]",
-                step: 3,
+                base_code: counts,
+                original: "max(this.counts[port] ?? 0, m.counts[port])",
+                replacement: "m.counts[port]",
+                failing_step_number: 3,
                 hint_parts: ["its answer fell from", "an old message overwrite"],
             },
             WrongSolution {
-                solution: counts,
-                from: "random_peers(1)",
-                to: "[]",
-                step: 2,
+                base_code: counts,
+                original: "random_peers(1)",
+                replacement: "[]",
+                failing_step_number: 2,
                 hint_parts: ["but the sum is", "Nobody sent any message"],
             },
             WrongSolution {
-                solution: log,
-                from: "if id in this.log { return; }",
-                to: "",
-                step: 2,
+                base_code: log,
+                original: "if id in this.log { return; }",
+                replacement: "",
+                failing_step_number: 2,
                 hint_parts: ["add up to only", "counted again"],
             },
             WrongSolution {
-                solution: log,
-                from: "entries[id] = this.log[id];",
-                to: "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
-                step: 4,
+                base_code: log,
+                original: "entries[id] = this.log[id];",
+                replacement: "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
+                failing_step_number: 4,
                 hint_parts: ["but the sum is", "try again?"],
             },
             WrongSolution {
-                solution: counts,
-                from: "fn on_timer() {",
-                to: "fn on_timer() { if now() > 20000 { return; }",
-                step: 4,
+                base_code: counts,
+                original: "fn on_timer() {",
+                replacement: "fn on_timer() { if now() > 20000 { return; }",
+                failing_step_number: 4,
                 hint_parts: ["but the sum is", "lost"],
             },
         ],
@@ -207,51 +210,51 @@ fn wrong_counters_get_true_hints() {
 
 #[test]
 fn wrong_broadcasts_get_true_hints() {
-    let [batches, _, repair] = BROADCASTS;
-    let to_strangers = "for peer in [\"8001\", \"8005\"].filter(|port| port != this.port) {";
+    let [batches, _, repair] = BROADCAST_SOLUTIONS;
+    let loop_over_non_peers = "for peer in [\"8001\", \"8005\"].filter(|port| port != this.port) {";
     assert_all_fail(
         "broadcast",
         &[
             WrongSolution {
-                solution: batches,
-                from: "for peer in this.peers {",
-                to: to_strangers,
-                step: 1,
+                base_code: batches,
+                original: "for peer in this.peers {",
+                replacement: loop_over_non_peers,
+                failing_step_number: 1,
                 hint_parts: ["sent a message to", "who is not its peer"],
             },
             WrongSolution {
-                solution: batches,
-                from: "this.values.values()",
-                to: "this.values.values() + [0]",
-                step: 1,
+                base_code: batches,
+                original: "this.values.values()",
+                replacement: "this.values.values() + [0]",
+                failing_step_number: 1,
                 hint_parts: ["the value 0, which nobody", "request.value?"],
             },
             WrongSolution {
-                solution: batches,
-                from: "now() - sent.at > 500",
-                to: "false",
-                step: 2,
+                base_code: batches,
+                original: "now() - sent.at > 500",
+                replacement: "false",
+                failing_step_number: 2,
                 hint_parts: ["lacks the value", "never crossed it"],
             },
             WrongSolution {
-                solution: repair,
-                from: "wake(80)",
-                to: "wake(1)",
-                step: 3,
+                base_code: repair,
+                original: "wake(80)",
+                replacement: "wake(1)",
+                failing_step_number: 3,
                 hint_parts: ["has to send fewer than 40", "Could one message"],
             },
             WrongSolution {
-                solution: repair,
-                from: "wake(80)",
-                to: "wake(900)",
-                step: 3,
+                base_code: repair,
+                original: "wake(80)",
+                replacement: "wake(900)",
+                failing_step_number: 3,
                 hint_parts: ["and its 2 s are over", "about 150 ms at each node"],
             },
             WrongSolution {
-                solution: repair,
-                from: "values: this.values.keys()",
-                to: "values: { let all = this.values.keys().map(|key| parse_int(key)); all.sort(); all.extract(-40) }",
-                step: 3,
+                base_code: repair,
+                original: "values: this.values.keys()",
+                replacement: "values: { let all = this.values.keys().map(|key| parse_int(key)); all.sort(); all.extract(-40) }",
+                failing_step_number: 3,
                 hint_parts: ["lacks the value", "not only the latest"],
             },
         ],
@@ -260,56 +263,56 @@ fn wrong_broadcasts_get_true_hints() {
 
 #[test]
 fn wrong_detectors_get_true_hints() {
-    let [heartbeats, all_to_all, _] = DETECTORS;
-    let forgets = "fn on_timer() \
+    let [heartbeats, all_to_all, _] = DETECTOR_SOLUTIONS;
+    let forgetting_timer_code = "fn on_timer() \
         { for port in this.members.keys() { if now() - this.members[port].at > 11000 { this.members.remove(port); } }";
     assert_all_fail(
         "alive",
         &[
             WrongSolution {
-                solution: all_to_all,
-                from: "for port in m.known { this.meet(port); }",
-                to: "",
-                step: 1,
+                base_code: all_to_all,
+                original: "for port in m.known { this.meet(port); }",
+                replacement: "",
+                failing_step_number: 1,
                 hint_parts: ["does not list", "whom its sender knows"],
             },
             WrongSolution {
-                solution: heartbeats,
-                from: "12000",
-                to: "12",
-                step: 1,
+                base_code: heartbeats,
+                original: "12000",
+                replacement: "12",
+                failing_step_number: 1,
                 hint_parts: ["does not list", "now() counts milliseconds"],
             },
             WrongSolution {
-                solution: heartbeats,
-                from: "12000",
-                to: "40000",
-                step: 2,
+                base_code: heartbeats,
+                original: "12000",
+                replacement: "40000",
+                failing_step_number: 2,
                 hint_parts: [
                     "who is dead, and its 30 s are over",
                     "leave out the silent ones, and soon enough?",
                 ],
             },
             WrongSolution {
-                solution: heartbeats,
-                from: "fn on_timer() {",
-                to: forgets,
-                step: 2,
+                base_code: heartbeats,
+                original: "fn on_timer() {",
+                replacement: forgetting_timer_code,
+                failing_step_number: 2,
                 hint_parts: ["who is dead", "and then took it back"],
             },
             WrongSolution {
-                solution: heartbeats,
-                from: "targets.shuffle();",
-                to: "if this.port != \"8001\" { targets = [\"8001\"]; } \
+                base_code: heartbeats,
+                original: "targets.shuffle();",
+                replacement: "if this.port != \"8001\" { targets = [\"8001\"]; } \
                 targets.shuffle();",
-                step: 3,
+                failing_step_number: 3,
                 hint_parts: ["who is alive", "No message has come to"],
             },
             WrongSolution {
-                solution: all_to_all,
-                from: "> 8",
-                to: "> 2",
-                step: 4,
+                base_code: all_to_all,
+                original: "> 8",
+                replacement: "> 2",
+                failing_step_number: 4,
                 hint_parts: ["dropped", "wait long enough"],
             },
         ],
@@ -320,9 +323,15 @@ fn wrong_detectors_get_true_hints() {
 fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
     let mut exercise = shortened_challenge("broadcast");
     exercise.steps.drain(..2);
-    let grading = grade_fully(&exercise, &BROADCASTS[2].replace("wake(80)", "wake(900)"));
-    let (item, fault) = grading.first_fault().expect("it is late");
-    let (cost, run) = item.cost.zip(fault.run.as_ref()).expect("a cost and a run");
+    let grading = grade_fully(
+        &exercise,
+        &BROADCAST_SOLUTIONS[2].replace("wake(80)", "wake(900)"),
+    );
+    let (item, report) = grading.first_failure().expect("it is late");
+    let (cost, run) = item
+        .cost
+        .zip(report.run.as_ref())
+        .expect("a cost and a run");
     assert!(
         cost.messages < 20 && cost.slowest > Span::from_secs(3),
         "{cost:?}"
@@ -335,7 +344,7 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
 
 #[test]
 fn lines_about_questions_are_refused_where_they_have_no_effect() {
-    for (question, line, expected) in [
+    for (question_line, line, expected) in [
         (
             "",
             "room deadline: 2 s",
@@ -368,7 +377,7 @@ fn lines_about_questions_are_refused_where_they_have_no_effect() {
         ),
     ] {
         let refusal = Exercise::read(&format!(
-            "# A\n{question}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n"
+            "# A\n{question_line}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n"
         ))
         .expect_err(line);
         assert!(refusal.contains(expected), "{refusal}");

@@ -1,4 +1,4 @@
-//! Tests of reading exercises: what is clear is accepted, and what is not is named.
+//! Tests of reading exercises: what is clear is accepted, and what is not is refused with its line.
 
 use crate::teaching::exercise::{Exercise, is_exercise};
 
@@ -24,10 +24,10 @@ new 3
 
 #[test]
 fn a_clear_line_is_read_in_any_spelling() {
-    let documented = Exercise::read(EXERCISE_FILE).expect("an exercise");
+    let expected_exercise = Exercise::read(EXERCISE_FILE).expect("an exercise");
     let starter_code = "fn on_timer() {\n    let told = 0\n}\n";
-    assert_eq!(documented.steps[0].begin, starter_code);
-    for (from, to) in [
+    assert_eq!(expected_exercise.steps[0].begin, starter_code);
+    for (original, replacement) in [
         ("#     ", "#    "),
         ("#     ", "#  "),
         ("#     ", "#\t"),
@@ -58,16 +58,21 @@ fn a_clear_line_is_read_in_any_spelling() {
             "\n# Step 1: easy.\n# Hint: read on.\n# check h",
         ),
     ] {
-        let file = EXERCISE_FILE.replace(from, to);
-        assert_ne!(file, EXERCISE_FILE, "{from}");
-        assert!(is_exercise(&file), "{to:?}");
-        assert_eq!(Exercise::read(&file).as_ref(), Ok(&documented), "{to:?}");
+        let file = EXERCISE_FILE.replace(original, replacement);
+        assert_ne!(file, EXERCISE_FILE, "{original}");
+        assert!(is_exercise(&file), "{replacement:?}");
+        assert_eq!(
+            Exercise::read(&file).as_ref(),
+            Ok(&expected_exercise),
+            "{replacement:?}"
+        );
     }
     assert!(!is_exercise("# Story\n# Step 1: kill ada.\nnew 3"));
 }
 
 #[test]
-fn an_unclear_line_is_named() {
+fn an_unclear_line_is_refused_with_its_number() {
+    // Each case is `original|replacement|beginning of the error`, with the line numbers of `EXERCISE_FILE`.
     let cases = [
         "# room:|# rom:|line 16: an exercise has no line # rom:; did you mean # room:?",
         "# room:|# room|line 16: an exercise has no line # room Lossy",
@@ -87,10 +92,10 @@ fn an_unclear_line_is_named() {
         "room seeds: 2|check helpers:|line 18: the helpers come before the first # step:",
     ];
     for case in cases {
-        let [from, to, expected] = case.split('|').collect::<Vec<_>>()[..] else {
+        let [original, replacement, expected] = case.split('|').collect::<Vec<_>>()[..] else {
             panic!("{case}")
         };
-        let error = Exercise::read(&EXERCISE_FILE.replace(from, to)).expect_err(case);
+        let error = Exercise::read(&EXERCISE_FILE.replace(original, replacement)).expect_err(case);
         assert!(error.starts_with(expected), "{case}: {error}");
     }
 }

@@ -10,9 +10,9 @@ use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 use crate::teaching::exercise::TestRoom;
 use crate::teaching::exercise::answer_delays::{
-    AnswerDelay, AnswerWatch, format_seconds, likely_cause, silent_since,
+    AnswerWatch, OverdueAnswer, format_seconds, likely_cause, silent_since,
 };
-use crate::teaching::exercise::traffic::Traffic;
+use crate::teaching::exercise::traffic::TrafficWatch;
 
 /// The least time between two polls of the answers.
 const POLL_PERIOD: Span = Span::from_millis(100);
@@ -22,7 +22,7 @@ const POLL_PERIOD: Span = Span::from_millis(100);
 pub(crate) struct Cost {
     /// The messages until every node was right, for each request, rounded down.
     pub(crate) messages: u64,
-    /// The longest time for which a node was seen to lack a request.
+    /// The longest time for which an answer was seen to be wrong.
     pub(crate) slowest: Span,
 }
 
@@ -31,14 +31,14 @@ pub(crate) struct Cost {
 pub(super) struct Judge {
     question: Question,
     deadline: Option<Span>,
-    messages_per_request: Option<u64>,
+    messages_per_request_limit: Option<u64>,
     forbids_dropping_running_nodes: bool,
-    answers: AnswerWatch,
+    answer_watch: AnswerWatch,
     next_poll_at: SimTime,
     /// The longest time for which an answer was seen to be wrong.
-    slowest: Span,
+    longest_delay: Span,
     /// The first missed deadline, in a room that goes on to count its messages.
-    missed_deadline: Option<RoomFailure>,
+    deadline_failure: Option<RoomFailure>,
     pub(super) cost: Option<Cost>,
 }
 
@@ -47,68 +47,79 @@ impl Judge {
         Self {
             question,
             deadline: room.deadline,
-            messages_per_request: room.messages_per_request,
+            messages_per_request_limit: room.messages_per_request_limit,
             forbids_dropping_running_nodes: room.forbids_dropping_running_nodes,
-            answers: AnswerWatch::default(),
+            answer_watch: AnswerWatch::default(),
             next_poll_at: SimTime::ZERO + POLL_PERIOD,
-            slowest: Span::ZERO,
-            missed_deadline: None,
+            longest_delay: Span::ZERO,
+            deadline_failure: None,
             cost: None,
         }
     }
 
-    /// Polls the answers if that is due, and always when the time `is_over`. Returns whether the room has passed.
-    pub(super) fn observe(
+    /// Polls the answers if that is due, and always when the time `is_time_up`. Returns whether the room has passed.
+    pub(super) fn poll_and_judge(
         &mut self,
-        scenario: &ScheduledRun,
-        is_over: bool,
-        traffic: Option<&Traffic>,
+        scheduled_run: &ScheduledRun,
+        is_time_up: bool,
+        traffic: Option<&TrafficWatch>,
     ) -> Result<bool, RoomFailure> {
-        let run = &scenario.simulation;
-        if !is_over && (run.now() < self.next_poll_at || run.is_amid_command()) {
+        let run = &scheduled_run.simulation;
+        if !is_time_up && (run.now() < self.next_poll_at || run.is_amid_command()) {
             return Ok(false);
         }
         self.next_poll_at = run.now() + POLL_PERIOD;
-        self.check_rules(run)?;
-        let Some(delay) = self.answers.longest_delay(run, self.question) else {
-            // Answers have to stay right, but messages are counted only until they are.
-            let is_count_complete = self.messages_per_request.is_some()
+        self.check_fatal_errors(run)?;
+        let Some(overdue) = self
+            .answer_watch
+            .poll_oldest_wrong_answer(run, self.question)
+        else {
+            // Answers have to stay right until the time is up. But a room that counts messages ends once all requests are answered.
+            let is_count_complete = self.messages_per_request_limit.is_some()
                 && !run.expects_requests()
-                && !scenario.has_more();
-            return if is_over || is_count_complete {
+                && !scheduled_run.has_more();
+            return if is_time_up || is_count_complete {
                 self.finish(run, traffic).map(|()| true)
             } else {
                 Ok(false)
             };
         };
-        let waited = run.now().since(delay.since);
-        self.slowest = self.slowest.max(waited);
+        let waited = run.now().since(overdue.since);
+        self.longest_delay = self.longest_delay.max(waited);
         if let Some(deadline) = self
             .deadline
-            .filter(|deadline| waited > *deadline && self.missed_deadline.is_none())
+            .filter(|deadline| waited > *deadline && self.deadline_failure.is_none())
         {
-            let (at, description) = (tenths(run.now()), describe(run, &delay.wrong));
+            let (at, description) = (tenths(run.now()), describe(run, &overdue.wrong_answer));
+            // Whole seconds are written without a decimal.
             let sentence = format!(
                 "at {at}, {description}, and its {} are over",
                 format_seconds(deadline).replace(".0 ", " ")
             );
-            self.missed_deadline = Some(wrong_answer_failure(run, &delay, sentence));
+            self.deadline_failure = Some(late_answer_failure(run, &overdue, sentence));
         }
-        if is_over || self.missed_deadline.is_some() && self.messages_per_request.is_none() {
+        // A room that counts messages continues after a missed deadline, to learn their number.
+        if is_time_up
+            || self.deadline_failure.is_some() && self.messages_per_request_limit.is_none()
+        {
             let final_failure = || {
-                wrong_answer_failure(
+                late_answer_failure(
                     run,
-                    &delay,
-                    format!("when the time is over, {}", describe(run, &delay.wrong)),
+                    &overdue,
+                    format!(
+                        "when the time is over, {}",
+                        describe(run, &overdue.wrong_answer)
+                    ),
                 )
             };
-            return Err(self.missed_deadline.take().unwrap_or_else(final_failure));
+            return Err(self.deadline_failure.take().unwrap_or_else(final_failure));
         }
         Ok(false)
     }
 
-    /// Fails on what may never happen: a mistake of the script, an impossible answer, or a running node that is dropped.
-    fn check_rules(&mut self, run: &Simulation) -> Result<(), RoomFailure> {
+    /// Fails on what may never happen: another question than the room's, a mistake of the script, an impossible answer, or a running node
+    /// that is dropped.
+    fn check_fatal_errors(&mut self, run: &Simulation) -> Result<(), RoomFailure> {
         if run.script_question() != Some(self.question) {
             return Err(RoomFailure::broken_rule(
                 format!(
@@ -124,6 +135,7 @@ impl Judge {
                 Some(finding.node),
             ));
         }
+        // The run remembers what its earlier polls have shown, and `judge` polls now.
         match (run.first_bug(), run.judge()) {
             (_, Some(Judgement::Mistake(finding))) => {
                 return Err(RoomFailure::from_mistake(
@@ -145,7 +157,7 @@ impl Judge {
         if !self.forbids_dropping_running_nodes {
             return Ok(());
         }
-        self.answers.find_dropped_running_node(run).map_or(Ok(()), |(entry, dropped)| {
+        self.answer_watch.scan_new_entries_for_dropped_node(run).map_or(Ok(()), |(entry, dropped)| {
             let [name, dropped] = [entry.node, dropped].map(|node| run.directory().label(node));
             let hint = match silent_since(run, entry.node) {
                 Some(since) => format!("No message has come to {name} since {}. Who should have told it?", tenths(since)),
@@ -157,32 +169,36 @@ impl Judge {
     }
 
     /// Judges a room in which every node is right.
-    fn finish(&mut self, run: &Simulation, traffic: Option<&Traffic>) -> Result<(), RoomFailure> {
-        let messages = run
+    fn finish(
+        &mut self,
+        run: &Simulation,
+        traffic: Option<&TrafficWatch>,
+    ) -> Result<(), RoomFailure> {
+        let messages_per_request = run
             .network()
             .tally()
             .sent
             .checked_div(run.requests().taken().len() as u64);
-        self.cost = messages
-            .filter(|_| self.messages_per_request.is_some())
-            .map(|messages| Cost {
-                messages,
-                slowest: self.slowest,
+        self.cost = messages_per_request
+            .filter(|_| self.messages_per_request_limit.is_some())
+            .map(|messages_per_request| Cost {
+                messages: messages_per_request,
+                slowest: self.longest_delay,
             });
-        if let Some(missed_deadline) = self.missed_deadline.take() {
-            return Err(missed_deadline);
+        if let Some(deadline_failure) = self.deadline_failure.take() {
+            return Err(deadline_failure);
         }
-        let sentence = match (self.messages_per_request, messages) {
-            (Some(goal), Some(messages)) if messages >= goal => {
-                let kind_sentence = traffic
-                    .and_then(Traffic::most_frequent_kind_sentence)
-                    .map(|kind_sentence| kind_sentence + " ")
+        let sentence = match (self.messages_per_request_limit, messages_per_request) {
+            (Some(limit), Some(messages_per_request)) if messages_per_request >= limit => {
+                let most_frequent_kind = traffic
+                    .and_then(TrafficWatch::most_frequent_kind_sentence)
+                    .map(|most_frequent_kind| most_frequent_kind + " ")
                     .unwrap_or_default();
                 format!(
                     "the room sent {} messages for each request, and has to send fewer than {}. \
-                     {kind_sentence}Could one message cover several requests?",
-                    grouped(messages),
-                    grouped(goal)
+                     {most_frequent_kind}Could one message cover several requests?",
+                    grouped(messages_per_request),
+                    grouped(limit)
                 )
             }
             (Some(_), None) => {
@@ -195,25 +211,25 @@ impl Judge {
 }
 
 /// Returns the failure of an answer that was not right in time.
-fn wrong_answer_failure(run: &Simulation, delay: &AnswerDelay, sentence: String) -> RoomFailure {
+fn late_answer_failure(run: &Simulation, overdue: &OverdueAnswer, sentence: String) -> RoomFailure {
     let kind = FailureKind::WrongAnswer {
-        cause: likely_cause(run, delay),
+        cause: likely_cause(run, overdue),
     };
     RoomFailure {
         sentence,
         kind,
-        node: Some(delay.wrong.node),
+        node: Some(overdue.wrong_answer.node),
         at: Some(run.now()),
     }
 }
 
 /// Returns the failure of an answer that no delay explains.
 fn impossible_answer_failure(run: &Simulation, at: SimTime, wrong: &WrongAnswer) -> RoomFailure {
-    let question = match wrong.flaw {
+    let hint = match wrong.flaw {
         Flaw::TooHigh { .. } => "Is a request counted again when the same news arrives twice?",
         _ => "Does answer() return only values that came from request.value?",
     };
-    let sentence = format!("at {}, {}. {question}", tenths(at), describe(run, wrong));
+    let sentence = format!("at {}, {}. {hint}", tenths(at), describe(run, wrong));
     RoomFailure {
         at: Some(at),
         ..RoomFailure::broken_rule(sentence, Some(wrong.node))

@@ -12,7 +12,7 @@ use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
 const ISLAND_SLUG: &str = "island-of-three";
 
 /// Returns the file of a failure after replacements in its scenario.
-fn changed_failure(slug: &str, changes: &[(&str, &str)]) -> String {
+fn failure_text_with(slug: &str, changes: &[(&str, &str)]) -> String {
     let (series, index) = named(slug).expect(slug);
     let mut text = series[index].text.to_owned();
     for (from, to) in changes {
@@ -24,7 +24,7 @@ fn changed_failure(slug: &str, changes: &[(&str, &str)]) -> String {
 
 /// Runs a failure after replacements in its scenario, and returns the number that it counts.
 fn final_count(slug: &str, seed: Option<u64>, changes: &[(&str, &str)]) -> u64 {
-    let text = changed_failure(slug, changes);
+    let text = failure_text_with(slug, changes);
     let lesson = Lesson::read(&text, 0).expect(slug);
     let mut run = script(&text).begin(seed.map(Seed), &[]).expect(&text);
     run.finish().expect(&text);
@@ -84,9 +84,9 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
             "{slug}"
         );
         // The fix is given before time passes.
-        let time_offsets = text.find("\nat ").into_iter().chain(text.find("\nrun "));
+        let offsets_of_timed_lines = text.find("\nat ").into_iter().chain(text.find("\nrun "));
         let (setup_lines, timed_lines) =
-            text.split_at(time_offsets.min().expect("time passes") + 1);
+            text.split_at(offsets_of_timed_lines.min().expect("time passes") + 1);
         let fixed_text = format!(
             "{setup_lines}{}\n{timed_lines}",
             lesson.tries[0].order.commands
@@ -123,7 +123,7 @@ fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
 }
 
 #[test]
-fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
+fn a_node_that_forgot_its_version_is_ignored_for_as_many_versions_as_it_had() {
     let mut text =
         "set refute off\nset gossip 1s\nprotocol anti-entropy over everyone\nnew 8\n".to_owned();
     for number in 2..=6 {
@@ -134,7 +134,8 @@ fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
         text += &format!("at {}s book 8001 \"Book {number}\"\n", number * 10);
     }
     let mut run = begin(&text);
-    let is_heard_by_all: Vec<bool> = (1..=9)
+    // It has restarted at version 1, and gets the next every ten seconds.
+    let heard_by_all_per_version: Vec<bool> = (1..=9)
         .map(|version| {
             pass(&mut run, ms(version * 10_000 + 9_000));
             run.simulation.coverage().holders(NodeId(8001)) == 8
@@ -142,13 +143,13 @@ fn a_node_without_its_count_is_ignored_for_as_many_versions_as_it_had() {
         .collect();
     // It had reached version 6: versions 1 to 6 count as old, and the seventh is news.
     assert_eq!(
-        is_heard_by_all,
+        heard_by_all_per_version,
         [false, false, false, false, false, false, true, true, true]
     );
 }
 
 #[test]
-fn islands_need_few_places_and_simultaneous_joins() {
+fn islands_need_few_peer_slots_and_simultaneous_joins() {
     let runs_with_islands = |changes: &[(&str, &str)]| {
         let runs = (0..15).map(|seed| final_count(ISLAND_SLUG, Some(seed), changes));
         runs.filter(|cut_off| *cut_off > 0).count()
@@ -156,19 +157,19 @@ fn islands_need_few_places_and_simultaneous_joins() {
     let separate_joins: String = (1..9)
         .map(|second| format!("at {second}s new 1 join 8001\n"))
         .collect();
-    let island_counts = [
+    let runs_with_islands_per_variant = [
         runs_with_islands(&[]),
         runs_with_islands(&[("new 8 join 8001\n", &separate_joins)]),
         runs_with_islands(&[("active 2", "active 5")]),
     ];
     assert!(
-        island_counts[0] >= 3 && island_counts[1..] == [0, 0],
-        "{island_counts:?}"
+        runs_with_islands_per_variant[0] >= 3 && runs_with_islands_per_variant[1..] == [0, 0],
+        "{runs_with_islands_per_variant:?}"
     );
 }
 
 #[test]
-fn asking_back_never_settles_with_more_nodes_than_places() {
+fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     let slug = "the-repair-that-prevents-repair";
     let lost_links = |newcomers: &str, run_command: &str| {
         let newcomers = format!("new {newcomers} join");
@@ -191,10 +192,10 @@ fn asking_back_never_settles_with_more_nodes_than_places() {
             "{newcomers}: {lost_in_half_a_minute}, {lost_in_a_minute}"
         );
     }
-    // The benefit of asking back: the halves of a split room reconnect.
+    // The benefit of rejoining: the halves of a split room reconnect.
     let split_commands = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
     let nodes_cut_off = |rejoin: &str| {
-        let text = changed_failure(slug, &[("always", rejoin), ("run 1m", split_commands)]);
+        let text = failure_text_with(slug, &[("always", rejoin), ("run 1m", split_commands)]);
         Count::Alone.number(&finished(&text), None)
     };
     assert_eq!(["never", "broken"].map(nodes_cut_off), [6, 0]);
@@ -210,10 +211,10 @@ fn only_news_before_the_first_heartbeat_is_lost() {
 }
 
 #[test]
-fn a_restart_is_believed_for_exactly_a_year() {
-    // The node restarts after 300 days and twelve seconds; this is what is missing to 365 days.
-    let missing_seconds = 65 * 24 * 3_600 - 12;
-    let heard_counts = [missing_seconds, missing_seconds + 1].map(|seconds| {
+fn a_restarted_node_is_heard_until_the_cluster_is_a_year_old() {
+    // The node restarts after 300 days and twelve seconds; this is the rest of the year.
+    let seconds_to_full_year = 65 * 24 * 3_600 - 12;
+    let heard_counts = [seconds_to_full_year, seconds_to_full_year + 1].map(|seconds| {
         let clock_command = format!("at 8s clock all {seconds}s");
         final_count(
             "the-year-old-cluster",

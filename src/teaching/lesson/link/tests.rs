@@ -3,12 +3,12 @@
 use super::*;
 use crate::scenario::loader::LoadedRun;
 
-/// Links to a lesson and to an exercise, as commit c190ec9 reads them. Never change these files: people have such links.
+/// A link to a lesson and one to an exercise, a line each, as commit c190ec9 reads them. Never change these files: people have such links.
 const VERSION_1_LINKS: &str = include_str!("../../../../tests/links/lesson1.txt");
 /// The same with a checksum.
 const VERSION_2_LINKS: &str = include_str!("../../../../tests/links/lesson2.txt");
 
-/// Opens a whole link as the page does.
+/// Opens a whole link as the page does. Returns the text of its file, or the title of a run, and the warning.
 fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
     match link.strip_prefix(LINK) {
         Some(rest) => file_of_link(rest),
@@ -19,11 +19,11 @@ fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
 #[test]
 fn links_of_every_version_open_whole() {
     for links in [VERSION_1_LINKS, VERSION_2_LINKS] {
-        let files: Vec<_> = links.lines().map(|link| open(link).expect(link)).collect();
-        let [(lesson, None), (exercise, None)] = &files[..] else {
-            panic!("{files:?}");
+        let opened_links: Vec<_> = links.lines().map(|link| open(link).expect(link)).collect();
+        let [(lesson_text, None), (exercise_text, None)] = &opened_links[..] else {
+            panic!("{opened_links:?}");
         };
-        let lesson = &Lesson::read_all(lesson).expect("a lesson")[0];
+        let lesson = &Lesson::read_all(lesson_text).expect("a lesson")[0];
         let first_paragraph = "News needs somebody to tell: “Gödel, Escher, Bach” ☕???";
         assert_eq!(
             [&lesson.title, &lesson.why],
@@ -31,7 +31,7 @@ fn links_of_every_version_open_whole() {
         );
         assert_eq!(lesson.tries[0].order.commands, "loss 50%");
         assert_eq!(lesson.next, "What if a link breaks?");
-        let exercise = Exercise::read(exercise).expect("an exercise");
+        let exercise = Exercise::read(exercise_text).expect("an exercise");
         assert_eq!(exercise.steps[0].begin, "fn answer() { }\n");
         assert_eq!(exercise.steps[1].rooms[0].hint, "Tell everyone.");
     }
@@ -70,14 +70,17 @@ fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
             }
         }
         let (text, _) = open(link).expect(link);
-        let unfinished = text.trim_end().to_owned();
-        let opened = file_of_link(&BASE64.encode(&unfinished));
-        assert_eq!(opened, Ok((unfinished, Some(MAY_BE_CUT_WARNING))));
+        let text_without_final_newline = text.trim_end().to_owned();
+        let opened = file_of_link(&BASE64.encode(&text_without_final_newline));
+        assert_eq!(
+            opened,
+            Ok((text_without_final_newline, Some(MAY_BE_CUT_WARNING)))
+        );
     }
 }
 
 #[test]
-fn other_links_are_refused_with_their_reason() {
+fn newer_undecodable_and_non_lesson_links_are_refused() {
     let error_of = |link: &str| file_of_link(link).expect_err(link);
     assert!(error_of("3.abc.12345678").contains("has version 3"));
     assert_eq!(error_of("%%"), DAMAGED_ERROR);

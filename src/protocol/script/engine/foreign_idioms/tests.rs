@@ -16,7 +16,7 @@ const PRELUDE: &str = concat!(
 );
 
 /// Returns the value of `r`, or the first mistake or warning.
-fn run(source: &str) -> Result<String, Mistake> {
+fn value_of_r(source: &str) -> Result<String, Mistake> {
     let program = Program::compile("mine", source)?;
     let mut state = Dynamic::from(Map::new());
     let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
@@ -27,7 +27,8 @@ fn run(source: &str) -> Result<String, Mistake> {
     Ok(format!("{:?}", state["r"]))
 }
 
-/// Returns a script with `line` as its second line. If that begins with `}}`, the rest stands outside all functions.
+/// Returns a script with `line` as its second line. If that begins with `}}`, the rest stands outside all functions, and has to define `fn
+/// f()`, whose result is taken for `r`.
 fn script_with_line(line: &str) -> String {
     match line.strip_prefix("}} ") {
         Some(line) => format!("{PRELUDE} this.r = this.f(); }}\n{line}"),
@@ -57,29 +58,32 @@ fn follow_advice(line: &str, mistake: &Mistake) -> Option<String> {
 fn each_idiom_leads_to_working_code_in_one_step() {
     let mut failures = Vec::new();
     for case in CASES.lines().filter(|line| !line.is_empty()) {
-        let message_case = case.split_once(" ## ");
-        let (line, expected) = message_case.or(case.split_once(" ==> ")).expect(case);
+        let sentence_case = case.split_once(" ## ");
+        let (line, expected) = sentence_case.or(case.split_once(" ==> ")).expect(case);
         let line = &line.replace("\\n", "\n");
-        let mistake = match run(&script_with_line(line)) {
+        let mistake = match value_of_r(&script_with_line(line)) {
             Ok(result) => {
                 failures.push(format!("{case}\n    no mistake: {result}"));
                 continue;
             }
             Err(mistake) => mistake,
         };
-        let mended_result = follow_advice(line, &mistake).map(|line| run(&script_with_line(&line)));
-        let is_right = match message_case {
+        let result_after_advice =
+            follow_advice(line, &mistake).map(|line| value_of_r(&script_with_line(&line)));
+        let is_right = match sentence_case {
             Some(_) => mistake.sentence.contains(expected),
-            None => mended_result == Some(Ok(expected.to_owned())),
+            None => result_after_advice == Some(Ok(expected.to_owned())),
         };
         // The page begins each sentence with a capital letter.
         let first_word = capital(mistake.sentence.split(' ').next().unwrap_or_default());
-        let is_english = "A Blocks Call Comments Division Each For Functions Give Go In Keys Nothing Only Parameters \
+        let starts_with_plain_word = "A Blocks Call Comments Division Each For Functions Give Go In Keys Nothing Only Parameters \
             Ports Put Take Texts The There This Time Values Variables Write"
             .split(' ')
             .any(|word| word == first_word);
-        if !is_right || !is_english || mistake.place.line != 2 {
-            failures.push(format!("{case}\n    {mistake}\n    {mended_result:?}"));
+        if !is_right || !starts_with_plain_word || mistake.place.line != 2 {
+            failures.push(format!(
+                "{case}\n    {mistake}\n    {result_after_advice:?}"
+            ));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -88,7 +92,7 @@ fn each_idiom_leads_to_working_code_in_one_step() {
 #[test]
 fn the_words_of_other_languages_are_free_as_names() {
     let line = r#"let self = 1; let None = 2; let or = #{ length: 3, has: || 4 }; r = self + None + or.length + or.has(); // don't {}"#;
-    assert_eq!(run(&script_with_line(line)), Ok("10".to_owned()));
+    assert_eq!(value_of_r(&script_with_line(line)), Ok("10".to_owned()));
 }
 
 #[test]
@@ -99,13 +103,13 @@ fn a_changed_copy_that_is_used_gives_no_warning() {
         r#"for x in xs { n += ids.len(); ids.push("b"); }"#,
         r#"let ids = []; ids.push("b");"#,
     ] {
-        let result = run(&script_with_line(&format!("let ids = this.seen; {rest}")));
+        let result = value_of_r(&script_with_line(&format!("let ids = this.seen; {rest}")));
         assert!(result.is_ok(), "{rest}: {result:?}");
     }
 }
 
 #[test]
-fn any_part_of_a_case_ends_in_a_sentence_within_the_script() {
+fn a_truncated_case_reports_its_mistake_on_line_one() {
     for case in CASES.lines().step_by(7) {
         for (end, _) in case.char_indices().take(40) {
             for source in [

@@ -10,9 +10,9 @@ use rhai::{
     Ident, ImmutableString, Module, OpAssignment, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
-use super::path::{CHAIN_DEPTH, ChainLink, Path, property_name, split_chain};
+use super::path::{CHAIN_STACK_LEVELS, ChainLink, Path, field_name, split_chain};
 use super::{
-    Action, BooksWrite, EntryPoint, FunctionBody, NamedValue, PROBE_PREFIX, Probe,
+    Action, BooksWrite, EntryPoint, FunctionBody, OperandDescription, PROBE_PREFIX, Probe,
     ProbeEnvironment, ProbedScript, Shortcut, WatchedOperand,
 };
 use crate::base::sort;
@@ -24,17 +24,17 @@ use crate::protocol::script::engine::{CLOSURE_PREFIX, Mistake, to_place};
 /// The size up to which a constant costs no more than its step.
 const FREE_LITERAL_BYTES_MAX: u64 = 200;
 /// The stack that a call of a function takes, in levels of nesting.
-const CALL_DEPTH: u64 = 4;
+const CALL_STACK_LEVELS: u64 = 4;
 /// The functions whose results are small. If a script defines one of these itself, its result is counted inside it.
 const SMALL_RESULT_FUNCTIONS: [&str; 10] = [
     "send", "wake", "print", "push", "contains", "len", "is_empty", "new_id", "now", "random",
 ];
-/// The methods that only read, and that do not look inside the items of a list or a map or count that themselves.
+/// The methods that only read a list or a map, and either do not look inside its items or charge for that themselves.
 const SHALLOW_READ_METHODS: [&str; 6] = ["len", "is_empty", "contains", "get", "keys", "values"];
 /// The methods of that kind that change the list or the map.
 const SHALLOW_WRITE_METHODS: [&str; 5] = ["push", "pop", "shift", "remove", "set"];
 /// The operators for which an operand that is `()` is a mistake.
-const VALUE_OPERATORS: [&str; 9] = ["<", ">", "<=", ">=", "+", "-", "*", "/", "%"];
+const OPERATORS_THAT_WARN_OF_UNIT: [&str; 9] = ["<", ">", "<=", ">=", "+", "-", "*", "/", "%"];
 const COMPARISON_OPERATORS: [&str; 6] = ["==", "!=", "<", ">", "<=", ">="];
 
 /// The steps that Rhai counts for a probe that stands before an expression, as a statement, or as the body of a function.
@@ -42,11 +42,11 @@ const PROBE_STEPS: u64 = 2;
 /// The same for a probe after an expression, with its block and its loop.
 const RESULT_PROBE_STEPS: u64 = 5;
 /// The stack that a statement takes, in levels of nesting.
-const STATEMENT_DEPTH: u64 = 2;
+const STATEMENT_STACK_LEVELS: u64 = 2;
 /// The same for an operator.
-const OPERATOR_DEPTH: u64 = 2;
+const OPERATOR_STACK_LEVELS: u64 = 2;
 /// The same for a list, a map or a text in backquotes.
-const LITERAL_DEPTH: u64 = 3;
+const COLLECTION_STACK_LEVELS: u64 = 3;
 
 /// The index of a probe.
 type ProbeId = usize;
@@ -68,18 +68,18 @@ pub(super) fn instrument(
             .flat_map(|closure| closure.params.iter().cloned())
             .collect(),
         closures,
-        has_curry: environment.source.contains("curry"),
+        may_curry: environment.source.contains("curry"),
         meter: &environment.meter,
         tokens,
         probes: Vec::new(),
         stack_levels: 0,
-        deepest_nesting: 0,
-        is_capturing: false,
+        stack_levels_max: 0,
+        next_call_captures: false,
         lends_this: false,
         is_in_closure: false,
-        receivers: Vec::new(),
-        variable_sources: BTreeMap::new(),
-        unknown_syntax: None,
+        method_receivers: Vec::new(),
+        initializers: BTreeMap::new(),
+        unknown_syntax_position: None,
     };
     let (mut functions, mut entry_points) = (Module::new(), Vec::new());
     for function in code.iter_fn_def() {
@@ -88,7 +88,7 @@ pub(super) fn instrument(
         functions.set_script_fn(function);
     }
     let code = AST::new(instrumenter.visit_top_level(code.statements()), functions);
-    match instrumenter.unknown_syntax {
+    match instrumenter.unknown_syntax_position {
         Some(position) => Err(Mistake::new(
             to_place(position),
             "scripts cannot use this part of Rhai",
@@ -119,7 +119,7 @@ fn numbered_closures(code: &AST) -> BTreeMap<ImmutableString, ScriptFuncDef> {
 }
 
 /// Returns how a warning names an expression if its value is `()`; `None` for literals and operators.
-fn name_of_value(expr: &Expr) -> Option<NamedValue> {
+fn describe_operand(expr: &Expr) -> Option<OperandDescription> {
     let start = expr.start_position();
     let (mut last_link, mut is_index) = (expr, false);
     while let Expr::Dot(sides, flags, _) | Expr::Index(sides, flags, _) = last_link {
@@ -132,7 +132,7 @@ fn name_of_value(expr: &Expr) -> Option<NamedValue> {
     let (missing, position) = match last_link {
         _ if is_index => (MissingValue::Other, start),
         Expr::Property(property, position) => (
-            MissingValue::Field(property_name(property).to_string()),
+            MissingValue::Field(field_name(property).to_string()),
             *position,
         ),
         Expr::Variable(variable, _, position) => {
@@ -143,7 +143,7 @@ fn name_of_value(expr: &Expr) -> Option<NamedValue> {
         Expr::FnCall(call, position) if call.op_token.is_none() => (MissingValue::Other, *position),
         _ => return None,
     };
-    Some(NamedValue { missing, position })
+    Some(OperandDescription { missing, position })
 }
 
 /// A chain whose indices and arguments have their probes.
@@ -183,25 +183,25 @@ struct Instrumenter<'a> {
     /// See [`numbered_closures`].
     closures: BTreeMap<ImmutableString, ScriptFuncDef>,
     /// Whether the script may curry functions.
-    has_curry: bool,
+    may_curry: bool,
     meter: &'a Meter,
     tokens: &'a Tokens<'a>,
     probes: Vec<Probe>,
     /// The nesting of the current part.
     stack_levels: u64,
     /// The deepest nesting in the current function so far.
-    deepest_nesting: u64,
-    /// Whether the next call gives a closure its captured variables.
-    is_capturing: bool,
+    stack_levels_max: u64,
+    /// Whether the next call gives a closure its captured variables. Rhai's statement before that call sets it.
+    next_call_captures: bool,
     /// Whether the closures in the current part get `this`.
     lends_this: bool,
     is_in_closure: bool,
     /// The variables whose methods get the current part as an argument.
-    receivers: Vec<ImmutableString>,
+    method_receivers: Vec<ImmutableString>,
     /// The expression to which each variable of the current function was set.
-    variable_sources: BTreeMap<ImmutableString, Option<NamedValue>>,
+    initializers: BTreeMap<ImmutableString, Option<OperandDescription>>,
     /// The position of a statement or an expression of an unknown kind. Whatever it contains would run without probes.
-    unknown_syntax: Option<Position>,
+    unknown_syntax_position: Option<Position>,
 }
 
 impl Instrumenter<'_> {
@@ -212,12 +212,12 @@ impl Instrumenter<'_> {
         let id = self.probes.len();
         self.probes.push(Probe {
             action,
-            steps,
+            overhead_steps: steps,
             position,
-            operand: None,
+            watched_operand: None,
             shortcut: None,
             books_write: None,
-            refuses_read_only: false,
+            rejects_write_to_read_only: false,
         });
         (
             id,
@@ -251,7 +251,7 @@ impl Instrumenter<'_> {
             take(expr),
             None,
         ));
-        let (id, probe) = self.new_probe(Action::Result, RESULT_PROBE_STEPS, position);
+        let (id, probe) = self.new_probe(Action::CountResult, RESULT_PROBE_STEPS, position);
         let single_pass = FlowControl {
             expr: Expr::Unit(position),
             body: StmtBlock::new([Stmt::Expr(probe.into())], position, position),
@@ -268,7 +268,7 @@ impl Instrumenter<'_> {
     /// Gives a probe a shortcut, if it copies a path and the shortcut saves work.
     fn allow_shortcut(&mut self, id: Option<ProbeId>, shortcut: Shortcut) {
         if let Some(probe) = id.map(|id| &mut self.probes[id])
-            && matches!(&probe.action, Action::Copy(path) if !path.is_root() || shortcut == Shortcut::Presence)
+            && matches!(&probe.action, Action::CountCopy(path) if !path.is_root() || shortcut == Shortcut::Presence)
         {
             probe.shortcut = Some(shortcut);
         }
@@ -277,7 +277,7 @@ impl Instrumenter<'_> {
     /// Runs `instrument` for a part that takes `levels` more levels of the stack.
     fn with_deeper_stack<T>(&mut self, levels: u64, instrument: impl FnOnce(&mut Self) -> T) -> T {
         self.stack_levels += levels;
-        self.deepest_nesting = self.deepest_nesting.max(self.stack_levels);
+        self.stack_levels_max = self.stack_levels_max.max(self.stack_levels);
         let result = instrument(self);
         self.stack_levels -= levels;
         result
@@ -289,7 +289,7 @@ impl Instrumenter<'_> {
     }
 
     /// Returns whether a name can only mean a function of the script.
-    fn is_only_script_function(&self, function: &str) -> bool {
+    fn is_unambiguous_script_function(&self, function: &str) -> bool {
         self.is_script_function(function) && !self.meter.is_built_in(function)
     }
 
@@ -301,11 +301,11 @@ impl Instrumenter<'_> {
         let mut probed = Vec::new();
         for mut statement in statements.iter().cloned() {
             self.visit_statement(&mut statement);
-            let definition = match &statement {
+            let define_probe = match &statement {
                 Stmt::Var(parts, flags, position) if flags.contains(ASTFlags::CONSTANT) => {
                     let (constant, ..) = &**parts;
                     Some(self.new_probe(
-                        Action::Define(constant.name.clone()),
+                        Action::DefineConstant(constant.name.clone()),
                         PROBE_STEPS,
                         *position,
                     ))
@@ -313,7 +313,7 @@ impl Instrumenter<'_> {
                 _ => None,
             };
             probed.push(statement);
-            probed.extend(definition.map(|(_, probe)| Stmt::Expr(probe.into())));
+            probed.extend(define_probe.map(|(_, probe)| Stmt::Expr(probe.into())));
         }
         probed
     }
@@ -327,8 +327,8 @@ impl Instrumenter<'_> {
             .map(|closure| closure.name.clone());
         // Rhai takes no step to call an empty function.
         let steps = PROBE_STEPS + u64::from(body.is_empty());
-        (self.deepest_nesting, self.is_in_closure) = (0, closure_name.is_some());
-        self.variable_sources.clear();
+        (self.stack_levels_max, self.is_in_closure) = (0, closure_name.is_some());
+        self.initializers.clear();
         self.visit_block(&mut body);
         let name = closure_name
             .clone()
@@ -336,9 +336,9 @@ impl Instrumenter<'_> {
         let parameters = function.params.to_vec();
         let action = Action::FunctionBody(FunctionBody {
             code: Expr::Stmt(body.into()),
-            stack_levels: self.deepest_nesting + CALL_DEPTH,
+            stack_levels: self.stack_levels_max + CALL_STACK_LEVELS,
             parameters: parameters.clone(),
-            is_curried: self.has_curry,
+            may_be_curried: self.may_curry,
             closure_name,
         });
         let (id, probe) = self.new_probe(action, steps, function.body.start_position());
@@ -375,7 +375,7 @@ impl Instrumenter<'_> {
         reason = "a new kind of statement needs its probes"
     )]
     fn visit_statement(&mut self, statement: &mut Stmt) {
-        self.with_deeper_stack(STATEMENT_DEPTH, |instrumenter| match statement {
+        self.with_deeper_stack(STATEMENT_STACK_LEVELS, |instrumenter| match statement {
             Stmt::If(flow, _) | Stmt::While(flow, _) | Stmt::Do(flow, ..) => {
                 instrumenter.visit_expression(&mut flow.expr);
                 instrumenter.visit_branches(flow);
@@ -397,17 +397,17 @@ impl Instrumenter<'_> {
             }
             Stmt::Var(parts, ..) => {
                 let (variable, value, _) = &mut **parts;
-                let source_value = name_of_value(value);
-                let probe = instrumenter.visit_expression(value);
-                instrumenter.allow_shortcut(probe, Shortcut::Value);
+                let initializer = describe_operand(value);
+                let probe_id = instrumenter.visit_expression(value);
+                instrumenter.allow_shortcut(probe_id, Shortcut::Value);
                 instrumenter
-                    .variable_sources
-                    .insert(variable.name.clone(), source_value);
+                    .initializers
+                    .insert(variable.name.clone(), initializer);
             }
             // Rhai makes a closure with this statement and a call of `curry`.
             Stmt::Share(_) => {
                 *statement = Stmt::Noop(statement.position());
-                instrumenter.is_capturing = true;
+                instrumenter.next_call_captures = true;
             }
             Stmt::Expr(expr) => {
                 instrumenter.visit_expression(expr);
@@ -424,7 +424,7 @@ impl Instrumenter<'_> {
                     instrumenter.visit_call_statement(Expr::FnCall(call.clone(), *position));
             }
             Stmt::Noop(_) => {}
-            _ => instrumenter.unknown_syntax = Some(statement.position()),
+            _ => instrumenter.unknown_syntax_position = Some(statement.position()),
         });
     }
 
@@ -436,21 +436,22 @@ impl Instrumenter<'_> {
         }
         // A statement that is any other expression takes one more step.
         if let Some(outermost) = self.probes.last_mut() {
-            outermost.steps += 1;
+            outermost.overhead_steps += 1;
         }
         Stmt::Expr(call.into())
     }
 
     /// Adds probes to both sides of an assignment, and one that counts the access to its target.
     fn visit_assignment(&mut self, operator: &OpAssignment, sides: &mut BinaryExpr) {
-        let sign = operator
+        let operator_text = operator
             .get_op_assignment_info()
-            .map_or("", |(.., sign)| sign);
-        self.visit_operand(&mut sides.rhs, sign);
+            .map_or("", |(.., operator_text)| operator_text);
+        self.visit_operand(&mut sides.rhs, operator_text);
         let chain = self.visit_chain(&mut sides.lhs);
         let is_lookup = chain.later_links.is_empty() || chain.is_lookup();
         let Some(path) = chain.path else { return };
         let mut books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
+        // Replacing a whole variable goes through nothing.
         if path.is_root()
             && chain.later_links.is_empty()
             && !operator.is_op_assignment()
@@ -458,22 +459,23 @@ impl Instrumenter<'_> {
         {
             return;
         }
-        if let [VisitedLink::Index(Some(key_probe)), ..] = chain.later_links[..]
+        if let [VisitedLink::Index(Some(key_probe_id)), ..] = chain.later_links[..]
             && path.is_books()
         {
             // The probe of the key knows which row changes.
-            self.probes[key_probe].books_write = Some(BooksWrite::RowOfKey);
+            self.probes[key_probe_id].books_write = Some(BooksWrite::RowOfKey);
             books_write = None;
         }
-        let refuses_read_only = path.variable.is_none() || self.is_in_closure;
+        let rejects_write_to_read_only = path.variable.is_none() || self.is_in_closure;
         let action = if is_lookup {
-            Action::Lookup(path)
+            Action::CountLookup(path)
         } else {
-            Action::Read { path, passes: 1 }
+            Action::CountRead { path, passes: 1 }
         };
+        // The left side has to stay something that can be assigned to, so its probe stands on the right.
         let id = self.probe_before(&mut sides.rhs, action);
         self.probes[id].books_write = books_write;
-        self.probes[id].refuses_read_only = refuses_read_only;
+        self.probes[id].rejects_write_to_read_only = rejects_write_to_read_only;
     }
 
     /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and counting it would assume the longest.
@@ -490,11 +492,12 @@ impl Instrumenter<'_> {
 
     /// Adds probes to an expression. Returns the probe that sees its value, if one does.
     fn visit_expression(&mut self, expr: &mut Expr) -> Option<ProbeId> {
-        if let Some(constant) = expr.get_literal_value(None) {
-            return self.visit_literal(expr, constant);
+        if let Some(literal_value) = expr.get_literal_value(None) {
+            return self.visit_literal(expr, literal_value);
         }
         if let Some(path) = Path::from_expr(expr) {
-            self.with_deeper_stack(path.depth(), |_| ());
+            // A path needs no probes inside, but takes its part of the stack.
+            self.with_deeper_stack(path.stack_levels(), |_| ());
             let may_be_cell = path.is_root()
                 && path
                     .variable
@@ -504,21 +507,21 @@ impl Instrumenter<'_> {
             return Some(if may_be_cell {
                 self.probe_after(expr)
             } else {
-                self.probe_before(expr, Action::Copy(path))
+                self.probe_before(expr, Action::CountCopy(path))
             });
         }
         let search = self.search_action(expr);
-        let probe = self.visit_parts(expr).then(|| self.probe_after(expr));
+        let probe_id = self.visit_parts(expr).then(|| self.probe_after(expr));
         if let Some(search) = search {
             self.probe_before(expr, search);
         }
-        probe
+        probe_id
     }
 
     /// Gives the closures in a literal their numbers, and adds a probe if it is large. Returns the probe that sees its value, if one does.
-    fn visit_literal(&mut self, expr: &mut Expr, mut constant: Dynamic) -> Option<ProbeId> {
+    fn visit_literal(&mut self, expr: &mut Expr, mut literal_value: Dynamic) -> Option<ProbeId> {
         let mut has_closure = false;
-        constant.deep_scan(|part| {
+        literal_value.deep_scan(|part| {
             let closure = part
                 .read_lock::<FnPtr>()
                 .and_then(|pointer| self.closures.get(pointer.fn_name()));
@@ -526,15 +529,15 @@ impl Instrumenter<'_> {
                 (*part, has_closure) = (FnPtr::from(closure.clone()).into(), true);
             }
         });
-        let borrower = constant
+        let closure_that_gets_this = literal_value
             .read_lock::<FnPtr>()
             .filter(|_| self.lends_this)
             .map(|closure| closure.fn_name().into());
-        let is_large = self.meter.size_of(&constant).bytes > FREE_LITERAL_BYTES_MAX;
+        let is_large = self.meter.measure(&literal_value).bytes > FREE_LITERAL_BYTES_MAX;
         if has_closure || is_large {
-            *expr = Expr::DynamicConstant(constant.into(), expr.position());
+            *expr = Expr::DynamicConstant(literal_value.into(), expr.position());
         }
-        if let Some(closure) = borrower {
+        if let Some(closure) = closure_that_gets_this {
             self.probe_before(expr, Action::LendThis(closure));
             return None;
         }
@@ -569,19 +572,20 @@ impl Instrumenter<'_> {
 
     /// Adds probes to an operand. Returns the probe that sees its value, if one does.
     fn visit_operand(&mut self, expr: &mut Expr, operator: &str) -> Option<ProbeId> {
-        let value = name_of_value(expr).filter(|_| VALUE_OPERATORS.contains(&operator));
+        let value =
+            describe_operand(expr).filter(|_| OPERATORS_THAT_WARN_OF_UNIT.contains(&operator));
         let id = self.visit_expression(expr)?;
         if let Some(value) = value {
-            let source_value = match &value.missing {
+            let initializer = match &value.missing {
                 MissingValue::Variable(name) => {
-                    self.variable_sources.get(name.as_str()).cloned().flatten()
+                    self.initializers.get(name.as_str()).cloned().flatten()
                 }
                 _ => None,
             };
             let (operator, warning) = (operator.into(), OnceCell::new());
-            self.probes[id].operand = Some(Box::new(WatchedOperand {
-                value,
-                source_value,
+            self.probes[id].watched_operand = Some(Box::new(WatchedOperand {
+                description: value,
+                initializer,
                 operator,
                 warning,
             }));
@@ -610,16 +614,19 @@ impl Instrumenter<'_> {
                 self.with_deeper_stack(1, |instrumenter| instrumenter.visit_block(block));
             }
             Expr::Array(parts, _) | Expr::InterpolatedString(parts, _) => {
-                self.visit_nested(LITERAL_DEPTH, parts.iter_mut());
+                self.visit_nested(COLLECTION_STACK_LEVELS, parts.iter_mut());
                 return true;
             }
             Expr::Map(parts, _) => {
                 let (entries, _) = &mut **parts;
-                self.visit_nested(LITERAL_DEPTH, entries.iter_mut().map(|(_, value)| value));
+                self.visit_nested(
+                    COLLECTION_STACK_LEVELS,
+                    entries.iter_mut().map(|(_, value)| value),
+                );
                 return true;
             }
             Expr::FnCall(call, _) if call.op_token.is_some() => self.visit_operation(call),
-            Expr::FnCall(call, _) if take(&mut self.is_capturing) => self.visit_capture(call),
+            Expr::FnCall(call, _) if take(&mut self.next_call_captures) => self.visit_capture(call),
             Expr::FnCall(..) => return self.visit_function_call(expr),
             Expr::Dot(..) | Expr::Index(..) => return self.visit_chain_value(expr),
             Expr::DynamicConstant(..)
@@ -632,9 +639,9 @@ impl Instrumenter<'_> {
             | Expr::ThisPtr(_) => {}
             // The first two are only links of a chain, and the engine has no custom syntax.
             Expr::Property(..) | Expr::MethodCall(..) | Expr::Custom(..) => {
-                self.unknown_syntax = Some(expr.position());
+                self.unknown_syntax_position = Some(expr.position());
             }
-            _ => self.unknown_syntax = Some(expr.start_position()),
+            _ => self.unknown_syntax_position = Some(expr.start_position()),
         }
         false
     }
@@ -649,11 +656,11 @@ impl Instrumenter<'_> {
             Shortcut::Scalar
         };
         for operand in &mut call.args {
-            let probe = self.with_deeper_stack(OPERATOR_DEPTH, |instrumenter| {
+            let probe_id = self.with_deeper_stack(OPERATOR_STACK_LEVELS, |instrumenter| {
                 instrumenter.visit_operand(operand, operator)
             });
             self.allow_shortcut(
-                probe.filter(|_| COMPARISON_OPERATORS.contains(&operator)),
+                probe_id.filter(|_| COMPARISON_OPERATORS.contains(&operator)),
                 shortcut,
             );
         }
@@ -665,7 +672,7 @@ impl Instrumenter<'_> {
         for argument in &mut call.args[1..] {
             if let Expr::Variable(variable, _, position) = argument {
                 let (_, name) = &**variable;
-                let (name, is_receiver) = (name.clone(), self.receivers.contains(name));
+                let (name, is_receiver) = (name.clone(), self.method_receivers.contains(name));
                 (_, *argument) =
                     self.new_probe(Action::Capture { name, is_receiver }, 0, *position);
             }
@@ -683,19 +690,19 @@ impl Instrumenter<'_> {
             call.args.first().and_then(Path::from_root),
         );
         let copied_arguments = &mut call.args[usize::from(lent_path.is_some())..];
-        self.with_deeper_stack(CALL_DEPTH, |instrumenter| {
+        self.with_deeper_stack(CALL_STACK_LEVELS, |instrumenter| {
             instrumenter.visit_nested(0, copied_arguments);
         });
         if let Some(path) = lent_path {
             let books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
             let is_search = name == "contains" && !self.is_script_function(&name);
             let action = if is_search {
-                Action::ShallowMethod {
+                Action::CountShallowMethod {
                     path,
                     method: name.clone(),
                 }
             } else {
-                Action::Copy(path)
+                Action::CountCopy(path)
             };
             let id = self.probe_before(expr, action);
             self.probes[id].books_write = books_write;
@@ -718,19 +725,19 @@ impl Instrumenter<'_> {
             SHALLOW_READ_METHODS.contains(&name) || SHALLOW_WRITE_METHODS.contains(&name)
         };
         let action = match &chain.later_links[..] {
-            _ if is_lookup => Action::Lookup(path),
-            // The function has probes of its own. But they would take a part of `this.books` for `this`.
+            _ if is_lookup => Action::CountLookup(path),
+            // The function has probes of its own. But they notice no write to `this.books` if its `this` is a part of that.
             [VisitedLink::Method(name)]
-                if self.is_only_script_function(name)
+                if self.is_unambiguous_script_function(name)
                     && (path.is_root() || books_write.is_none()) =>
             {
                 return true;
             }
-            [VisitedLink::Method(name)] if is_shallow(name) => Action::ShallowMethod {
+            [VisitedLink::Method(name)] if is_shallow(name) => Action::CountShallowMethod {
                 path,
                 method: name.clone(),
             },
-            links => Action::Read {
+            links => Action::CountRead {
                 path,
                 passes: links.len() as u64,
             },
@@ -748,10 +755,10 @@ impl Instrumenter<'_> {
             later_links: Vec::new(),
         };
         if chain.path.is_none() {
-            self.visit_nested(CHAIN_DEPTH, [root]);
+            self.visit_nested(CHAIN_STACK_LEVELS, [root]);
         }
         let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
-        for (link, depth) in links.into_iter().zip(CHAIN_DEPTH..) {
+        for (link, depth) in links.into_iter().zip(CHAIN_STACK_LEVELS..) {
             self.with_deeper_stack(depth, |instrumenter| match (link, &mut chain.path) {
                 (ChainLink::Field(name), Some(path)) if chain.later_links.is_empty() => {
                     path.push_field(name);
@@ -780,22 +787,23 @@ impl Instrumenter<'_> {
         position: Position,
         variable: Option<ImmutableString>,
     ) {
-        let outer_receiver_count = self.receivers.len();
-        self.receivers.extend(variable);
+        let outer_receiver_count = self.method_receivers.len();
+        self.method_receivers.extend(variable);
         let lends_this = self.should_lend_this(&call.name, position);
         let outer_lends_this = replace(&mut self.lends_this, lends_this);
         self.visit_nested(0, call.args.iter_mut());
         self.lends_this = outer_lends_this;
-        self.receivers.truncate(outer_receiver_count);
+        self.method_receivers.truncate(outer_receiver_count);
     }
 
     /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
     fn should_lend_this(&self, method: &str, position: Position) -> bool {
         let (tokens, start) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
-        let arguments = || tokens.source_text(start..tokens.index_after(start).unwrap_or_default());
+        let arguments =
+            || tokens.source_text(start..tokens.index_after_group(start).unwrap_or_default());
         tokens.text(start + 1) == "|"
             && method != "for_each"
-            && !self.is_only_script_function(method)
+            && !self.is_unambiguous_script_function(method)
             && arguments().contains("this")
     }
 }
@@ -813,8 +821,8 @@ fn body_of(function: &Rc<ScriptFuncDef>) -> StmtBlock {
     let mut module = Module::new();
     module.set_script_fn(Rc::clone(function));
     let mut body = StmtBlock::NONE;
-    AST::new([], module).walk(&mut |path| {
-        if let [ASTNode::Stmt(statement)] = path {
+    AST::new([], module).walk(&mut |ancestors| {
+        if let [ASTNode::Stmt(statement)] = ancestors {
             body.statements_mut().push((*statement).clone());
         }
         true

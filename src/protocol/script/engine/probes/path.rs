@@ -5,7 +5,7 @@ use rhai::{
 };
 
 /// The stack that a chain takes, in levels of nesting, and one more for each link.
-pub(super) const CHAIN_DEPTH: u64 = 5;
+pub(super) const CHAIN_STACK_LEVELS: u64 = 5;
 
 /// A part of a chain like `a.b[1].f()`, after its root.
 pub(super) enum ChainLink<'a> {
@@ -20,11 +20,11 @@ struct ChainTail<'a> {
     /// Whether it follows a bracket, and not a dot.
     is_index: bool,
     /// Whether it is a single index, even if that is a chain itself.
-    is_last: bool,
+    is_single_index: bool,
 }
 
 /// Returns the name of a field. Rhai keeps it after those of its getter and its setter.
-pub(super) fn property_name<Accessor>(
+pub(super) fn field_name<Accessor>(
     (_, _, name): &(Accessor, Accessor, ImmutableString),
 ) -> &ImmutableString {
     name
@@ -37,18 +37,16 @@ pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<ChainLink<'_>>) {
     while let Some(ChainTail {
         expr,
         is_index,
-        is_last,
+        is_single_index,
     }) = tail
     {
-        let (part, rest) = if is_last {
+        let (part, rest) = if is_single_index {
             (expr, None)
         } else {
             split_first(expr)
         };
         links.push(match (part, is_index) {
-            (Expr::Property(property, _), false) => {
-                ChainLink::Field(property_name(property).clone())
-            }
+            (Expr::Property(property, _), false) => ChainLink::Field(field_name(property).clone()),
             (Expr::MethodCall(call, position), false) => ChainLink::Method(call, *position),
             (index, _) => ChainLink::Index(index),
         });
@@ -59,7 +57,7 @@ pub(super) fn split_chain(chain: &mut Expr) -> (&mut Expr, Vec<ChainLink<'_>>) {
 
 /// Returns the first part of a chain, and the rest if there is one.
 fn split_first(chain: &mut Expr) -> (&mut Expr, Option<ChainTail<'_>>) {
-    let (sides, is_index, is_last) = match chain {
+    let (sides, is_index, is_single_index) = match chain {
         Expr::Dot(sides, ..) => (&mut **sides, false, false),
         Expr::Index(sides, flags, _) => (&mut **sides, true, flags.contains(ASTFlags::BREAK)),
         single => return (single, None),
@@ -70,7 +68,7 @@ fn split_first(chain: &mut Expr) -> (&mut Expr, Option<ChainTail<'_>>) {
         Some(ChainTail {
             expr,
             is_index,
-            is_last,
+            is_single_index,
         }),
     )
 }
@@ -78,7 +76,7 @@ fn split_first(chain: &mut Expr) -> (&mut Expr, Option<ChainTail<'_>>) {
 /// A variable, or `this` if it has no name, and the keys that lead into it.
 pub(super) struct Path {
     pub(super) variable: Option<ImmutableString>,
-    /// Whether the variable is known to be no constant, so that a probe finds it in the scope.
+    /// Whether Rhai has resolved the variable to a slot of the scope. It has not for a constant at the top of the script.
     is_in_scope: bool,
     keys: Vec<PathKey>,
 }
@@ -100,7 +98,7 @@ pub(super) enum PathEnd<'a> {
     /// A list of which a property is read, like `len`.
     ListProperty,
     /// A value on the way, into which only Rhai can look.
-    Container(&'a Dynamic),
+    StoppedAt(&'a Dynamic),
 }
 
 impl Path {
@@ -132,6 +130,7 @@ impl Path {
 
     /// Returns the path extended by `links`, if all of them are keys.
     pub(super) fn extended_by(mut self, links: &mut [ChainLink<'_>]) -> Option<Self> {
+        // A probe follows an index only if it finds both the container and the index in the scope.
         for link in links {
             self.keys.push(match link {
                 ChainLink::Field(name) => PathKey::Field(name.clone()),
@@ -168,7 +167,7 @@ impl Path {
         self.variable.is_none() && !is_other_field
     }
 
-    /// Returns the number of steps that Rhai takes to follow it.
+    /// Returns the number of steps that Rhai takes to follow it, which a probe with a shortcut has to count in its place.
     pub(super) fn steps(&self) -> u64 {
         let steps_of = |key: &PathKey| match key {
             PathKey::Field(_) => 1,
@@ -179,20 +178,20 @@ impl Path {
     }
 
     /// Returns the stack that Rhai needs to follow it, in levels of nesting.
-    pub(super) fn depth(&self) -> u64 {
+    pub(super) fn stack_levels(&self) -> u64 {
         let depths = self
             .keys
             .iter()
-            .zip(CHAIN_DEPTH..)
+            .zip(CHAIN_STACK_LEVELS..)
             .map(|(key, depth)| match key {
-                PathKey::Path(path) => depth + path.depth(),
+                PathKey::Path(path) => depth + path.stack_levels(),
                 PathKey::Field(_) | PathKey::Literal(_) => depth,
             });
         depths.max().unwrap_or_default()
     }
 
     /// Returns the paths in its brackets.
-    pub(super) fn indices(&self) -> impl Iterator<Item = &Self> {
+    pub(super) fn index_paths(&self) -> impl Iterator<Item = &Self> {
         self.keys.iter().filter_map(|key| match key {
             PathKey::Path(path) => Some(path),
             PathKey::Field(_) | PathKey::Literal(_) => None,
@@ -200,7 +199,7 @@ impl Path {
     }
 
     /// Returns the value of its variable; `None` for a constant.
-    pub(super) fn root<'a>(
+    pub(super) fn root_value<'a>(
         &self,
         context: &'a EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Option<&'a Dynamic> {
@@ -216,11 +215,19 @@ impl Path {
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
         visit: impl FnOnce(PathEnd<'_>) -> T,
     ) -> Option<T> {
-        Some(follow_keys(self.root(context)?, &self.keys, context, visit))
+        Some(follow_keys(
+            self.root_value(context)?,
+            &self.keys,
+            context,
+            visit,
+        ))
     }
 
     /// Returns its value, if that is a number or a text.
-    pub(super) fn scalar(&self, context: &EvalContext<'_, '_, '_, '_, '_, '_>) -> Option<Dynamic> {
+    pub(super) fn int_or_text_value(
+        &self,
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Option<Dynamic> {
         self.follow(context, |found| match found {
             PathEnd::Value(value) if value.is_string() || value.is_int() => {
                 Some(value.flatten_clone())
@@ -250,11 +257,11 @@ fn follow_keys<T>(
                     visit,
                 ),
                 None if value.is_array() => visit(PathEnd::ListProperty),
-                None => visit(PathEnd::Container(value)),
+                None => visit(PathEnd::StoppedAt(value)),
             };
         }
         PathKey::Literal(index) => index.clone(),
-        PathKey::Path(path) => path.scalar(context).unwrap_or_default(),
+        PathKey::Path(path) => path.int_or_text_value(context).unwrap_or_default(),
     };
     if let (Some(name), Some(map)) = (
         index.read_lock::<ImmutableString>(),
@@ -273,7 +280,7 @@ fn follow_keys<T>(
         .and_then(|list| list_item(list, index.as_int().ok()?))
     {
         Some(item) => follow_keys(item, rest, context, visit),
-        None => visit(PathEnd::Container(value)),
+        None => visit(PathEnd::StoppedAt(value)),
     }
 }
 
