@@ -120,18 +120,18 @@ impl App {
         let Some(case) = self.hunt().and_then(|hunt| hunt.case().cloned()) else {
             return;
         };
-        let (run, title) = match &case.mended {
+        let (run, title) = match &case.fixed_scenario {
             Some(text) => (LoadedRun::file("case.txt", text), "The mended case"),
             None => (LoadedRun::link(&case.bug.link), case.bug.kind.title()),
         };
         // A timer that sends nothing is not in the node's log.
-        let arrival = if case.bug.entry.is_none() && case.mended.is_none() {
+        let arrival = if case.bug.entry.is_none() && case.fixed_scenario.is_none() {
             Arrival::Event
         } else {
             Arrival::Node(None)
         };
         self.open_run(run, title, arrival);
-        if case.mended.is_some() {
+        if case.fixed_scenario.is_some() {
             self.seek(case.bug.until);
         }
         self.show_view(View::Lanes);

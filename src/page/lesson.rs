@@ -114,7 +114,7 @@ pub(crate) struct Setting {
     /// The title and the new terms of each lesson, while the recap takes the place of the picture.
     pub recap: Vec<(String, String)>,
     /// At the answer: the guesses, and the index of the right one.
-    pub judged: Option<(Vec<String>, usize)>,
+    pub revealed_guesses: Option<(Vec<String>, usize)>,
     /// After the answer: a system that uses the idea.
     pub used_in: Option<UsedIn>,
     /// The index of the thing to try that the main button runs.
@@ -482,7 +482,7 @@ impl OpenLesson {
                 ..account
             }),
             recap: summed_up.map(summary).collect(),
-            judged: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
+            revealed_guesses: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
             used_in,
             next_try: match self.neighbour(1) {
                 Some(Place::Tried(which)) if is_paused => Some(which),

@@ -9,7 +9,7 @@ use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
 use crate::display::geometry::{Size, Spot, px};
-use crate::display::layout::figure::{NOTE, Placing, Way, place, width_of};
+use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place, width_of};
 use crate::display::people::colour_class;
 use crate::page::lesson::figure::{Figure, Person, Tone, short};
 
@@ -17,10 +17,7 @@ use messages::{FigureMessages, LinkCurves};
 
 mod messages;
 
-/// The height of a tag, relative to the font size of names.
-const TAG_HEIGHT_EM: f64 = NOTE.0;
-/// The font size of a tag, relative to that of names.
-const TAG_FONT_EM: f64 = NOTE.1;
+
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LessonPictureProps {

@@ -164,7 +164,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                         if has_guesses && *is_counting_hands {
                             { show_of_hands::count_fields(&view.guesses, &hands, &on_hands) }
                         }
-                        if let Some((guesses, right_index)) = &step_context.judged {
+                        if let Some((guesses, right_index)) = &step_context.revealed_guesses {
                             { show_of_hands::result_bars(guesses, *right_index, &hands) }
                         }
                         { for figure.and_then(person_card) }
@@ -188,7 +188,7 @@ fn text_panel(props: &LessonPageProps) -> Html {
         <section class={classes!("lesson-panel", step_context.is_playing.then_some("playing"))} aria-label="Lesson">
             <div class="lesson-text">
                 if !view.lead.is_empty() {
-                    <p class={classes!("lesson-lead", step_context.judged.is_some().then_some("lesson-verdict"))}>
+                    <p class={classes!("lesson-lead", step_context.revealed_guesses.is_some().then_some("lesson-verdict"))}>
                         { rich_text(&view.lead, None) }
                     </p>
                 }

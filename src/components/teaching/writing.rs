@@ -148,7 +148,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                     { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
                     <Editor
-                        key={drafts.openings}
+                        key={drafts.open_count}
                         {dispatch}
                         editor_ref={&editor_ref}
                         loaded_code={view.loaded.clone()}

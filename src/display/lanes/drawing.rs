@@ -387,7 +387,7 @@ pub(crate) fn sheet_with_story(lanes: &Lanes, title: &str, story: &[(SimTime, &s
     let mut svg = sheet(lanes, title, None);
     let (axis, mut y) = (svg.size.1 - 10.0, svg.size.1 + 20.0);
     let x = |at| (lanes.x(at) * SHEET.across()).clamp(0.0, SHEET.width);
-    let places = spread(story.iter().map(|(at, _)| x(*at)).collect(), SHEET.width);
+    let places = space_out(story.iter().map(|(at, _)| x(*at)).collect(), SHEET.width);
     for (number, (&(at, sentence), place)) in (1..).zip(story.iter().zip(places)) {
         let (from, to) = (LEFT + x(at), LEFT + place);
         let lead = format!(
@@ -423,19 +423,19 @@ pub(crate) fn sheet_with_story(lanes: &Lanes, title: &str, story: &[(SimTime, &s
 }
 
 /// The distance between the numbers of two sentences, in pixels.
-pub(crate) const APART_PX: f64 = 22.0;
+pub(crate) const NUMBER_SPACING_PX: f64 = 22.0;
 
 /// Moves ordered positions apart, so that their numbers do not overlap and stay within a width.
-pub(crate) fn spread(mut places: Vec<f64>, width: f64) -> Vec<f64> {
+pub(crate) fn space_out(mut places: Vec<f64>, width: f64) -> Vec<f64> {
     let mut least = 0.0;
     for place in &mut places {
         *place = place.max(least);
-        least = *place + APART_PX;
+        least = *place + NUMBER_SPACING_PX;
     }
     let mut most = width;
     for place in places.iter_mut().rev() {
         *place = place.min(most);
-        most = *place - APART_PX;
+        most = *place - NUMBER_SPACING_PX;
     }
     places
 }

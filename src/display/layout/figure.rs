@@ -47,9 +47,12 @@ pub(crate) struct Placing {
 
 /// The smallest and the largest letters at the default text size.
 const FONTS: (f64, f64) = (12.0, 24.0);
-/// The height of a name's box and of a note, and the size of a note's letters, relative to the letters of a name.
+/// The height of a name's box, relative to the letters of a name.
 const BOX: f64 = 2.0;
-pub(crate) const NOTE: (f64, f64) = (1.7, 0.9);
+/// The height of a tag, such as a person's book, relative to the letters of a name.
+pub(crate) const TAG_HEIGHT_EM: f64 = 1.7;
+/// The size of a tag's letters, relative to those of a name.
+pub(crate) const TAG_FONT_EM: f64 = 0.9;
 /// The free edge of a picture.
 const EDGE: f64 = 6.0;
 /// The most people whose links go around others.
@@ -88,9 +91,9 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
     for (font, high, note) in discs.chain(boxes(widths.note)).chain(boxes(0.0)) {
         let is_disc = high != BOX;
         let width_for = |name: f64| if is_disc { high } else { (name + 1.2).max(BOX) };
-        let below = if note > 0.0 { NOTE.0 + 0.3 } else { 0.0 };
+        let below = if note > 0.0 { TAG_HEIGHT_EM + 0.3 } else { 0.0 };
         let air = if is_disc { 1.0 } else { 0.0 };
-        let wide = width_for(widest).max(note * NOTE.1 + 1.0);
+        let wide = width_for(widest).max(note * TAG_FONT_EM + 1.0);
         let cell = (wide + gap.0 + air, high + below + gap.1 + air);
         let cell = (cell.0 * font, cell.1 * font);
         let mut placing = arrange(plan, count, size, cell, font);

@@ -28,7 +28,7 @@ pub(crate) enum Subject {
 pub(crate) struct Case {
     pub(crate) bug: Bug,
     /// The scenario with the changed code, if the case passes with it.
-    pub(crate) mended: Option<String>,
+    pub(crate) fixed_scenario: Option<String>,
     /// Whether it was run again, and has failed again.
     pub(crate) still_fails: bool,
     /// Its space-time diagram.
@@ -36,8 +36,8 @@ pub(crate) struct Case {
 }
 
 impl Case {
-    fn of(bug: Bug, mended: Option<String>) -> Result<Self, String> {
-        let text = mended.as_ref().unwrap_or(&bug.scenario);
+    fn of(bug: Bug, fixed_scenario: Option<String>) -> Result<Self, String> {
+        let text = fixed_scenario.as_ref().unwrap_or(&bug.scenario);
         let run = ScenarioFile::parse(text).and_then(|file| file.begin(None, &[]));
         let mut run = run.map_err(|why| why.sentence)?;
         run.run_to(Moment::end_of(bug.until))
@@ -45,7 +45,7 @@ impl Case {
         let lanes = bug.lanes(&run.simulation, None);
         Ok(Self {
             bug,
-            mended,
+            fixed_scenario,
             still_fails: false,
             lanes,
         })
@@ -54,7 +54,7 @@ impl Case {
     /// Returns the numbered sentences with their times; none if the case passes now.
     pub(crate) fn sentences(&self) -> impl Iterator<Item = (&String, SimTime)> {
         let all = (self.bug.explanation.iter()).zip(self.bug.times.iter().copied());
-        all.filter(|_| self.mended.is_none())
+        all.filter(|_| self.fixed_scenario.is_none())
     }
 }
 
@@ -92,7 +92,7 @@ impl Ending {
 /// What a search is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Progress {
-    pub(crate) doing: String,
+    pub(crate) activity: String,
     /// `None` if the runs cannot be counted.
     pub(crate) runs: Option<Runs>,
 }
@@ -301,7 +301,7 @@ impl BugHunt {
         let search = &self.job.as_ref()?.work;
         let (done, planned) = (search.tried.runs, search.runs());
         let (count, runs) = (counted(done, "run"), Some(Runs { done, planned }));
-        let (doing, runs) = match &self.replayed {
+        let (activity, runs) = match &self.replayed {
             Some(_) => ("Running the case again…".to_owned(), None),
             None if search.is_shrinking() => {
                 (format!("Found a bug in {count}. Making it small…"), None)
@@ -309,7 +309,7 @@ impl BugHunt {
             None if self.answer.is_some() => (format!("Still searching: {count}"), runs),
             None => (format!("{count} so far"), runs),
         };
-        Some(Progress { doing, runs })
+        Some(Progress { activity, runs })
     }
 
     /// Returns what the page shows; `code` is that in the editor, if the search is about it, and `now` the time

@@ -122,13 +122,13 @@ pub(crate) struct DraftsView {
     /// Its code as it is now.
     pub(crate) code: String,
     /// The number of times that a draft was opened.
-    pub(crate) openings: u32,
+    pub(crate) open_count: u32,
     /// Why drafts are not saved.
     pub(crate) warning: Option<String>,
     /// What has just happened to the drafts.
     pub(crate) notice: Option<String>,
     /// Whether the open draft is stored or waits to be, unlike an untouched example.
-    pub(crate) is_written: bool,
+    pub(crate) is_stored: bool,
     pub(crate) can_undelete: bool,
     /// What the open draft is written for.
     pub(crate) assignment: Assignment,
@@ -148,8 +148,8 @@ pub(crate) struct Drafts {
     /// The drafts to choose from.
     listed: Vec<Draft>,
     /// Whether the open draft is stored or waits to be, unlike an untouched example.
-    is_written: bool,
-    openings: u32,
+    is_stored: bool,
+    open_count: u32,
     refusal: Option<Refusal>,
     notice: Option<String>,
     deleted: Option<Draft>,
@@ -166,8 +166,8 @@ impl Drafts {
             open: Held::default(),
             unsaved: Vec::new(),
             listed: Vec::new(),
-            is_written: false,
-            openings: 0,
+            is_stored: false,
+            open_count: 0,
             refusal: None,
             notice: None,
             deleted: None,
@@ -256,7 +256,7 @@ impl Drafts {
 
     /// Shows the script of a run at the last step. It becomes a draft of its own only when the user changes it.
     pub(crate) fn open_script(&mut self, name: &str, code: &str) -> Writing {
-        if self.openings == 0 {
+        if self.open_count == 0 {
             self.open_last();
         }
         let source = Program::source_of(code);
@@ -322,7 +322,7 @@ impl Drafts {
                 }
             }
         };
-        self.openings += 1;
+        self.open_count += 1;
         (self.notice, self.deleted) = (None, None);
         self.update_list();
         let writing = Writing::at(exercise, self.open.draft.step, &self.open.draft.code);
@@ -339,7 +339,7 @@ impl Drafts {
             (draft.step, draft.code) = (writing.step, writing.code.clone());
             self.open.is_unsaved = true;
             self.tab.remove(GUEST_KEY);
-            if !self.is_written && self.deleted.is_none() {
+            if !self.is_stored && self.deleted.is_none() {
                 self.notice = None;
             }
         }
@@ -477,13 +477,13 @@ impl Drafts {
     fn update_list(&mut self) {
         let open = &self.open.draft;
         let (key, mut all) = (open.key(), self.written());
-        self.is_written = all.iter().any(|draft| draft.key() == key);
-        if self.is_written || open.name == MAIN {
+        self.is_stored = all.iter().any(|draft| draft.key() == key);
+        if self.is_stored || open.name == MAIN {
             // If this fails, a reload opens the exercise's first draft.
             let _ = self.tab.set(&open.tab_key(), &key);
         }
         // A teacher's exercise is stored only with a draft for it.
-        if self.is_written || !matches!(open.exercise, Assignment::File { .. }) {
+        if self.is_stored || !matches!(open.exercise, Assignment::File { .. }) {
             let _ = self.tab.set(LAST_KEY, &key);
         }
         let mains = [open.exercise.clone(), Assignment::BuiltIn].map(Draft::main);
@@ -550,10 +550,10 @@ impl Drafts {
             names: self.listed.iter().map(|draft| self.label(draft)).collect(),
             at: at.unwrap_or(0),
             code: open.code.clone(),
-            openings: self.openings,
+            open_count: self.open_count,
             warning,
             notice: self.notice.clone(),
-            is_written: self.is_written,
+            is_stored: self.is_stored,
             can_undelete: self.deleted.is_some(),
             assignment: open.exercise.clone(),
             is_puzzle: open.is_puzzle(),

@@ -57,7 +57,7 @@ pub(super) fn script_search_pane(
             bug_action(BugAction::Close),
         ),
     };
-    let is_failing = view.case.as_ref().is_some_and(|case| case.mended.is_none());
+    let is_failing = view.case.as_ref().is_some_and(|case| case.fixed_scenario.is_none());
     // Until the first search, the button above the editor is the primary one, because the task names that.
     let is_search_primary = !view.is_untried();
     let can_replay = view.case.is_some() && (is_failing || view.is_stale);
@@ -161,7 +161,7 @@ fn fault_checkboxes(dispatch: &Callback<Action>, view: &HuntView) -> Html {
 fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
     html! {
         <>
-            if let Some(Progress { doing: activity, runs }) = &view.progress {
+            if let Some(Progress { activity, runs }) = &view.progress {
                 <div class="hunt-progress">
                     <progress
                         aria-label="Search"
@@ -211,8 +211,8 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
         }
     });
     html! {
-        <div class={classes!("verdict", if case.mended.is_some() { "mended" } else { "bug" })}>
-            if case.mended.is_some() {
+        <div class={classes!("verdict", if case.fixed_scenario.is_some() { "mended" } else { "bug" })}>
+            if case.fixed_scenario.is_some() {
                 <strong>{ "This case works now" }</strong>
                 <p>{ "Other cases may still fail. Press Search to look for them." }</p>
             } else {

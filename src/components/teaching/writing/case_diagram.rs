@@ -9,7 +9,7 @@ use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::px;
-use crate::display::lanes::drawing::{APART_PX, spread};
+use crate::display::lanes::drawing::{NUMBER_SPACING_PX, space_out};
 use crate::display::lanes::{MessageOutcome, Plan};
 use crate::display::people::{colour_class, own_colour};
 use crate::display::svg::Shape;
@@ -73,7 +73,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
     let lane_height =
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
-        width: (width - APART_PX).max(1.0),
+        width: (width - NUMBER_SPACING_PX).max(1.0),
         lane: lane_height.floor().clamp(LANE_MIN_PX, LANE_MAX_PX),
     };
     let bottom = geometry.height(lanes);
@@ -87,13 +87,13 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         .iter()
         .map(|lane| lane.id.and_then(NodeId::port));
     if let Some(lane_index) = ports.position(|port| port == Some(case.bug.port))
-        && case.mended.is_none()
+        && case.fixed_scenario.is_none()
     {
         let bug_position = (x_of(case.bug.at), (lane_index as f64 + 0.5) * geometry.lane);
         diagram_shapes.push(Shape::circle("lane-event", bug_position, 7.0));
     }
     let times: Vec<SimTime> = case.sentences().map(|(_, time)| time).collect();
-    let number_xs = spread(
+    let number_xs = space_out(
         times.iter().map(|time| x_of(*time)).collect(),
         geometry.width,
     );
@@ -137,7 +137,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                             role="img"
                             aria-label="Space-time diagram of the case. The numbered sentences say the same in words."
                         >
-                            <g transform={format!("translate({} {})", px(APART_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
+                            <g transform={format!("translate({} {})", px(NUMBER_SPACING_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
                                 <g>{ for sentence_markers }</g>
                                 { shape_elements(&diagram_shapes) }
                             </g>

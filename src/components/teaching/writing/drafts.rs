@@ -77,7 +77,7 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
                     type="button"
                     class="danger"
                     title="Delete this draft"
-                    disabled={!view.is_written}
+                    disabled={!view.is_stored}
                     onclick={click_handler_for(DraftsAction::Delete)}
                 >
                     { "Delete" }
@@ -112,7 +112,7 @@ pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> 
         <div class="drafts-news" aria-live="polite">
             if let Some(warning) = &view.warning {
                 <p class="unsaved">{ warning }</p>
-            } else if view.is_written && deletes_unused_storage() {
+            } else if view.is_stored && deletes_unused_storage() {
                 <p>{ "This browser deletes drafts after seven days without a visit. " }{ download_button() }</p>
             }
             if let Some(notice) = &view.notice {

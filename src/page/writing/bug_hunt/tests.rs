@@ -42,11 +42,11 @@ fn a_case_is_found_and_run_again_until_it_is_mended() {
         "{said:?}"
     );
     hunt.again(FAILS);
-    assert!(finish(&mut hunt) && hunt.case().is_some_and(|it| it.mended.is_none()));
+    assert!(finish(&mut hunt) && hunt.case().is_some_and(|it| it.fixed_scenario.is_none()));
     hunt.again(TELLS);
     assert!(finish(&mut hunt));
     let case = hunt.case().expect("it stays");
-    assert!(case.mended.is_some() && case.sentences().count() == 0);
+    assert!(case.fixed_scenario.is_some() && case.sentences().count() == 0);
 }
 
 #[test]

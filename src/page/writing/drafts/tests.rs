@@ -67,7 +67,7 @@ fn opening_stores_nothing_and_shows_the_first_step() {
     tab.writing = tab.drafts.open_example(0);
     tab.act(&WriteAction::Try);
     assert_eq!(shared.keys(""), Ok(vec![]));
-    assert!(!tab.drafts.view().is_written);
+    assert!(!tab.drafts.view().is_stored);
 }
 
 #[test]
