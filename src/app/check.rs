@@ -6,7 +6,7 @@ use super::{App, browser};
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::components::check::{SafetyWindow, share_check};
+use crate::components::check::{SafetyWindow, share_check_dialog};
 use crate::experiments::job::Job;
 use crate::page::action::{Place, SafetyAction};
 
@@ -84,6 +84,8 @@ impl App {
     pub(super) fn view_share_check(&self) -> Html {
         let window = self.experiments.safety.as_ref();
         let copied = self.windows.shared.copied;
-        window.map_or_else(Html::default, |it| share_check(&self.dispatch, it, copied))
+        window.map_or_else(Html::default, |it| {
+            share_check_dialog(&self.dispatch, it, copied)
+        })
     }
 }

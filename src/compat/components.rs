@@ -34,8 +34,8 @@ pub mod contest_dialog {
 pub mod controls {
     pub use crate::components::widgets::controls::{
         button, checkbox as check, foldable_classes as foldable, labelled_select as choice,
-        log_filter_field as filter, save_picture_buttons as save_picture, send_on_click as press,
-        small, table_cell as cell, table_head as heads, table_row as row,
+        log_filter_field as filter, paragraph as small, save_picture_buttons as save_picture,
+        send_on_click as press, table_cell as cell, table_head as heads, table_row as row,
         table_row_with_last_cells as row_with, toggle_button as toggle,
         tools_toggle_button as unfold,
     };

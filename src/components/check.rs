@@ -1,8 +1,8 @@
-//! The place Check: a configuration and its circumstances beside the answer, which follows every change.
+//! The Check page: a configuration and its circumstances beside the answer, which follows every change.
 
 use yew::prelude::*;
 
-use super::widgets::controls::small;
+use super::widgets::controls::paragraph;
 use super::widgets::dialogs::Window;
 use crate::base::time::Span;
 use crate::check::safety::{Question, SafetyCheck};
@@ -19,14 +19,14 @@ mod reading;
 
 use copy::CopyButton;
 
-/// The page's data.
+/// The state of the page. Its names are public API.
 #[derive(Debug, Default)]
 pub struct SafetyWindow {
     /// The question.
     pub question: Question,
-    /// The address of a link to it.
+    /// The URL of a link to the question.
     pub address: String,
-    /// What was read from it.
+    /// The configuration that was read from the question's text.
     pub read: Option<Configuration>,
     /// The error: a sentence without a full stop.
     pub trouble: Option<String>,
@@ -34,29 +34,42 @@ pub struct SafetyWindow {
     pub job: Option<Job<SafetyCheck>>,
 }
 
-/// The page. `within` is the time in which a crash has to be noticed, and `copied` the result of the last copying.
+/// The page. `detection_goal` is the time in which a crash has to be noticed, and `copy_result` tells whether the last copying worked.
 pub(crate) fn check_page(
     dispatch: &Callback<Action>,
-    window: &SafetyWindow,
-    within: Option<Span>,
-    copied: Option<Result<(), ()>>,
+    state: &SafetyWindow,
+    detection_goal: Option<Span>,
+    copy_result: Option<Result<(), ()>>,
 ) -> Html {
-    let question = &window.question;
+    let question = &state.question;
     let is_blank = question.text.trim().is_empty() && question.system.is_none();
-    let report = window.job.as_ref().map(|job| (job, job.work.report()));
-    let rows = window.read.as_ref().map(reading::rows).unwrap_or_default();
-    let system = window.read.as_ref().map(|read| read.system.name);
+    let job_and_answer = state.job.as_ref().map(|job| (job, job.work.report()));
+    let mentions = state
+        .read
+        .as_ref()
+        .map(reading::mentions)
+        .unwrap_or_default();
+    let system_name = state
+        .read
+        .as_ref()
+        .map(|configuration| configuration.system.name);
     html! {
         <div class="check">
             <h2 class="unseen">{ "Is my setting safe?" }</h2>
-            <question::Form {dispatch} question={question.clone()} {within} {system} marks={reading::marks(&rows)} />
+            <question::QuestionForm
+                {dispatch}
+                question={question.clone()}
+                {detection_goal}
+                detected_system={system_name}
+                marks={reading::marks(&mentions)}
+            />
             <section class="check-answer" aria-label="Answer">
                 if is_blank {
-                    { examples::invitation(dispatch) }
+                    { examples::empty_state(dispatch) }
                 } else {
-                    { answer::answer(dispatch, window, report.as_ref(), within, copied) }
-                    if let Some(read) = &window.read { { reading::table(read, &rows) } }
-                    { small("note", "The answer holds for the model, not for your load, addresses, ports, other versions, or failures \
+                    { answer::answer_panel(dispatch, state, job_and_answer.as_ref(), detection_goal, copy_result) }
+                    if let Some(configuration) = &state.read { { reading::mentions_table(configuration, &mentions) } }
+                    { paragraph("note", "The answer holds for the model, not for your load, addresses, ports, other versions, or failures \
                         other than crashes, pauses, splits and lost messages.") }
                 }
             </section>
@@ -64,16 +77,16 @@ pub(crate) fn check_page(
     }
 }
 
-/// The Share dialog of this place.
-pub(crate) fn share_check(
+/// The Share dialog of this page.
+pub(crate) fn share_check_dialog(
     dispatch: &Callback<Action>,
-    window: &SafetyWindow,
-    copied: Option<Result<(), ()>>,
+    state: &SafetyWindow,
+    copy_result: Option<Result<(), ()>>,
 ) -> Html {
     html! {
         <Window {dispatch} title="Share">
-            if window.job.is_some() {
-                { small("note", "The link has the system, the circumstances and the values of the gossip settings. \
+            if state.job.is_some() {
+                { paragraph("note", "The link has the system, the circumstances and the values of the gossip settings. \
                     It has no text of your configuration.") }
                 <div class="share-link">
                     <textarea
@@ -82,9 +95,15 @@ pub(crate) fn share_check(
                         readonly=true
                         rows="3"
                         spellcheck="false"
-                        value={window.address.clone()}
+                        value={state.address.clone()}
                     />
-                    <CopyButton {dispatch} class="primary" label="Copy link" text={window.address.clone()} {copied} />
+                    <CopyButton
+                        {dispatch}
+                        class="primary"
+                        label="Copy link"
+                        text={state.address.clone()}
+                        {copy_result}
+                    />
                 </div>
             } else {
                 <p>{ "There is no answer to share yet. Paste a configuration, or choose a system." }</p>

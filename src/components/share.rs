@@ -3,7 +3,7 @@
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
-use super::widgets::controls::{button, send_on_click, small, toggle_button};
+use super::widgets::controls::{button, paragraph, send_on_click, toggle_button};
 use super::widgets::dialogs::Window;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind};
@@ -56,7 +56,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
     let extent_choice = html! {
         <>
             <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
-            { small("note", explanation.map_or("", |(_, _, explanation)| *explanation)) }
+            { paragraph("note", explanation.map_or("", |(_, _, explanation)| *explanation)) }
         </>
     };
     link_dialog(dispatch, extent_choice, share)
@@ -65,7 +65,7 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
 /// The dialog on the page of a sweep.
 pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     let meaning = "The room with all your commands, and this sweep over it. The link computes the same results again.";
-    link_dialog(dispatch, small("note", meaning), share)
+    link_dialog(dispatch, paragraph("note", meaning), share)
 }
 
 /// The link in all its forms, below a `intro` that says what it contains.
@@ -100,12 +100,12 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
                     { "Copy link" }
                 </button>
             </div>
-            { small("note", format!("{length} characters{advice}.")) }
+            { paragraph("note", format!("{length} characters{advice}.")) }
             if share.is_open_ended {
-                { small("note", "Lines after a “run until” have no time yet. They are in the link once the run has got there.") }
+                { paragraph("note", "Lines after a “run until” have no time yet. They are in the link once the run has got there.") }
             }
             if share.is_beside_another {
-                { small("note", "The link has only this run, not the one it is compared with.") }
+                { paragraph("note", "The link has only this run, not the one it is compared with.") }
             }
             <p class="copied" role="status">{ copy_status(share) }</p>
             <div class="share-more">
@@ -126,7 +126,7 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
                         { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
                         { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
                     </p>
-                    { small("note", "A recording replays the run exactly. A scenario is the same as text that you can \
+                    { paragraph("note", "A recording replays the run exactly. A scenario is the same as text that you can \
                         edit. To open a file, drop it on the page, or use the scenario menu.") }
                 </div>
             </div>
@@ -165,7 +165,7 @@ fn copy_status(share: &ShareData) -> &'static str {
 /// A link as a QR code, if it fits in one. It is dark on light in every theme, as scanners need it.
 fn qr_code(address: &str) -> Html {
     let Ok(code) = QrCode::encode_text(address, QrCodeEcc::Low) else {
-        return small(
+        return paragraph(
             "note",
             "The link is too long for a QR code. Send the file instead.",
         );

@@ -482,7 +482,8 @@ impl OpenLesson {
                 ..account
             }),
             recap: summed_up.map(summary).collect(),
-            revealed_guesses: (place == Place::Answer).then(|| (lesson.guesses.clone(), lesson.right)),
+            revealed_guesses: (place == Place::Answer)
+                .then(|| (lesson.guesses.clone(), lesson.right)),
             used_in,
             next_try: match self.neighbour(1) {
                 Some(Place::Tried(which)) if is_paused => Some(which),

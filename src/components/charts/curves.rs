@@ -11,7 +11,7 @@ use crate::base::time::tenths;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::{
-    button, labelled_select, number_row, save_picture_buttons, send_on_click, small, table_head,
+    button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
 };
 use crate::components::widgets::handlers::{consume_event, send_if_some, state_setter};
 use crate::components::widgets::shapes::shape_elements;
@@ -181,7 +181,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                         <p class="why-theory">{ theory_note }</p>
                         <details class="chart-more">
                             <summary>{ "About Serf's formula" }</summary>
-                            { small("note", about_serf) }
+                            { paragraph("note", about_serf) }
                         </details>
                     }
                     if !curves.accusers.nodes.is_empty() {
@@ -369,8 +369,8 @@ fn TimeChart(props: &TimeChartProps) -> Html {
                     </svg>
                 }
             </div>
-            if let Some(band) = band_with_notes { { small("note", format!("Of the other seeds: {}.", band.notes)) } }
-            if !caption.explained.is_empty() { { small("note", caption.explained) } }
+            if let Some(band) = band_with_notes { { paragraph("note", format!("Of the other seeds: {}.", band.notes)) } }
+            if !caption.explained.is_empty() { { paragraph("note", caption.explained) } }
             { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
@@ -455,7 +455,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                     </svg>
                 }
             </div>
-            if !caption.explained.is_empty() { { small("note", caption.explained) } }
+            if !caption.explained.is_empty() { { paragraph("note", caption.explained) } }
             { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
@@ -561,7 +561,7 @@ fn node_table(ranking: &Ranking, part_labels: &[&'static str]) -> Html {
     html! {
         <>
             <table class="numbers">{ table_head("", &headers) }<tbody>{ for rows }</tbody></table>
-            if unlisted > 0 { { small("note", format!("The CSV has {unlisted} more nodes.")) } }
+            if unlisted > 0 { { paragraph("note", format!("The CSV has {unlisted} more nodes.")) } }
         </>
     }
 }

@@ -11,7 +11,7 @@ use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{
-    button, index_or_zero, save_picture_buttons, small, table_head, table_row, toggle_button,
+    button, index_or_zero, paragraph, save_picture_buttons, table_head, table_row, toggle_button,
 };
 use crate::components::widgets::handlers::{consume_event, store_on_click};
 use crate::components::widgets::shapes::shape_elements;
@@ -153,7 +153,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     <HopsChart {tree} />
                     <details class="chart-more">
                         <summary>{ "What the numbers mean" }</summary>
-                        { small("note", "Last delivery hop (LDH): the most links that any first copy crossed. \
+                        { paragraph("note", "Last delivery hop (LDH): the most links that any first copy crossed. \
                             Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
                             0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
                             broadcast trees (Plumtree), 2007.") }
@@ -453,7 +453,7 @@ fn tree_table(tree: &Tree) -> Html {
                 { table_head("", &["Node", "from", "at", "hop", "repeats", "told"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if unlisted > 0 { { small("note", format!("{unlisted} more nodes are in the CSV.")) } }
+            if unlisted > 0 { { paragraph("note", format!("{unlisted} more nodes are in the CSV.")) } }
         </>
     }
 }

@@ -11,8 +11,8 @@ use crate::base::time::tenths;
 use crate::components::inspector::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
-    button, index_or_zero, labelled_select, save_picture_buttons, send_on_click, small, table_head,
-    toggle_button,
+    button, index_or_zero, labelled_select, paragraph, save_picture_buttons, send_on_click,
+    table_head, toggle_button,
 };
 use crate::components::widgets::handlers::{has_modifier, send_on_key, state_setter};
 use crate::components::widgets::icons::{status_icon, status_word};
@@ -237,7 +237,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
             { labelled_select("lane-order", "field", "Order", order_labels, order_index, on_order) }
             <div class="field" role="group" aria-label="Lanes">
                 <span>{ "Lane" }</span>
-                if props.selected.is_none() { { small("note", "Click a name to pin or hide it.") } }
+                if props.selected.is_none() { { paragraph("note", "Click a name to pin or hide it.") } }
                 { for placement_toggles }
                 if hidden_count > 0 { { restore_button(format!("Show {hidden_count} hidden"), LaneSeat::Hidden) } }
                 if merged_count > 0 { { restore_button(format!("Unmerge {merged_count}"), LaneSeat::Merged) } }

@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use super::SafetyWindow;
 use super::copy::CopyButton;
-use super::figures::{PauseChart, figures};
+use super::figures::{PauseChart, figure_cards};
 use crate::base::english::{capital, counted};
 use crate::base::time::Span;
 use crate::check::answer::{Advice, Answer, Evidence, Pool, Verdict};
 use crate::check::safety::{Fault, Question, SafetyCheck};
 use crate::check::systems::{Configuration, Warning};
-use crate::components::widgets::controls::{button, small, stop_or_continue};
+use crate::components::widgets::controls::{button, paragraph, stop_or_continue_button};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::job::Job;
@@ -20,40 +20,90 @@ use crate::page::action::{Action, SafetyAction};
 const DOUBTS_MAX: usize = 20;
 
 /// The answer so far, or the reason why there is none.
-pub(super) fn answer(
+pub(super) fn answer_panel(
     dispatch: &Callback<Action>,
-    window: &SafetyWindow,
-    report: Option<&(&Job<SafetyCheck>, Answer)>,
-    within: Option<Span>,
-    copied: Option<Result<(), ()>>,
+    state: &SafetyWindow,
+    job_and_answer: Option<&(&Job<SafetyCheck>, Answer)>,
+    detection_goal: Option<Span>,
+    copy_result: Option<Result<(), ()>>,
 ) -> Html {
-    let Some((job, answer)) = report else {
-        let why = window.trouble.as_deref().unwrap_or_default();
+    let Some((job, answer)) = job_and_answer else {
+        let reason = state.trouble.as_deref().unwrap_or_default();
         return html! {
             <div class="check-main">
                 <div class="check-top" />
-                { verdict(Verdict::Unknown, &format!("{}.", capital(why))) }
+                { verdict_line(Verdict::Unknown, &format!("{}.", capital(reason))) }
             </div>
         };
     };
     let is_over = job.is_over();
     // "Safe" waits for the last run.
-    let settled = |verdict| match verdict {
+    let verdict_to_show = |verdict| match verdict {
         Verdict::Safe if !is_over => Verdict::Running,
-        other => other,
+        verdict => verdict,
     };
-    let headline = match settled(answer.verdict) {
-        Verdict::Running if job.is_running => verdict(Verdict::Running, ""),
-        Verdict::Running => verdict(Verdict::Unknown, "The runs were stopped before their end."),
-        other => verdict(other, &answer.sentence),
+    let headline = match verdict_to_show(answer.verdict) {
+        Verdict::Running if job.is_running => verdict_line(Verdict::Running, ""),
+        Verdict::Running => {
+            verdict_line(Verdict::Unknown, "The runs were stopped before their end.")
+        }
+        verdict => verdict_line(verdict, &answer.sentence),
     };
+
+    let problems = problem_items(answer);
+
+    let (done, needed) = answer.progress;
+    let evidence_class = match answer.evidence {
+        Evidence::MistakesOnly => "check-evidence weak",
+        Evidence::Measured(_) | Evidence::Modelled => "check-evidence",
+    };
+    let status_bar = html! {
+        <>
+            <span class={evidence_class}>{ capital(&answer.evidence.label()) }</span>
+            <span class="check-progress">
+                if is_over {
+                    <CopyButton {dispatch} class="quiet" label="Copy link" text={state.address.clone()} {copy_result} />
+                } else {
+                    <progress aria-label="Runs" value={done.to_string()} max={needed.to_string()} />
+                    <span>{ format!("{done} of {}", counted(needed, "run")) }</span>
+                    { stop_or_continue_button(dispatch, job.is_running, |should_run| Action::Safety(SafetyAction::Run(should_run))) }
+                }
+            </span>
+        </>
+    };
+    let mut pools = answer.pools.clone();
+    for pool in &mut pools {
+        pool.verdict = verdict_to_show(pool.verdict);
+    }
+    // A system that only spreads news has no pause to survive, so its run shows an outage.
+    let watchable_fault = if job.work.is_about_news {
+        Fault::Outage
+    } else {
+        Fault::Pause
+    };
+    html! {
+        <div class="check-main">
+            <div class="check-top">{ status_bar }</div>
+            { headline }
+            { system_buttons(dispatch, state, detection_goal) }
+            if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
+            <PoolFigures {dispatch} {pools} {watchable_fault} longest_pause={job.work.given.pause} {is_over} />
+            if !answer.advice.is_empty() {
+                { advice_card(dispatch, &state.question, detection_goal, &answer.advice, copy_result) }
+            }
+        </div>
+    }
+}
+
+/// Returns a list item for each known mistake, doubt and caution.
+fn problem_items(answer: &Answer) -> Vec<Html> {
     // The headline has one of these reasons already.
-    let is_news = |sentence: &str| sentence != answer.reason;
-    let warning = |class: &'static str, label: &'static str, warning: &Warning| {
-        let sentence = if is_news(&warning.sentence) {
-            format!(": {}. ", warning.sentence)
-        } else {
+    let is_in_headline = |sentence: &str| sentence == answer.reason;
+    let warning_item = |class: &'static str, label: &'static str, warning: &Warning| {
+        let sentence = if is_in_headline(&warning.sentence) {
             ". ".to_owned()
+        } else {
+            format!(": {}. ", warning.sentence)
         };
         html! {
             <li {class}>
@@ -65,93 +115,64 @@ pub(super) fn answer(
             </li>
         }
     };
-    let mistakes = answer.mistakes.iter();
-    let mistakes = mistakes.map(|it| warning("mistake", "Known mistake", it));
-    let cautions = answer.cautions.iter();
-    let cautions = cautions.map(|it| warning("doubt", "Caution", it));
+    let mistakes = answer
+        .mistakes
+        .iter()
+        .map(|mistake| warning_item("mistake", "Known mistake", mistake));
+    let cautions = answer
+        .cautions
+        .iter()
+        .map(|caution| warning_item("doubt", "Caution", caution));
     let doubts = answer
         .doubts
         .iter()
-        .filter(|doubt| is_news(&doubt.sentence));
-    let doubts = doubts
-        .take(DOUBTS_MAX)
-        .map(|doubt| html! {
-            <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li>
-        });
-    let problems: Vec<Html> = mistakes.chain(doubts).chain(cautions).collect();
-
-    let (done, needed) = answer.progress;
-    let evidence = match answer.evidence {
-        Evidence::MistakesOnly => "check-evidence weak",
-        Evidence::Measured(_) | Evidence::Modelled => "check-evidence",
-    };
-    let top = html! {
-        <>
-            <span class={evidence}>{ capital(&answer.evidence.label()) }</span>
-            <span class="check-progress">
-                if is_over {
-                    <CopyButton {dispatch} class="quiet" label="Copy link" text={window.address.clone()} {copied} />
-                } else {
-                    <progress aria-label="Runs" value={done.to_string()} max={needed.to_string()} />
-                    <span>{ format!("{done} of {}", counted(needed, "run")) }</span>
-                    { stop_or_continue(dispatch, job.is_running, |goes| Action::Safety(SafetyAction::Run(goes))) }
-                }
-            </span>
-        </>
-    };
-    let mut pools = answer.pools.clone();
-    for pool in &mut pools {
-        pool.verdict = settled(pool.verdict);
-    }
-    let fault = if job.work.is_about_news {
-        Fault::Outage
-    } else {
-        Fault::Pause
-    };
-    html! {
-        <div class="check-main">
-            <div class="check-top">{ top }</div>
-            { headline }
-            { systems(dispatch, window, within) }
-            if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
-            <Pools {dispatch} {pools} {fault} pause={job.work.given.pause} {is_over} />
-            if !answer.advice.is_empty() { { advice(dispatch, (&window.question, within), &answer.advice, copied) } }
-        </div>
-    }
+        .filter(|doubt| !is_in_headline(&doubt.sentence));
+    let doubts = doubts.take(DOUBTS_MAX).map(|doubt| {
+        html! { <li class="doubt"><strong>{ "In doubt" }</strong>{ ": " }{ format!("{}.", doubt.sentence) }</li> }
+    });
+    mistakes.chain(doubts).chain(cautions).collect()
 }
 
-fn verdict(verdict: Verdict, sentence: &str) -> Html {
-    let end = if verdict == Verdict::Running {
+/// The headline: the verdict in bold, and its reason.
+fn verdict_line(verdict: Verdict, sentence: &str) -> Html {
+    let punctuation = if verdict == Verdict::Running {
         "…"
     } else {
         ". "
     };
     html! {
         <p class={classes!("check-verdict", verdict.name())} role="status">
-            <strong>{ verdict.label() }{ end }</strong>
+            <strong>{ verdict.label() }{ punctuation }</strong>
             <span>{ sentence }</span>
         </p>
     }
 }
 
-/// A button for each system that the configuration could be of, which reads it as one of that system.
-fn systems(dispatch: &Callback<Action>, window: &SafetyWindow, within: Option<Span>) -> Html {
-    let asked = &window.question;
-    let read = window.read.iter().filter(|_| asked.system.is_none());
-    let named = read
+/// A button for each system that the configuration could belong to, which reads it as that system's.
+fn system_buttons(
+    dispatch: &Callback<Action>,
+    state: &SafetyWindow,
+    detection_goal: Option<Span>,
+) -> Html {
+    let current_question = &state.question;
+    let configuration = state
+        .read
+        .iter()
+        .filter(|_| current_question.system.is_none());
+    let names = configuration
         .flat_map(Configuration::possible_systems)
-        .map(|it| it.name);
-    let buttons = named.map(|name| {
+        .map(|system| system.name);
+    let buttons = names.map(|name| {
         let system = Some(name.to_owned());
         let question = Question {
             system,
-            ..asked.clone()
+            ..current_question.clone()
         };
         button(
             dispatch,
             "",
             name,
-            Action::Safety(SafetyAction::Ask(question, within)),
+            Action::Safety(SafetyAction::Ask(question, detection_goal)),
         )
     });
     let buttons: Vec<Html> = buttons.collect();
@@ -166,29 +187,35 @@ fn systems(dispatch: &Callback<Action>, window: &SafetyWindow, within: Option<Sp
 }
 
 /// The changes with their reasons, and a button that makes them in the text.
-fn advice(
+fn advice_card(
     dispatch: &Callback<Action>,
-    (asked, within): (&Question, Option<Span>),
-    all: &[Advice],
-    copied: Option<Result<(), ()>>,
+    current_question: &Question,
+    detection_goal: Option<Span>,
+    changes: &[Advice],
+    copy_result: Option<Result<(), ()>>,
 ) -> Html {
-    let change = |change: &Advice| {
+    let change_item = |change: &Advice| {
         let line = change.line.as_str();
         html! {
             <div class="check-change">
                 <strong>{ capital(&change.paste.instruction()) }</strong>
                 if let Some(part) = change.paste.replaced() { <pre>{ &part.old }</pre><strong>{ "with" }</strong> }
                 <pre>{ if line.contains('\n') { line } else { line.trim() } }</pre>
-                <CopyButton {dispatch} label="Copy" text={line.to_owned()} {copied} />
+                <CopyButton {dispatch} label="Copy" text={line.to_owned()} {copy_result} />
             </div>
         }
     };
-    let groups = all.chunk_by(|a, b| a.reason == b.reason);
-    let groups = groups
-        .map(|group| html! { <>{ for group.iter().map(change) }<p>{ &group[0].reason }</p></> });
-    let (asked, changes) = (asked.clone(), all.to_vec());
-    let onclick = dispatch
-        .reform(move |_| Action::Safety(SafetyAction::Ask(advised(&asked, &changes), within)));
+    let groups = changes.chunk_by(|a, b| a.reason == b.reason);
+    let groups = groups.map(
+        |group| html! { <>{ for group.iter().map(change_item) }<p>{ &group[0].reason }</p></> },
+    );
+    let (current_question, changes) = (current_question.clone(), changes.to_vec());
+    let onclick = dispatch.reform(move |_| {
+        Action::Safety(SafetyAction::Ask(
+            with_advice_applied(&current_question, &changes),
+            detection_goal,
+        ))
+    });
     html! {
         <div class="check-card check-advice" role="group" aria-label="Advice">
             { for groups }
@@ -199,17 +226,20 @@ fn advice(
     }
 }
 
-/// Returns a question with the advice in its text. A change can move lines, so the text is read again for each.
-fn advised(asked: &Question, all: &[Advice]) -> Question {
-    let mut question = asked.clone();
-    for paste in all.iter().flat_map(Advice::pastes) {
-        let Ok(read) = Configuration::read(&question.text, question.system.as_deref()) else {
+/// Returns a question with the advice in its text. A change can move lines, so the text is read again for each; if it can no longer be
+/// read, the remaining changes are left out.
+fn with_advice_applied(current_question: &Question, changes: &[Advice]) -> Question {
+    let mut question = current_question.clone();
+    for paste in changes.iter().flat_map(Advice::pastes) {
+        let Ok(configuration) = Configuration::read(&question.text, question.system.as_deref())
+        else {
             break;
         };
-        let mut pools = read.pools();
+        let mut pools = configuration.pools();
         let pool = pools
-            .find(|it| it.system.setting(&paste.name).is_some())
-            .unwrap_or(&read);
+            .find(|pool| pool.system.setting(&paste.name).is_some())
+            .unwrap_or(&configuration);
+        // The same change, at its place in the text as it is now.
         let paste = pool.paste(&paste.name, paste.amount.clone());
         question.text = pool.pasted(&question.text, &paste);
     }
@@ -217,32 +247,34 @@ fn advised(asked: &Question, all: &[Advice]) -> Question {
 }
 
 #[derive(PartialEq, Properties)]
-struct PoolsProps {
+struct PoolFiguresProps {
     dispatch: Callback<Action>,
     pools: Vec<Pool>,
     /// The kind of run that can be watched.
-    fault: Fault,
-    pause: Span,
+    watchable_fault: Fault,
+    longest_pause: Span,
     /// Whether all runs are done.
     is_over: bool,
 }
 
 /// The figures of one pool: the one that the user chose, or else the first that fails.
 #[component]
-fn Pools(props: &PoolsProps) -> Html {
-    let PoolsProps {
+fn PoolFigures(props: &PoolFiguresProps) -> Html {
+    let PoolFiguresProps {
         dispatch, pools, ..
     } = props;
-    let chosen = use_state_eq(|| None);
-    let failing = pools.iter().position(|it| it.verdict == Verdict::Unsafe);
-    let shown = chosen
-        .filter(|at| *at < pools.len())
-        .or(failing)
+    let chosen_index = use_state_eq(|| None);
+    let failing_index = pools
+        .iter()
+        .position(|pool| pool.verdict == Verdict::Unsafe);
+    let shown_index = chosen_index
+        .filter(|index| *index < pools.len())
+        .or(failing_index)
         .unwrap_or(0);
-    let Some(pool) = pools.get(shown) else {
+    let Some(pool) = pools.get(shown_index) else {
         return Html::default();
     };
-    let tabs = pools.iter().enumerate().map(|(at, pool)| {
+    let tabs = pools.iter().enumerate().map(|(index, pool)| {
         let label = match pool.verdict {
             Verdict::Running => pool.name.clone(),
             verdict => format!("{}: {}", pool.name, verdict.label().to_lowercase()),
@@ -251,19 +283,20 @@ fn Pools(props: &PoolsProps) -> Html {
             <button
                 type="button"
                 class="segment"
-                aria-pressed={(at == shown).to_string()}
-                onclick={store_on_click(&chosen, Some(at))}
+                aria-pressed={(index == shown_index).to_string()}
+                onclick={store_on_click(&chosen_index, Some(index))}
             >
                 { label }
             </button>
         }
     });
-    let watch = pool.watch.map(|point| {
-        let action = Action::Safety(SafetyAction::Open(point, props.fault));
+    let watch_button = pool.watch.map(|point| {
+        let action = Action::Safety(SafetyAction::Open(point, props.watchable_fault));
         button(dispatch, "quiet", "Watch a run", action)
     });
     // The chart keeps its place while its curve is being found.
-    let is_coming = !props.is_over && props.fault == Fault::Pause && !pool.figures.is_empty();
+    let is_curve_pending =
+        !props.is_over && props.watchable_fault == Fault::Pause && !pool.figures.is_empty();
     let notes = pool.extrapolated.iter().chain(&pool.notes);
     let notes: Vec<&str> = notes.map(String::as_str).collect();
     html! {
@@ -274,8 +307,9 @@ fn Pools(props: &PoolsProps) -> Html {
                     if pool.verdict != Verdict::Running { <span>{ &pool.sentence }</span> }
                 </div>
             }
-            { figures(&pool.figures) }
-            if is_coming || !pool.curve.is_empty() {
+            { figure_cards(&pool.figures) }
+            // The first figure is the longest pause that a node survives.
+            if is_curve_pending || !pool.curve.is_empty() {
                 <div
                     class={classes!("check-card", "check-chart", pool.figures.first().is_some_and(|pause| pause.fails).then_some("unsafe"))}
                 >
@@ -285,13 +319,17 @@ fn Pools(props: &PoolsProps) -> Html {
                             <span class="chart-key own">{ "yours" }</span>
                             <span class="chart-key default">{ "default" }</span>
                         }
-                        { watch.unwrap_or_default() }
+                        { watch_button.unwrap_or_default() }
                     </div>
-                    <PauseChart yours={pool.curve.clone()} default={pool.default_curve.clone()} pause={props.pause} />
-                    if !notes.is_empty() { { small("note", notes.join(" ")) } }
+                    <PauseChart
+                        user_curve={pool.curve.clone()}
+                        default_curve={pool.default_curve.clone()}
+                        longest_pause={props.longest_pause}
+                    />
+                    if !notes.is_empty() { { paragraph("note", notes.join(" ")) } }
                 </div>
-            } else if watch.is_some() || !notes.is_empty() {
-                <div class="check-card check-notes"><p>{ notes.join(" ") }</p>{ watch.unwrap_or_default() }</div>
+            } else if watch_button.is_some() || !notes.is_empty() {
+                <div class="check-card check-notes"><p>{ notes.join(" ") }</p>{ watch_button.unwrap_or_default() }</div>
             }
         </>
     }

@@ -12,30 +12,34 @@ pub(super) struct CopyButtonProps {
     pub(super) class: &'static str,
     pub(super) label: &'static str,
     pub(super) text: AttrValue,
-    /// The result of the page's last copying.
-    pub(super) copied: Option<Result<(), ()>>,
+    /// Whether the page's last copying worked; `None` before the first.
+    pub(super) copy_result: Option<Result<(), ()>>,
 }
 
+/// The button. After a click its label shows the result, until it loses the focus.
 #[component]
 pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
     // The text that this button copied last, until it loses the focus.
-    let sent = use_state_eq(|| None);
+    let copied_text = use_state_eq(|| None);
     let onclick = props.dispatch.reform({
-        let (sent, text) = (sent.clone(), props.text.clone());
+        let (copied_text, text) = (copied_text.clone(), props.text.clone());
         move |_| {
-            sent.set(Some(text.clone()));
+            copied_text.set(Some(text.clone()));
             Action::Copy(text.to_string())
         }
     });
-    let (path, label) = match props.copied.filter(|_| sent.as_ref() == Some(&props.text)) {
+    let (icon_path, label) = match props
+        .copy_result
+        .filter(|_| copied_text.as_ref() == Some(&props.text))
+    {
         None => (lucide::COPY, props.label),
         Some(Ok(())) => (lucide::CHECK, "Copied"),
         Some(Err(())) => (lucide::COPY, "Copying is blocked"),
     };
-    let onblur = Callback::from(move |_| sent.set(None));
+    let onblur = Callback::from(move |_| copied_text.set(None));
     html! {
         <button type="button" class={props.class} {onclick} {onblur}>
-            { icon(path) }
+            { icon(icon_path) }
             <span aria-live="polite">{ label }</span>
         </button>
     }

@@ -15,7 +15,8 @@ fn examples() -> impl Iterator<Item = &'static Example> {
     systems.filter_map(|system| system.info.example.as_ref())
 }
 
-fn action(example: &Example) -> Action {
+/// Returns the action that replaces the question, with all its circumstances, by an example.
+fn check_example(example: &Example) -> Action {
     Action::Safety(SafetyAction::Begin(Question {
         text: example.text.to_owned(),
         system: None,
@@ -27,13 +28,14 @@ fn action(example: &Example) -> Action {
     }))
 }
 
-/// The menu of examples. It offers the user's own question again, if an example has replaced it.
-pub(super) fn menu(choose: &Callback<Action>, earlier: Option<Action>) -> Html {
-    let rows = examples().map(|example| button(choose, "", example.title, action(example)));
-    let earlier = earlier.map(|earlier| button(choose, "", "Back to your own", earlier));
+/// The menu of examples. With `restore_own` it offers the user's own question again, which an example has replaced.
+pub(super) fn examples_menu(dispatch: &Callback<Action>, restore_own: Option<Action>) -> Html {
+    let buttons =
+        examples().map(|example| button(dispatch, "", example.title, check_example(example)));
+    let restore_button = restore_own.map(|action| button(dispatch, "", "Back to your own", action));
     html! {
         <Popover class="quiet at-end" title="Replace the configuration with an example" face={html! { "Examples" }}>
-            { for rows.chain(earlier) }
+            { for buttons.chain(restore_button) }
         </Popover>
     }
 }
@@ -44,9 +46,9 @@ pub(super) fn is_example(text: &str) -> bool {
 }
 
 /// The explanation and the examples, in place of an answer.
-pub(super) fn invitation(dispatch: &Callback<Action>) -> Html {
+pub(super) fn empty_state(dispatch: &Callback<Action>) -> Html {
     let cards = examples().map(|example| {
-        let onclick = send_on_click(dispatch, action(example));
+        let onclick = send_on_click(dispatch, check_example(example));
         html! {
             <li>
                 <button type="button" {onclick}>

@@ -8,9 +8,9 @@ use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::chart::pauses::pauses;
 
-/// The figures, each beside that of the defaults.
-pub(super) fn figures(all: &[Headline]) -> Html {
-    let cards = all.iter().map(|figure| {
+/// A card for each key figure, which also has its value under the default settings.
+pub(super) fn figure_cards(headlines: &[Headline]) -> Html {
+    let cards = headlines.iter().map(|figure| {
         let default = figure.default.as_ref();
         html! {
             <div class={classes!("check-card", figure.fails.then_some("fails"))}>
@@ -20,42 +20,52 @@ pub(super) fn figures(all: &[Headline]) -> Html {
             </div>
         }
     });
-    html! { if !all.is_empty() { <dl class="check-figures">{ for cards }</dl> } }
+    html! { if !headlines.is_empty() { <dl class="check-figures">{ for cards }</dl> } }
 }
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PauseChartProps {
-    pub(super) yours: Curve,
-    pub(super) default: Curve,
-    pub(super) pause: Span,
+    /// The chance of being declared dead by the length of a pause, with the user's settings.
+    pub(super) user_curve: Curve,
+    /// The same with the default settings.
+    pub(super) default_curve: Curve,
+    /// The longest pause that a node has to survive.
+    pub(super) longest_pause: Span,
 }
 
-/// Returns a curve in words, for screen readers.
-fn describe(whose: &str, curve: &Curve) -> Option<String> {
-    let (never, _) = curve.iter().rfind(|(_, chance)| *chance <= 0.0)?;
-    let (end, chance) = curve.last()?;
+/// Returns a curve in words, for screen readers; `None` if its chance is nowhere zero.
+fn describe(settings_name: &str, curve: &Curve) -> Option<String> {
+    let (last_safe_s, _) = curve.iter().rfind(|(_, chance)| *chance <= 0.0)?;
+    let (end_s, chance) = curve.last()?;
     let percent = chance * 100.0;
     Some(format!(
-        "With {whose}: 0% up to {never:.1} s, {percent:.0}% from {end:.1} s. "
+        "With {settings_name}: 0% up to {last_safe_s:.1} s, {percent:.0}% from {end_s:.1} s. "
     ))
 }
 
+/// The chance that a paused node is declared dead, by the length of the pause.
 #[component]
 pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
-    let room = use_node_ref();
-    let size = use_size(&room);
-    let words = [
-        ("your settings", &props.yours),
-        ("the defaults", &props.default),
+    let container = use_node_ref();
+    let size @ (width, _) = use_size(&container);
+    let curves = [
+        ("your settings", &props.user_curve),
+        ("the defaults", &props.default_curve),
     ];
-    let words = words
+    let descriptions = curves
         .into_iter()
-        .filter_map(|(whose, it)| describe(whose, it));
-    let label = format!("{}Your pause: {}.", words.collect::<String>(), props.pause);
+        .filter_map(|(name, curve)| describe(name, curve));
+    let label = format!(
+        "{}Your pause: {}.",
+        descriptions.collect::<String>(),
+        props.longest_pause
+    );
     html! {
-        <div class="check-plot" ref={room}>
+        <div class="check-plot" ref={container}>
             <svg class="chart-drawing" role="img" aria-label={label}>
-                if size.0 > 0.0 { { shape_elements(&pauses([&props.yours, &props.default], props.pause, size)) } }
+                if width > 0.0 {
+                    { shape_elements(&pauses([&props.user_curve, &props.default_curve], props.longest_pause, size)) }
+                }
             </svg>
         </div>
     }

@@ -18,85 +18,121 @@ use crate::components::widgets::handlers::{store_on_input, target_value};
 use crate::page::action::{Action, SafetyAction};
 
 /// The least change of a text, in bytes, that counts as pasting another one.
-const PASTED: usize = 200;
+const PASTE_BYTES_MIN: usize = 200;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct FormProps {
+pub(super) struct QuestionFormProps {
     pub(super) dispatch: Callback<Action>,
     pub(super) question: Question,
     /// The time in which a crash has to be noticed.
-    pub(super) within: Option<Span>,
+    pub(super) detection_goal: Option<Span>,
     /// The system that the text was read as.
-    pub(super) system: Option<&'static str>,
+    pub(super) detected_system: Option<&'static str>,
     pub(super) marks: Vec<Mark>,
 }
 
-impl FormProps {
-    fn action(&self) -> Action {
-        Action::Safety(SafetyAction::Ask(self.question.clone(), self.within))
+impl QuestionFormProps {
+    /// Returns the action that asks this question.
+    fn ask_action(&self) -> Action {
+        Action::Safety(SafetyAction::Ask(
+            self.question.clone(),
+            self.detection_goal,
+        ))
     }
 
-    /// Returns a callback that asks the question again with a change, and returns the result of that change.
-    fn changed<T: 'static, R: 'static>(&self, change: fn(&mut Self, T) -> R) -> Callback<T, R> {
+    /// Returns a callback that applies `edit` to a copy of the form, asks again if that has changed it, and returns the result of `edit`.
+    fn edit_callback<T: 'static, R: 'static>(&self, edit: fn(&mut Self, T) -> R) -> Callback<T, R> {
         let props = self.clone();
         Callback::from(move |value| {
-            let mut changed = props.clone();
-            let result = change(&mut changed, value);
-            if changed != props {
-                props.dispatch.emit(changed.action());
+            let mut edited = props.clone();
+            let result = edit(&mut edited, value);
+            if edited != props {
+                props.dispatch.emit(edited.ask_action());
             }
             result
         })
     }
 }
 
+/// The form: the configuration, its system and the circumstances.
 #[component]
-pub(super) fn Form(props: &FormProps) -> Html {
-    let Question { text, given, .. } = &props.question;
+pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
+    let text = &props.question.text;
     // The last question with a text of the user's.
-    let earlier = use_mut_ref(|| None);
+    let own_question = use_mut_ref(|| None);
     let is_example = examples::is_example(text);
     if !is_example {
-        *earlier.borrow_mut() = (!text.trim().is_empty()).then(|| props.action());
+        *own_question.borrow_mut() = (!text.trim().is_empty()).then(|| props.ask_action());
     }
-    let earlier = earlier.borrow().clone().filter(|_| is_example);
+    let restore_own = own_question.borrow().clone().filter(|_| is_example);
 
-    // A whole file has its few gossip settings anywhere, so a new one is scrolled to the first of them.
-    let (window, length) = (use_node_ref(), use_mut_ref(|| 0));
-    let line = props.marks.first().map_or(0, |mark| mark.line);
-    use_effect_with((window.clone(), text.len()), move |(window, now)| {
-        let is_new = length.replace(*now).abs_diff(*now) >= PASTED;
-        let mark = window
-            .cast::<Element>()
-            .filter(|_| is_new)
-            .and_then(|window| {
-                let mark = window
-                    .query_selector(&format!("#check-line-{line}"))
-                    .ok()??;
-                Some((window, mark.dyn_into::<HtmlElement>().ok()?))
-            });
-        if let Some((window, mark)) = mark {
-            window.set_scroll_left(0);
-            window.set_scroll_top(mark.offset_top() - 3 * mark.offset_height());
-        }
-    });
+    let editor_ref = use_node_ref();
+    use_scroll_after_paste(
+        &editor_ref,
+        text.len(),
+        props.marks.first().map_or(0, |mark| mark.line),
+    );
 
-    let chosen = props.question.system.as_deref();
-    let detected = match props.system.filter(|_| chosen.is_none()) {
+    let chosen_name = props.question.system.as_deref();
+    let detect_label = match props.detected_system.filter(|_| chosen_name.is_none()) {
         Some(name) => format!("{name} (detected)"),
         None => "Detect".to_owned(),
     };
     let names = SYSTEMS.iter().map(|system| AttrValue::from(system.name));
-    let names = std::iter::once(detected.into()).chain(names).collect();
-    let chosen = SYSTEMS.iter().position(|it| Some(it.name) == chosen);
-    let choose = props.changed(|form, place: usize| {
-        let system = place.checked_sub(1).and_then(|at| SYSTEMS.get(at));
+    let names = std::iter::once(detect_label.into()).chain(names).collect();
+    let system_index = SYSTEMS
+        .iter()
+        .position(|system| Some(system.name) == chosen_name);
+    let on_system = props.edit_callback(|form, option: usize| {
+        // The first option is to detect the system.
+        let system = option.checked_sub(1).and_then(|index| SYSTEMS.get(index));
         form.question.system = system.map(|system| system.name.to_owned());
     });
     let oninput =
-        props.changed(|form, event: InputEvent| form.question.text = target_value(&event));
+        props.edit_callback(|form, event: InputEvent| form.question.text = target_value(&event));
 
-    let nodes = props.changed(|form, text: String| {
+    html! {
+        <section class="check-card check-question" aria-label="Question">
+            <div class="check-head">
+                <h3><label for="configuration">{ "Configuration" }</label></h3>
+                { labelled_select("check-system", "check-field", "System", names, system_index.map_or(0, |index| index + 1), on_system) }
+                { examples::examples_menu(&props.dispatch, restore_own) }
+            </div>
+            { editor(editor_ref, text, &props.marks, oninput) }
+            { condition_fields(props) }
+        </section>
+    }
+}
+
+/// Scrolls the editor to `first_marked_line` when its text is replaced: a whole file may have its few gossip settings anywhere.
+#[hook]
+fn use_scroll_after_paste(editor: &NodeRef, text_length: usize, first_marked_line: usize) {
+    /// The number of lines that stay visible above the mark.
+    const CONTEXT_LINES: i32 = 3;
+    let previous_length = use_mut_ref(|| 0);
+    use_effect_with((editor.clone(), text_length), move |(editor, length)| {
+        let was_pasted = previous_length.replace(*length).abs_diff(*length) >= PASTE_BYTES_MIN;
+        let Some(editor) = editor.cast::<Element>().filter(|_| was_pasted) else {
+            return;
+        };
+        let mark = editor
+            .query_selector(&format!("#check-line-{first_marked_line}"))
+            .ok()
+            .flatten();
+        if let Some(mark) = mark.and_then(|mark| mark.dyn_into::<HtmlElement>().ok()) {
+            editor.set_scroll_left(0);
+            editor.set_scroll_top(mark.offset_top() - CONTEXT_LINES * mark.offset_height());
+        }
+    });
+}
+
+/// The fields for the circumstances: the size of the cluster, its network, and what it has to survive and notice.
+fn condition_fields(props: &QuestionFormProps) -> Html {
+    const MICROS_PER_MILLI: f64 = 1e3;
+    const PPM_PER_PERCENT: f64 = 1e4;
+    let conditions = &props.question.given;
+    let set_nodes = props.edit_callback(|form, text: String| {
+        // An empty field means any size. The number that stands for that is not accepted as text.
         let nodes = text.replace(',', "").parse().ok();
         let nodes = nodes.filter(|nodes| *nodes != Conditions::ANY_SIZE);
         let nodes = nodes.or(text.is_empty().then_some(Conditions::ANY_SIZE));
@@ -105,72 +141,64 @@ pub(super) fn Form(props: &FormProps) -> Html {
             .ok_or_else(|| format!("{} is not a number of nodes, like {example}", quoted(&text)))?;
         Ok(())
     });
-    let latency = props.changed(|form, text: String| {
+    let set_latency = props.edit_callback(|form, text: String| {
         Span::parse(&text).map(|latency| form.question.given.latency = latency)
     });
-    let loss = props.changed(|form, text: String| {
+    let set_loss = props.edit_callback(|form, text: String| {
         Ratio::parse(&text).map(|loss| form.question.given.loss = loss.ppm())
     });
-    let pause = props.changed(|form, text: String| {
+    let set_pause = props.edit_callback(|form, text: String| {
         Span::parse(&text).map(|pause| form.question.given.pause = pause)
     });
-    let within = props.changed(|form, text: String| {
-        form.within = (!text.is_empty()).then(|| Span::parse(&text)).transpose()?;
+    let set_detection_goal = props.edit_callback(|form, text: String| {
+        form.detection_goal = (!text.is_empty()).then(|| Span::parse(&text)).transpose()?;
         Ok(())
     });
-    let size = Some(given.nodes).filter(|nodes| *nodes != Conditions::ANY_SIZE);
+    let node_count = Some(conditions.nodes).filter(|nodes| *nodes != Conditions::ANY_SIZE);
     let seconds = |span: Span| span.as_secs_f64().to_string();
     html! {
-        <section class="check-card check-question" aria-label="Question">
-            <div class="check-head">
-                <h3><label for="configuration">{ "Configuration" }</label></h3>
-                { labelled_select("check-system", "check-field", "System", names, chosen.map_or(0, |at| at + 1), choose) }
-                { examples::menu(&props.dispatch, earlier) }
-            </div>
-            { editor(window, text, &props.marks, oninput) }
-            <div class="check-given">
-                <Field
-                    label="Nodes"
-                    unit=""
-                    title="The size of the cluster. Without it, 3 and 20 nodes are tried"
-                    value={size.map(|it| it.to_string()).unwrap_or_default()}
-                    set={nodes}
-                />
-                <Field
-                    label="Latency"
-                    unit="ms"
-                    title="The time that a message takes, one way"
-                    value={(given.latency.as_micros() as f64 / 1e3).to_string()}
-                    set={latency}
-                />
-                <Field
-                    label="Loss"
-                    unit="%"
-                    title="The share of packets that are lost"
-                    value={(f64::from(given.loss) / 1e4).to_string()}
-                    set={loss}
-                />
-                <Field
-                    label="Longest pause"
-                    unit="s"
-                    title="The longest stall that a node has to survive, such as a garbage collection"
-                    value={seconds(given.pause)}
-                    set={pause}
-                />
-                <Field
-                    label="Detect within"
-                    unit="s"
-                    title="The time in which a crash has to be noticed, if you have such a goal"
-                    value={props.within.map(seconds).unwrap_or_default()}
-                    set={within}
-                />
-            </div>
-        </section>
+        <div class="check-given">
+            <ConditionField
+                label="Nodes"
+                unit=""
+                title="The size of the cluster. Without it, 3 and 20 nodes are tried"
+                value={node_count.map(|count| count.to_string()).unwrap_or_default()}
+                on_commit={set_nodes}
+            />
+            <ConditionField
+                label="Latency"
+                unit="ms"
+                title="The time that a message takes, one way"
+                value={(conditions.latency.as_micros() as f64 / MICROS_PER_MILLI).to_string()}
+                on_commit={set_latency}
+            />
+            <ConditionField
+                label="Loss"
+                unit="%"
+                title="The share of packets that are lost"
+                value={(f64::from(conditions.loss) / PPM_PER_PERCENT).to_string()}
+                on_commit={set_loss}
+            />
+            <ConditionField
+                label="Longest pause"
+                unit="s"
+                title="The longest stall that a node has to survive, such as a garbage collection"
+                value={seconds(conditions.pause)}
+                on_commit={set_pause}
+            />
+            <ConditionField
+                label="Detect within"
+                unit="s"
+                title="The time in which a crash has to be noticed, if you have such a goal"
+                value={props.detection_goal.map(seconds).unwrap_or_default()}
+                on_commit={set_detection_goal}
+            />
+        </div>
     }
 }
 
 /// A text area with line numbers and marks. An invisible copy of the text gives it its size, so that everything scrolls together.
-fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
+fn editor(editor_ref: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut numbers = String::new();
     for number in 1..=lines.len() {
@@ -184,12 +212,12 @@ fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEv
                 class={classes!("check-mark", mark.class())}
                 style={format!("--line: {}", mark.line)}
             >
-                <p><span>{ *line }</span><em>{ &mark.words }</em></p>
+                <p><span>{ *line }</span><em>{ &mark.note }</em></p>
             </div>
         })
     });
     html! {
-        <div class="check-editor" ref={window} style={format!("--digits: {}", lines.len().ilog10().max(1) + 1)}>
+        <div class="check-editor" ref={editor_ref} style={format!("--digits: {}", lines.len().ilog10().max(1) + 1)}>
             <div class="check-sheet">
                 <pre class="check-numbers" aria-hidden="true">{ numbers }</pre>
                 <div class="check-text">
@@ -211,44 +239,44 @@ fn editor(window: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEv
 }
 
 #[derive(PartialEq, Properties)]
-struct FieldProps {
+struct ConditionFieldProps {
     label: &'static str,
     /// The unit of a number that is typed without one.
     unit: &'static str,
     title: &'static str,
     value: String,
     /// Takes the typed value with its unit, or refuses it in one sentence.
-    set: Callback<String, Result<(), String>>,
+    on_commit: Callback<String, Result<(), String>>,
 }
 
-/// A circumstance. It takes effect with Enter, or when it loses the focus.
+/// The field for a circumstance. It takes effect with Enter, or when it loses the focus.
 #[component]
-fn Field(props: &FieldProps) -> Html {
+fn ConditionField(props: &ConditionFieldProps) -> Html {
     let draft = use_state_eq(|| props.value.clone());
-    let refused = use_state_eq(|| None);
+    let error = use_state_eq(|| None);
     use_effect_with(props.value.clone(), {
-        let (draft, refused) = (draft.clone(), refused.clone());
+        let (draft, error) = (draft.clone(), error.clone());
         move |value| {
             draft.set(value.clone());
-            refused.set(None);
+            error.set(None);
         }
     });
     let onchange = {
-        let (draft, refused) = (draft.clone(), refused.clone());
-        let (set, unit, value) = (props.set.clone(), props.unit, props.value.clone());
+        let (draft, error) = (draft.clone(), error.clone());
+        let (on_commit, unit, value) = (props.on_commit.clone(), props.unit, props.value.clone());
         Callback::from(move |event: Event| {
             let mut text = target_value(&event).replace(' ', "");
             if text.ends_with(|last: char| last.is_ascii_digit()) {
                 text.push_str(unit);
             }
             let is_empty = text.is_empty();
-            let result = set.emit(text);
-            // The field shows the value in effect, in its own unit; a new one arrives as a property.
-            let result = result.or_else(|why| if is_empty { Ok(()) } else { Err(why) });
+            let result = on_commit.emit(text);
+            // Emptying a field that needs a value is no error: it shows the value in effect again. A new one arrives as a property.
+            let result = result.or_else(|reason| if is_empty { Ok(()) } else { Err(reason) });
             if result.is_ok() {
                 draft.set(value.clone());
             }
-            refused.set(result.err());
+            error.set(result.err());
         })
     };
     html! {
@@ -259,14 +287,16 @@ fn Field(props: &FieldProps) -> Html {
                     inputmode="decimal"
                     autocomplete="off"
                     placeholder="–"
-                    aria-invalid={refused.is_some().then_some("true")}
+                    aria-invalid={error.is_some().then_some("true")}
                     value={(*draft).clone()}
                     oninput={store_on_input(&draft)}
                     {onchange}
                 />
                 <span>{ props.unit }</span>
             </label>
-            if let Some(why) = &*refused { <p class="trouble" role="alert">{ format!("{}: {why}.", props.label) }</p> }
+            if let Some(reason) = &*error {
+                <p class="trouble" role="alert">{ format!("{}: {reason}.", props.label) }</p>
+            }
         </>
     }
 }

@@ -1,32 +1,34 @@
-//! What was read from a configuration: as marks at its lines, and as a table.
+//! The settings that were found in a configuration: as marks at its lines, and as a table.
 
 use yew::prelude::*;
 
 use crate::base::english::capital;
 use crate::check::systems::Configuration;
-use crate::components::widgets::controls::{small, table_head};
+use crate::components::widgets::controls::{paragraph, table_head};
 
 /// The most rows of the table, and marks in the text. Real files have a few dozen mentions at most.
-const ROWS_MAX: usize = 200;
+const MENTIONS_MAX: usize = 200;
 
 /// A note at the end of a line.
 #[derive(Clone, PartialEq)]
 pub(super) struct Mark {
     /// The line, from 1.
     pub(super) line: usize,
-    is_read: bool,
-    pub(super) words: String,
+    /// The setting on the line was understood.
+    is_understood: bool,
+    /// The text of the note.
+    pub(super) note: String,
 }
 
 impl Mark {
     /// Returns its CSS class.
     pub(super) fn class(&self) -> &'static str {
-        if self.is_read { "read" } else { "unread" }
+        if self.is_understood { "read" } else { "unread" }
     }
 }
 
 /// A mention of a setting.
-pub(super) struct Row {
+pub(super) struct Mention {
     mark: Mark,
     name: String,
     /// The value as it was understood, or why it was not.
@@ -36,59 +38,65 @@ pub(super) struct Row {
 }
 
 /// Returns every mention of a setting, and the settings that only resemble one, in the order of the text.
-pub(super) fn rows(read: &Configuration) -> Vec<Row> {
-    let mut rows = Vec::new();
-    for pool in read.pools() {
-        rows.extend(pool.mentions().map(|found| {
-            let understood = found.understood();
-            let is_read = found.is_understood();
-            let (words, value) = if is_read {
-                (format!("read as {understood}"), understood)
+pub(super) fn mentions(configuration: &Configuration) -> Vec<Mention> {
+    let mut mentions = Vec::new();
+    for pool in configuration.pools() {
+        mentions.extend(pool.mentions().map(|mention| {
+            let interpretation = mention.understood();
+            let is_understood = mention.is_understood();
+            let (note, value) = if is_understood {
+                (format!("read as {interpretation}"), interpretation)
             } else {
-                let words = format!("not read: {understood}");
-                (words.clone(), words)
+                let note = format!("not read: {interpretation}");
+                (note.clone(), note)
             };
-            Row {
+            Mention {
                 mark: Mark {
-                    line: found.line,
-                    is_read,
-                    words,
+                    line: mention.line,
+                    is_understood,
+                    note,
                 },
-                name: found.name.to_owned(),
+                name: mention.name.to_owned(),
                 value,
-                default: pool.shown_default(found.key),
-                meaning: found.key.is(),
+                default: pool.shown_default(mention.key),
+                meaning: mention.key.is(),
             }
         }));
     }
-    rows.extend(read.unknown.iter().map(|unknown| {
-        let near = unknown.near.map(|near| format!("; did you mean {near}?"));
-        let words = format!("unknown{}", near.unwrap_or_default());
-        Row {
-            value: words.clone(),
+    mentions.extend(configuration.unknown.iter().map(|unknown| {
+        let suggestion = unknown
+            .near
+            .map(|suggestion| format!("; did you mean {suggestion}?"));
+        let note = format!("unknown{}", suggestion.unwrap_or_default());
+        Mention {
+            value: note.clone(),
             mark: Mark {
                 line: unknown.line,
-                is_read: false,
-                words,
+                is_understood: false,
+                note,
             },
             name: unknown.name.clone(),
             default: String::new(),
             meaning: "",
         }
     }));
-    crate::base::sort::sort_by_key(&mut rows, |row| row.mark.line);
-    rows
+    crate::base::sort::sort_by_key(&mut mentions, |mention| mention.mark.line);
+    mentions
 }
 
-/// Returns one mark for each line that has a mention.
-pub(super) fn marks(rows: &[Row]) -> Vec<Mark> {
-    let lines = rows[..rows.len().min(ROWS_MAX)].chunk_by(|a, b| a.mark.line == b.mark.line);
-    let marks = lines.map(|rows| {
-        let words: Vec<&str> = rows.iter().map(|row| row.mark.words.as_str()).collect();
+/// Returns one mark for each line that has one of the first [`MENTIONS_MAX`] mentions.
+pub(super) fn marks(mentions: &[Mention]) -> Vec<Mark> {
+    let lines =
+        mentions[..mentions.len().min(MENTIONS_MAX)].chunk_by(|a, b| a.mark.line == b.mark.line);
+    let marks = lines.map(|mentions| {
+        let notes: Vec<&str> = mentions
+            .iter()
+            .map(|mention| mention.mark.note.as_str())
+            .collect();
         Mark {
-            line: rows[0].mark.line,
-            is_read: rows.iter().all(|row| row.mark.is_read),
-            words: words.join(", "),
+            line: mentions[0].mark.line,
+            is_understood: mentions.iter().all(|mention| mention.mark.is_understood),
+            note: notes.join(", "),
         }
     });
     marks.collect()
@@ -106,31 +114,36 @@ fn line_button(line: usize) -> Html {
     html! { <button type="button" class="inline" aria-label={format!("Show line {line}")} {onclick}>{ line }</button> }
 }
 
-/// The table of all mentions, with their defaults and meanings.
-pub(super) fn table(read: &Configuration, rows: &[Row]) -> Html {
-    let shown = rows.iter().take(ROWS_MAX).map(|row| {
+/// The table of the first [`MENTIONS_MAX`] mentions, with their defaults and meanings.
+pub(super) fn mentions_table(configuration: &Configuration, mentions: &[Mention]) -> Html {
+    let table_rows = mentions.iter().take(MENTIONS_MAX).map(|mention| {
         html! {
-            <tr class={row.mark.class()}>
-                <td>{ line_button(row.mark.line) }</td>
-                <th scope="row"><code>{ &row.name }</code><small>{ capital(row.meaning) }</small></th>
-                <td>{ &row.value }</td>
-                <td>{ &row.default }</td>
+            <tr class={mention.mark.class()}>
+                <td>{ line_button(mention.mark.line) }</td>
+                <th scope="row"><code>{ &mention.name }</code><small>{ capital(mention.meaning) }</small></th>
+                <td>{ &mention.value }</td>
+                <td>{ &mention.default }</td>
             </tr>
         }
     });
-    let others = read.listed_others();
+    let unchecked = configuration.listed_others();
     html! {
         <div class="check-card check-read">
             <div class="check-head"><h3>{ "What was read" }</h3></div>
-            if rows.is_empty() {
-                <p>{ format!("No gossip setting of {} was found.", read.system.name) }</p>
+            if mentions.is_empty() {
+                <p>{ format!("No gossip setting of {} was found.", configuration.system.name) }</p>
             } else {
-                <table>{ table_head("", &["Line", "Setting", "Value", "Default"]) }<tbody>{ for shown }</tbody></table>
+                <table>
+                    { table_head("", &["Line", "Setting", "Value", "Default"]) }
+                    <tbody>{ for table_rows }</tbody>
+                </table>
             }
-            if rows.len() > ROWS_MAX {
-                { small("note", format!("{} more are not shown.", rows.len() - ROWS_MAX)) }
+            if mentions.len() > MENTIONS_MAX {
+                { paragraph("note", format!("{} more are not shown.", mentions.len() - MENTIONS_MAX)) }
             }
-            if !others.is_empty() { { small("note", format!("Not checked: {others}.")) } }
+            if !unchecked.is_empty() {
+                { paragraph("note", format!("Not checked: {unchecked}.")) }
+            }
         </div>
     }
 }

@@ -4,7 +4,9 @@ use yew::prelude::*;
 
 use super::conclusion;
 use crate::base::stats::Estimate;
-use crate::components::widgets::controls::{button, labelled_select, small, stop_or_continue};
+use crate::components::widgets::controls::{
+    button, labelled_select, paragraph, stop_or_continue_button,
+};
 use crate::experiments::job::Job;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
@@ -41,7 +43,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
             <p>{ table.is }</p>
             <p class="option">
                 if done < total {
-                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Papers(PapersAction::Run(should_run))) }
+                    { stop_or_continue_button(dispatch, job.is_running, |should_run| Action::Papers(PapersAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -54,7 +56,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
                 <thead><tr><th scope="col"><span class="unseen">{ "Setting" }</span></th>{ for headings }</tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
-            { small("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using \
+            { paragraph("note", format!("Each row is the mean of {RUNS} runs of 1000 nodes, each with its own seed, using \
                 the same protocols as your rooms. ± is the margin of error. A tick means that the mean agrees with an \
                 exact model of the paper's setting, within that margin.")) }
         </div>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::conclusion;
 use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::time::{SimTime, Span, tenths};
-use crate::components::widgets::controls::{button, small, stop_or_continue};
+use crate::components::widgets::controls::{button, paragraph, stop_or_continue_button};
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
 use crate::experiments::job::Job;
@@ -55,7 +55,7 @@ pub(crate) fn protocol_comparison_page(
             </p>
             <p class="option">
                 if plot_points.len() < candidates.len() {
-                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
+                    { stop_or_continue_button(dispatch, job.is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -112,7 +112,7 @@ pub(crate) fn protocol_comparison_page(
                     </tbody>
                 </table>
             </div>
-            { small("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+            { paragraph("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
                 A protocol that sends only in rounds first waits for the next one; what it repeats later is not counted. \
                 Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>

@@ -7,7 +7,7 @@ use super::papers::time_left_clause;
 use crate::base::english::{capital, counted};
 use crate::command::between;
 use crate::components::widgets::controls::{
-    button, labelled_select, send_on_click, small, stop_or_continue,
+    button, labelled_select, paragraph, send_on_click, stop_or_continue_button,
 };
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::shapes::shape_elements;
@@ -75,7 +75,7 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepWindow) -> Ht
             if let Some(job) = &state.job {
                 { sweep_results(dispatch, state, job) }
             }
-            { small("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
+            { paragraph("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
                 loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
                 options, like fanout. In a terminal, watercooler sweep does the same.") }
         </div>
@@ -136,7 +136,7 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepWindow, job: &Job<Swe
         <>
             <p class="option">
                 if done < total && sweep_job.trouble.is_none() {
-                    { stop_or_continue(dispatch, job.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
+                    { stop_or_continue_button(dispatch, job.is_running, |should_run| Action::Sweep(SweepAction::Run(should_run))) }
                 }
                 <span
                     role="status"

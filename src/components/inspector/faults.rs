@@ -9,7 +9,7 @@ use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::NemesisPanel;
 use crate::command::{Command, Statement, parse};
-use crate::components::widgets::controls::{folded_section, send_on_click, small};
+use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
@@ -46,7 +46,7 @@ fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html 
             { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
             <NemesisPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
-                { small("group", "Current faults") }
+                { paragraph("group", "Current faults") }
                 <ul class="wrong">{ for snapshot.faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
                 <button
                     id="heal"
@@ -137,7 +137,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
     });
     html! {
         <form {onsubmit}>
-            { small("note", "Choose the nodes of one side; the rest form the other.") }
+            { paragraph("note", "Choose the nodes of one side; the rest form the other.") }
             <p class="variations">{ for chips }</p>
             <p class="tools">
                 <button type="submit" class="primary" disabled={!can_split}>{ "Split the room" }</button>

@@ -6,7 +6,7 @@ use super::context::PageContext;
 use super::panel::{InspectorProps, Panel};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::{button, send_on_click, small};
+use crate::components::widgets::controls::{button, paragraph, send_on_click};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
@@ -66,23 +66,23 @@ fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
     let current = rows.iter().find(|row| row.is_current);
     html! {
         <>
-            { small("note", "Go back in time and change something: a new run starts there, and the old one stays.") }
+            { paragraph("note", "Go back in time and change something: a new run starts there, and the old one stays.") }
             <ul class="runs">{ for rows.iter().map(|run| session_run_item(dispatch, run, rows.len() > 1)) }</ul>
             if let Some(run) = current { <RenameRunForm {dispatch} name={run.name.clone()} /> }
             if !panel.kept.is_empty() {
-                { small("group", "Earlier runs") }
+                { paragraph("group", "Earlier runs") }
                 if panel.is_storage_refused {
-                    { small("refused", "This browser cannot store runs, so these are lost when you close the page. \
+                    { paragraph("refused", "This browser cannot store runs, so these are lost when you close the page. \
                         Use Share to save a run as a file.") }
                 } else {
-                    { small("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
+                    { paragraph("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
                 }
                 <ul class="runs kept">
                     { for panel.kept.iter().map(|(key, label)| stored_run_item(dispatch, key, label)) }
                 </ul>
             }
             if panel.kept_newer > 0 {
-                { small("note", format!("A newer version of Watercooler stored {} in this browser. \
+                { paragraph("note", format!("A newer version of Watercooler stored {} in this browser. \
                     Reload the page to get that version.", counted(panel.kept_newer as u64, "run"))) }
             }
         </>
@@ -139,8 +139,8 @@ fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool)
                     </button>
                 }
             </div>
-            { small("note", run.origin.clone()) }
-            { small("note", progress) }
+            { paragraph("note", run.origin.clone()) }
+            { paragraph("note", progress) }
         </li>
     }
 }

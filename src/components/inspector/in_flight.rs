@@ -6,7 +6,7 @@ use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, button, log_filter_field, send_on_click, small, table_cell, table_head,
+    BAR_LEVELS, button, log_filter_field, paragraph, send_on_click, table_cell, table_head,
     toggle_button,
 };
 use crate::display::highlight::{Highlights, Pointed};
@@ -33,8 +33,8 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
     let now = props.snapshot.now;
     let list = if rows.is_empty() {
         match total {
-            0 => small("hint", "No messages in flight."),
-            _ => small("hint", "No message matches the filter."),
+            0 => paragraph("hint", "No messages in flight."),
+            _ => paragraph("hint", "No message matches the filter."),
         }
     } else {
         html! {
@@ -55,7 +55,7 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
             { for props.panel.caught.as_deref().map(|message| selected_message_section(message, dispatch)) }
             { list }
             if rows.len() < total && !rows.is_empty() {
-                { small("more", format!("The list shows {} of {total}.", rows.len())) }
+                { paragraph("more", format!("The list shows {} of {total}.", rows.len())) }
             }
         </>
     }
@@ -141,7 +141,7 @@ fn selected_message_section(message: &FlightDetail, dispatch: &Callback<Action>)
                 <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
                 { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
             </div>
-            { small("note", format!("{} On arrival, its news will have crossed {hops_text}.", message.cause)) }
+            { paragraph("note", format!("{} On arrival, its news will have crossed {hops_text}.", message.cause)) }
             if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
             <p class="variations">
                 { for action_buttons }

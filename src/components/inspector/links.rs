@@ -6,7 +6,7 @@ use web_sys::SubmitEvent;
 use yew::prelude::*;
 
 use crate::command::{CITIES_SOURCE, LINK_SETTINGS};
-use crate::components::widgets::controls::{send_on_click, small};
+use crate::components::widgets::controls::{paragraph, send_on_click};
 use crate::components::widgets::handlers::{
     field_value, send_if_some, state_setter, target_selected_index, target_value,
     use_select_synced_to,
@@ -222,7 +222,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                 />
                 <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
                 if has_cities {
-                    { small("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
+                    { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
                         A node's city is under One node.")) }
                 }
                 <SettingSelect
@@ -242,7 +242,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     value={is_everywhere.then(|| value_if_everywhere_or("order", "free"))}
                 />
             </div>
-            { small("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
+            { paragraph("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
                 all to, then everywhere.") }
         </>
     }

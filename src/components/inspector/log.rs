@@ -7,7 +7,7 @@ use super::node::node_panel;
 use super::panel::InspectorProps;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{
-    button, log_filter_field, send_on_click, small, table_cell, table_head, toggle_button,
+    button, log_filter_field, paragraph, send_on_click, table_cell, table_head, toggle_button,
 };
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
@@ -61,7 +61,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
                 </table>
             </div>
             if panel.log.is_empty() {
-                { small("hint", empty_hint) }
+                { paragraph("hint", empty_hint) }
             } else {
                 <p class="more">
                     if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }

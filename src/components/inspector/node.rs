@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::why::answer_section;
 use crate::analysis::why::Answer;
 use crate::base::english::{capital, counted, plural};
-use crate::components::widgets::controls::{self, small};
+use crate::components::widgets::controls::{self, paragraph};
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
@@ -42,9 +42,9 @@ fn node_summary(node: &NodeView) -> Html {
                 <span class="port">{ format!(":{}", node.port) }</span>
                 <span class="status-word">{ status_word(node.status) }</span>
             </h2>
-            { for warnings(node).into_iter().map(|warning| small("waits", warning)) }
+            { for warnings(node).into_iter().map(|warning| paragraph("waits", warning)) }
             if !node.health.signs.is_empty() { <ul class="signs-list" aria-label="Faults">{ for faults }</ul> }
-            { small("facts", facts_text(node)) }
+            { paragraph("facts", facts_text(node)) }
             { variables_table(node) }
         </>
     }

@@ -8,7 +8,7 @@ use super::traffic::BudgetView;
 use crate::analysis::narration::MessageOutcomes;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{button, small, table_row};
+use crate::components::widgets::controls::{button, paragraph, table_row};
 use crate::display::snapshot::{Snapshot, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
@@ -41,7 +41,7 @@ pub fn run_panel(
             <li>
                 <span class="at">{ seconds(*time) }</span>
                 <code>{ command }</code>
-                { small("why-not", reason.clone()) }
+                { paragraph("why-not", reason.clone()) }
             </li>
         }
     });
@@ -49,14 +49,14 @@ pub fn run_panel(
         <>
             <h2>{ title }</h2>
             if !is_untouched || snapshot.summary.events > 0 {
-                { small("room-state", state(&snapshot.summary, snapshot.round)) }
+                { paragraph("room-state", state(&snapshot.summary, snapshot.round)) }
             }
-            { for switch_sentences.iter().map(|sentence| small("story", sentence.clone())) }
+            { for switch_sentences.iter().map(|sentence| paragraph("story", sentence.clone())) }
             // The story describes the room at the start of the run.
             if !is_untouched && !story.is_empty() {
                 <h3>{ "How it began" }</h3>
             }
-            { for story.iter().map(|paragraph| small("story", paragraph.clone())) }
+            { for story.iter().map(|text| paragraph("story", text.clone())) }
             <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
             { numbers_table(snapshot) }
             { for traffic.map(|traffic| html! { <BudgetView {dispatch} budget={Rc::clone(traffic)} /> }) }
@@ -179,7 +179,7 @@ fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
                 <caption><h3>{ "Memory" }</h3></caption>
                 <tbody>{ for rows }</tbody>
             </table>
-            { small("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but \
+            { paragraph("", "When memory runs short, some snapshots are dropped. You can still go back to any instant, but \
                 it takes longer. The page reuses its memory, and frees it only when you close it.") }
         </>
     }
@@ -204,8 +204,8 @@ fn invariant_list(snapshot: &Snapshot) -> Html {
             <li key={invariant.name()} {class} title={invariant.why()}>
                 <span class="invariant-name">{ invariant.name() }</span>
                 <span class="invariant-state">{ format!("{state}, {} checks", record.checked) }</span>
-                { for expected_note.map(|sentence| small("", sentence)) }
-                { for violation.map(|(time, description)| small("", format!("At {}: {description}", seconds(*time)))) }
+                { for expected_note.map(|sentence| paragraph("", sentence)) }
+                { for violation.map(|(time, description)| paragraph("", format!("At {}: {description}", seconds(*time)))) }
             </li>
         }
     });

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::node_faults::node_fault_selects;
 use crate::base::english::counted;
 use crate::base::time::{SimTime, tenths};
-use crate::components::widgets::controls::{folded_section, send_on_click, small};
+use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::{
     field_value, send_on_submit, state_setter, store_on_input, target_selected_index,
     use_select_synced_to,
@@ -82,7 +82,7 @@ pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
                 { folded_section("Random crashes", html! { <ChurnForm {dispatch} /> }) }
             }
             if !snapshot.schedules.is_empty() {
-                { small("group", "Scheduled faults") }
+                { paragraph("group", "Scheduled faults") }
                 <ul class="wrong schedules" aria-label="Schedules">{ for schedules }</ul>
                 <button
                     id="calm"
@@ -225,7 +225,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                     { "Schedule" }
                 </button>
             </p>
-            { small("note", "It first happens after one period.") }
+            { paragraph("note", "It first happens after one period.") }
         </form>
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    index_or_zero, labelled_select, send_on_click, small, table_head, table_row,
+    index_or_zero, labelled_select, paragraph, send_on_click, table_head, table_row,
 };
 use crate::components::widgets::handlers::{send_if_some, target_value};
 use crate::display::snapshot::{Preview, seconds};
@@ -51,7 +51,7 @@ pub fn send_panel(props: &InspectorProps) -> Html {
     });
     let outcome = match &draft.outcome {
         None => Html::default(),
-        Some(Err(reason)) => small("refused", reason.clone()),
+        Some(Err(reason)) => paragraph("refused", reason.clone()),
         Some(Ok(preview)) => outcome_view(preview, &draft.notes, draft.delivered.as_ref()),
     };
     html! {
@@ -93,12 +93,12 @@ fn outcome_view(
 ) -> Html {
     let notes = notes
         .iter()
-        .map(|note| small("note", format!("Note: {note}.")));
+        .map(|note| paragraph("note", format!("Note: {note}.")));
     let name = &preview.before.name;
     let Some((time, effect)) = delivered else {
         let caption = format!("{name} before and after; not delivered yet");
         return html! {
-            <>{ for notes }{ small("reason", preview.reason.clone()) }{ before_and_after(preview, caption) }</>
+            <>{ for notes }{ paragraph("reason", preview.reason.clone()) }{ before_and_after(preview, caption) }</>
         };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*time));
@@ -110,9 +110,9 @@ fn outcome_view(
     html! {
         <>
             { for notes }
-            { small("reason", effect.reason.clone()) }
+            { paragraph("reason", effect.reason.clone()) }
             { before_and_after(effect, caption) }
-            { small("note", redelivery_sentence) }
+            { paragraph("note", redelivery_sentence) }
         </>
     }
 }
@@ -149,7 +149,7 @@ fn before_and_after(preview: &Preview, caption: String) -> Html {
                 { table_head("", &["What", "Before", "After"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if unlisted > 0 { { small("more", format!("and {unlisted} more without a change")) } }
+            if unlisted > 0 { { paragraph("more", format!("and {unlisted} more without a change")) } }
         </>
     }
 }

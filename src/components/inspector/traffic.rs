@@ -6,7 +6,7 @@ use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, send_on_click, small, table_cell, table_head, table_row,
+    BAR_LEVELS, paragraph, send_on_click, table_cell, table_head, table_row,
 };
 use crate::display::snapshot::{
     ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
@@ -109,18 +109,22 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
                 <thead><tr>{ for columns }</tr></thead>
                 <tbody>{ for nodes.into_iter().map(|node| node_row(node, &props.dispatch)) }</tbody>
             </table>
-            if unlisted > 0 { { small("more", format!("and {} with less traffic", counted(unlisted as u64, "node"))) } }
-            <h3>{ format!("The busiest of {}", counted(traffic.links_total as u64, "link")) }</h3>
+            if unlisted > 0 {
+                { paragraph("more", format!("and {} with less traffic", counted(unlisted as u64, "node"))) }
+            }
+            <h3>
+                { format!("The busiest of {}", counted(traffic.links_total as u64, "link")) }
+            </h3>
             <table class="tally budget-links">
                 <caption class="unseen">{ "The links that carried most bytes" }</caption>
                 { table_head("", &["Link", "Sent", "Delivered", "Not delivered", "Waiting"]) }
                 <tbody>{ for traffic.links.iter().map(link_row) }</tbody>
             </table>
             if traffic.other_links.messages > 0 {
-                { small("more", format!("and {} on other links: only the first {ACCOUNTS_MAX} links are counted \
+                { paragraph("more", format!("and {} on other links: only the first {ACCOUNTS_MAX} links are counted \
                     individually", counted(traffic.other_links.messages, "message"))) }
             }
-            { small("note", "A message counts on the link it was sent on. Its bytes are those of its JSON.") }
+            { paragraph("note", "A message counts on the link it was sent on. Its bytes are those of its JSON.") }
         </details>
     }
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::analysis::why::Answer;
-use crate::components::widgets::controls::{button, small};
+use crate::components::widgets::controls::{button, paragraph};
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::seconds;
 use crate::page::action::{Action, TimeAction};
@@ -49,9 +49,9 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
                 { button(dispatch, "small quiet", "Close answer", Action::Unask) }
             </div>
             <p id="answer">{ &answer.sentence }</p>
-            if !answer.chain.is_empty() { { small("note", "The way it came:") }<ol class="steps">{ for chain }</ol> }
+            if !answer.chain.is_empty() { { paragraph("note", "The way it came:") }<ol class="steps">{ for chain }</ol> }
             if !answer.chances.is_empty() {
-                { small("note", "The latest missed chances:") }
+                { paragraph("note", "The latest missed chances:") }
                 <ol class="steps">{ for missed_chance_items }</ol>
             }
         </section>

@@ -9,7 +9,7 @@ use super::context::RoomContext;
 use super::picture::Picture;
 use crate::base::english::capital;
 use crate::components::widgets::controls::{
-    button, folded_section, labelled_select, send_all_on_click, small,
+    button, folded_section, labelled_select, paragraph, send_all_on_click,
 };
 use crate::components::widgets::dialogs::Window;
 use crate::components::widgets::handlers::{state_setter, store_on_click};
@@ -125,7 +125,7 @@ fn protocol_details(
             <h3>{ entry.guide.title }</h3>
             <p>{ showcase.idea() }</p>
             <ProtocolPreview key={entry.about.name} {entry} />
-            { small("note", entry.about.paper) }
+            { paragraph("note", entry.about.paper) }
             if !entry.about.options.is_empty() {
                 { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
             }

@@ -8,7 +8,7 @@ use super::scenario_menu::ScenarioMenu;
 use super::sliders::Sliders;
 use crate::base::english::{capital, counted};
 use crate::components::inspector::faults::NetworkFaults;
-use crate::components::widgets::controls::{button, send_on_click, small, toggle_button};
+use crate::components::widgets::controls::{button, paragraph, send_on_click, toggle_button};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
@@ -295,14 +295,14 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
                 { button(dispatch, "narrow-only", split_or_heal.accessible_name, split_or_heal.action) }
                 { button(dispatch, "danger", "Stop all", command("stop")) }
             }
-            { small("group", "Show") }
+            { paragraph("group", "Show") }
             <div class="view-rows">
                 { for View::ROOM.map(|view| view_item("", view)) }
                 { for other_views }
                 if props.is_inspector_open.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }
             </div>
             <div class="narrow-only">
-                { small("group", format!("Network: {}", summary.network_label)) }
+                { paragraph("group", format!("Network: {}", summary.network_label)) }
                 { network_controls(dispatch, summary) }
             </div>
             { button(dispatch, "narrow-only", format!("Protocol: {}…", summary.protocol_label), open_protocols) }

@@ -17,8 +17,6 @@ use messages::{FigureMessages, LinkCurves};
 
 mod messages;
 
-
-
 #[derive(PartialEq, Properties)]
 pub(super) struct LessonPictureProps {
     pub figure: Rc<Figure>,

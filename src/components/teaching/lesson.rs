@@ -188,7 +188,9 @@ fn text_panel(props: &LessonPageProps) -> Html {
         <section class={classes!("lesson-panel", step_context.is_playing.then_some("playing"))} aria-label="Lesson">
             <div class="lesson-text">
                 if !view.lead.is_empty() {
-                    <p class={classes!("lesson-lead", step_context.revealed_guesses.is_some().then_some("lesson-verdict"))}>
+                    <p
+                        class={classes!("lesson-lead", step_context.revealed_guesses.is_some().then_some("lesson-verdict"))}
+                    >
                         { rich_text(&view.lead, None) }
                     </p>
                 }

@@ -10,7 +10,7 @@ use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
 use crate::components::room::picture::Picture;
-use crate::components::widgets::controls::{button, labelled_select, small};
+use crate::components::widgets::controls::{button, labelled_select, paragraph};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
@@ -142,7 +142,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
 fn suggestions(dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="compare-invitation">
-            { small("", "Compare this run with the same run under another setting: same seed, same commands, same \
+            { paragraph("", "Compare this run with the same run under another setting: same seed, same commands, same \
                 clock. Type a setting above, or choose one.") }
             { variation_buttons(dispatch, Side::Other) }
         </div>

@@ -119,7 +119,7 @@ pub(crate) fn index_or_zero<T: PartialEq>(options: impl IntoIterator<Item = T>, 
 }
 
 /// The button that stops a running job, or continues a stopped one. `action_for_running` returns the action for either.
-pub(crate) fn stop_or_continue(
+pub(crate) fn stop_or_continue_button(
     dispatch: &Callback<Action>,
     is_running: bool,
     action_for_running: fn(bool) -> Action,
@@ -254,6 +254,6 @@ pub fn table_cell((class, text): (&'static str, AttrValue)) -> Html {
 }
 
 /// A paragraph with a CSS class.
-pub fn small(class: &'static str, text: impl Into<AttrValue>) -> Html {
+pub fn paragraph(class: &'static str, text: impl Into<AttrValue>) -> Html {
     html! { <p {class}>{ text.into() }</p> }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
-use crate::components::widgets::controls::{number_row, small};
+use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
@@ -170,14 +170,14 @@ fn ranking(matrix: &Matrix) -> Html {
     html! {
         <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={texts.ranking_title}>
             if ranked.is_empty() {
-                { small("note", texts.empty_ranking) }
+                { paragraph("note", texts.empty_ranking) }
             } else {
                 <table class="numbers">
                     <caption><h2>{ texts.ranking_title }</h2></caption>
                     <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ texts.score_label }</th></tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
-                if unlisted > 0 { { small("more", format!("and {unlisted} more")) } }
+                if unlisted > 0 { { paragraph("more", format!("and {unlisted} more")) } }
             }
         </div>
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::names::short_name;
-use crate::components::widgets::controls::{button, small, toggle_button};
+use crate::components::widgets::controls::{button, paragraph, toggle_button};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::{Choice, Followed, UNFOLLOWED_MAX};
@@ -65,7 +65,7 @@ pub(super) fn follow_menu(
             if follows_by_default {
                 { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
             }
-            { small("group", "Or click any book") }
+            { paragraph("group", "Or click any book") }
             { for favourites }
             { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
         </Popover>

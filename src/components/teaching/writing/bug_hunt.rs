@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::case_diagram::CaseDiagram;
 use super::task::{task_heading_and_text, with_code_spans};
 use crate::base::english::{capital, counted};
-use crate::components::widgets::controls::{button, labelled_select, send_on_click, small};
+use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::bugs::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
@@ -57,7 +57,10 @@ pub(super) fn script_search_pane(
             bug_action(BugAction::Close),
         ),
     };
-    let is_failing = view.case.as_ref().is_some_and(|case| case.fixed_scenario.is_none());
+    let is_failing = view
+        .case
+        .as_ref()
+        .is_some_and(|case| case.fixed_scenario.is_none());
     // Until the first search, the button above the editor is the primary one, because the task names that.
     let is_search_primary = !view.is_untried();
     let can_replay = view.case.is_some() && (is_failing || view.is_stale);
@@ -99,7 +102,7 @@ pub(crate) fn built_in_search_page(
     let on_choice = dispatch.reform(|index| bug_action(BugAction::Protocol(index)));
     html! {
         <div class="built-in-hunt">
-            { small("about", DESCRIPTION) }
+            { paragraph("about", DESCRIPTION) }
             <div class="hunt-form">
                 { labelled_select("hunted", "field", "Protocol", protocols, selected_index, on_choice) }
                 { fault_checkboxes(dispatch, view) }
@@ -179,7 +182,7 @@ fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
                         <strong>{ ending.title() }</strong>
                         { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
                         if view.is_stale && view.case.is_none() && *ending == Ending::NoBug {
-                            { small("note", "The code has changed since.") }
+                            { paragraph("note", "The code has changed since.") }
                         }
                     </div>
                 }
@@ -224,7 +227,7 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
                 if case.still_fails && view.answer.is_none() { <p>{ "The case was run again, and still fails." }</p> }
                 <ol class="sentences">{ for sentences }</ol>
             }
-            if view.is_stale { { small("note", "The code has changed since.") } }
+            if view.is_stale { { paragraph("note", "The code has changed since.") } }
         </div>
     }
 }

@@ -137,7 +137,9 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                             role="img"
                             aria-label="Space-time diagram of the case. The numbered sentences say the same in words."
                         >
-                            <g transform={format!("translate({} {})", px(NUMBER_SPACING_PX / 2.0), px(NUMBERS_HEIGHT_PX))}>
+                            <g
+                                transform={format!("translate({} {})", px(NUMBER_SPACING_PX / 2.0), px(NUMBERS_HEIGHT_PX))}
+                            >
                                 <g>{ for sentence_markers }</g>
                                 { shape_elements(&diagram_shapes) }
                             </g>

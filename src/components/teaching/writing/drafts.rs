@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, labelled_select, send_on_click, small};
+use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::page::action::{Action, DraftsAction, WriteAction};
@@ -82,7 +82,7 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
                 >
                     { "Delete" }
                 </button>
-                { small("group", "Change a protocol that works") }
+                { paragraph("group", "Change a protocol that works") }
                 { for examples }
             </Popover>
         </>

@@ -11,7 +11,7 @@ use crate::components::inspector::why::answer_section;
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::room::card::open_menu_below;
 use crate::components::room::card::table::BooksTable;
-use crate::components::widgets::controls::{small, table_row};
+use crate::components::widgets::controls::{paragraph, table_row};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
@@ -113,7 +113,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
             >
                 if shows_log {
                     <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
-                    if card.log.is_empty() { { small("note", "Nothing has happened here yet.") } }
+                    if card.log.is_empty() { { paragraph("note", "Nothing has happened here yet.") } }
                 } else {
                     if !node.variables.is_empty() { { foldable_variables(node, card.has_books, &is_unfolded) } }
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
@@ -127,7 +127,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                                     {rows}
                                     has_why_buttons=true
                                 />
-                                if unlisted > 0 { { small("note", format!("and {unlisted} more")) } }
+                                if unlisted > 0 { { paragraph("note", format!("and {unlisted} more")) } }
                             </div>
                         </div>
                     }

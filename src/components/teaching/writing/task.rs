@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::cost_chart::cost_chart;
 use crate::base::english::counted;
-use crate::components::widgets::controls::{button, send_on_click, small};
+use crate::components::widgets::controls::{button, paragraph, send_on_click};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
@@ -92,13 +92,14 @@ pub(super) fn exercise_step_pane(
             <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
                 <ul class="checks">{ for rows }</ul>
                 <div role="status">
-                    if let Some(hint) = &view.hint { { small("unseen", hint.clone()) } }
+                    if let Some(hint) = &view.hint { { paragraph("unseen", hint.clone()) } }
                     if is_last_step_done && report.search.is_some() {
-                        { small("finished", "All rooms pass. In the last step, a search tries to break it.") }
+                        { paragraph("finished", "All rooms pass. In the last step, a search tries to break it.") }
                     } else if is_last_step_done {
-                        { small("finished", "All steps pass. Now break it: press Run it here and split the room, or press Find a bug.") }
+                        { paragraph("finished", "All steps pass. Now break it: press Run it here and split the room, \
+                            or press Find a bug.") }
                     } else if view.is_done {
-                        { small("unseen", "This step passes.") }
+                        { paragraph("unseen", "This step passes.") }
                     }
                 </div>
                 { for report.chart.iter().map(cost_chart) }
