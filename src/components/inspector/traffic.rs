@@ -25,11 +25,11 @@ enum SortOrder {
 /// The columns of the table of nodes: the order that a click gives, the heading and the tooltip.
 const COLUMNS: [(SortOrder, &str, &str); 4] = [
     (SortOrder::Name, "Node", "Sort by name"),
-    (SortOrder::Sent, "Sent", "Sort by messages sent"),
+    (SortOrder::Sent, "Sent", "Sort by bytes sent"),
     (
         SortOrder::Incoming,
         "Incoming",
-        "Sort by messages sent to the node",
+        "Sort by bytes sent to the node",
     ),
     (
         SortOrder::Undelivered,

@@ -47,10 +47,9 @@ pub(super) fn tools_menu(
     current_tool: Tool,
     viewport: Viewport,
 ) -> Html {
-    let current_label = current_layout.map_or("Auto", Layout::label);
-    let auto_label = match chosen_layout {
-        None => format!("Auto: {}", current_label.to_lowercase()).into(),
-        Some(_) => "Auto".into(),
+    let auto_label = match (chosen_layout, current_layout) {
+        (None, Some(layout)) => format!("Auto: {}", layout.label().to_lowercase()).into(),
+        _ => "Auto".into(),
     };
     let labels = Layout::ALL.map(|layout| layout.label().into());
     let layout_options = std::iter::once(auto_label).chain(labels).collect();
