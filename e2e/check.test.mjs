@@ -115,7 +115,7 @@ test("check: a pasted file is scrolled to its setting, and a doubtful system can
     [".check-mark", ".check-editor"].map((part) => page.locator(part).boundingBox()),
   );
   assert.equal(Math.round((mark.y - editor.y) / mark.height), 3);
-  await text(page).fill('datacenter = "north"');
+  await text(page).fill('datacenter = "north"\nbootstrap = true');
   await becomes(() => verdict(page), /^Cannot tell\. /);
   await button(page, "Consul").click();
   await becomes(() => verdict(page), /^Safe\. /);
