@@ -8,7 +8,7 @@ use super::state::Revision;
 use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
 use crate::components::check::SafetyWindow;
-use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
+use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
@@ -40,7 +40,7 @@ pub(super) struct Experiments {
     pub(super) safety: Option<SafetyWindow>,
     /// The time in which the checked system has to notice a crash.
     pub(super) detect_within: Option<Span>,
-    pub(super) crowd: Option<CrowdWindow>,
+    pub(super) crowd: Option<CrowdPageState>,
     /// The time of the last frame of the job; 0 if it has just begun.
     pub(super) frame_ms: f64,
 }
@@ -99,7 +99,7 @@ impl App {
                 }
             }
             Dialog::Bugs => self.open_built_in_hunt(),
-            Dialog::Crowd => self.experiments.crowd = Some(CrowdWindow::default()),
+            Dialog::Crowd => self.experiments.crowd = Some(CrowdPageState::default()),
             _ => {}
         }
         self.refresh();

@@ -42,7 +42,7 @@ pub mod controls {
 }
 pub mod crowd_dialog {
     pub use crate::compat::frame::crowd_dialog;
-    pub use crate::components::experiments::crowd::CrowdWindow;
+    pub use crate::components::experiments::crowd::CrowdPageState as CrowdWindow;
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{

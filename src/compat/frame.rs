@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::check::{SafetyWindow, check_page};
-use crate::components::experiments::crowd::{CrowdWindow, crowd_page};
+use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepWindow, sweep_page};
@@ -182,7 +182,7 @@ pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
 /// The rumor in a crowd, in a dialog.
 pub fn crowd_dialog(
     dispatch: &Callback<Action>,
-    window: &CrowdWindow,
+    window: &CrowdPageState,
     is_dark: bool,
     is_still: bool,
 ) -> Html {

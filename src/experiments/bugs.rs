@@ -246,11 +246,12 @@ impl Search {
 
     fn from_scenario_file(
         mut parameters: Parameters,
-        subject: Subject,
+        mut subject: Subject,
         file: &ScenarioFile,
     ) -> Result<Self, String> {
         let is_checking = parameters.stage == Stage::Checking;
-        let mut subject = subject.configured_by(file)?;
+        subject.adopt_scenario(file)?;
+        subject.probe_for_silence();
         subject.nodes_max = parameters.nodes.unwrap_or(subject.nodes_max);
         subject.time_limit = parameters.time_limit_us.map(Span::from_micros);
         parameters.faults = parameters.faults.resolved(subject.question);
@@ -324,7 +325,7 @@ impl Search {
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
     #[must_use]
     pub fn note(&self) -> Option<&'static str> {
-        let note = if self.subject.has_gossip_off {
+        let note = if self.subject.has_ignored_gossip_off {
             "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
         } else {
             "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"

@@ -83,11 +83,11 @@ impl Protocol for State {
             return self.give_request(nth, cx);
         }
         self.timers.count(cx.now);
-        if self.timers.since_pause >= Budget::BUSY_TIMERS {
+        if self.timers.since_pause >= Budget::TIMER_FIRINGS_UNTIL_BUSY {
             cx.out.budget.busy_node.get_or_insert(cx.me.id());
         }
         if self.timers.at_instant > Budget::TIMERS_PER_INSTANT_MAX {
-            cx.out.budget.stalled = Some((cx.me.id(), cx.now));
+            cx.out.budget.latest_dropped_timer = Some((cx.me.id(), cx.now));
             return;
         }
         self.call(cx, |protocol, node| protocol.timer(nth, node));

@@ -68,14 +68,14 @@ impl Room {
             return Err(ScenarioError { line, sentence });
         }
         let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
-        let stalled_before = simulation.budget().stalled;
+        let dropped_before = simulation.budget().latest_dropped_timer;
         let mut run = ScheduledRun::of_file(simulation, script.steps.into());
         let done = run.finish();
         self.simulation = run.simulation;
         let Some((node, at)) = self
             .budget()
-            .stalled
-            .filter(|stalled| Some(*stalled) != stalled_before)
+            .latest_dropped_timer
+            .filter(|dropped| Some(*dropped) != dropped_before)
         else {
             return done;
         };

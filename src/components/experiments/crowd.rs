@@ -37,7 +37,7 @@ const SPLIT_ROUNDS: [u32; 4] = [0, 10, 20, 40];
 
 /// The state of the page.
 #[derive(Debug, Default)]
-pub struct CrowdWindow {
+pub struct CrowdPageState {
     /// The three rooms, with their results so far.
     pub job: Option<Job<Crowds>>,
 }
@@ -45,7 +45,7 @@ pub struct CrowdWindow {
 /// The page. With `skips_animation` the rumor is shown at its end and does not play by itself.
 pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
-    state: &CrowdWindow,
+    state: &CrowdPageState,
     is_dark: bool,
     skips_animation: bool,
 ) -> Html {

@@ -127,7 +127,7 @@ pub(super) fn random_case(
 ) -> Case {
     let mut setting_indices: Vec<usize> = (0..subject.setup_commands.len()).collect();
     if draws.one_in(8) && node_count <= COMPLETE_NODES_MAX {
-        setting_indices.retain(|index| Some(*index) != subject.no_new_peers_index);
+        setting_indices.retain(|index| Some(*index) != subject.peer_limit_command_index);
     }
     // Long runs are cheap in the smallest rooms.
     let rounds = if node_count <= 5 && draws.one_in(if node_count == 2 { 3 } else { 6 }) {

@@ -25,10 +25,10 @@ const DEFAULT_NODES_MAX: u32 = 24;
 /// The same for the question who is alive, where all nodes know all.
 const DEFAULT_NODES_MAX_FOR_MEMBERSHIP: u32 = 10;
 
-/// A protocol falls silent if a room without faults sends its last message within so many periods: rounds of at least a second.
-const PERIODS_TO_SILENCE_MAX: u64 = 200;
-/// The periods for which that room is watched.
-const FAULTLESS_ROOM_PERIODS: u64 = 1_200;
+/// A protocol falls silent if a room without faults sends its last message within so many rounds, each stretched to at least a second.
+const STRETCHED_ROUNDS_TO_SILENCE_MAX: u64 = 200;
+/// The stretched rounds for which that room is watched.
+const FAULTLESS_ROOM_STRETCHED_ROUNDS: u64 = 1_200;
 /// The most work of that room.
 const FAULTLESS_ROOM_WORK_MAX: u64 = 3_000_000;
 /// The seeds with which that room is watched if the nodes need not agree. Then it may fall silent by chance, as when a token is lost.
@@ -68,7 +68,7 @@ pub(crate) struct Subject {
     /// The commands before the first node.
     pub(super) setup_commands: Vec<Command>,
     /// The index of the search's own setting that keeps nodes from adding peers, which would hide many bugs.
-    pub(super) no_new_peers_index: Option<usize>,
+    pub(super) peer_limit_command_index: Option<usize>,
     /// The length of a round, in milliseconds.
     pub(super) round_ms: u64,
 
@@ -82,7 +82,7 @@ pub(crate) struct Subject {
     /// Whether the scenario has commands that are not used.
     pub(super) has_unused_commands: bool,
     /// Whether one of them turns the rounds off.
-    pub(super) has_gossip_off: bool,
+    pub(super) has_ignored_gossip_off: bool,
 }
 
 impl fmt::Debug for Subject {
@@ -109,9 +109,9 @@ impl Subject {
         self.question == Some(Question::Members)
     }
 
-    /// Adopts the protocol and the first settings of a scenario, and runs a few rooms without faults to learn whether it falls silent.
-    /// It refuses a protocol that cannot be searched, and keeps nodes from adding peers unless the scenario says how many they have.
-    pub(super) fn configured_by(mut self, file: &ScenarioFile) -> Result<Self, String> {
+    /// Adopts the protocol and the first settings of a scenario, or refuses a protocol that cannot be searched.
+    /// Nodes add no peers, unless the scenario says how many they have.
+    pub(super) fn adopt_scenario(&mut self, file: &ScenarioFile) -> Result<(), String> {
         let simulation = self.adopt_settings(file)?;
         let (choice, protocol) = (simulation.choice(), simulation.choice().about());
         if self.new_rust_simulation.is_some()
@@ -133,7 +133,7 @@ impl Subject {
             && !self.setup_commands.iter().any(sets_peers)
             && !self.has_members_question()
         {
-            self.no_new_peers_index = Some(self.setup_commands.len());
+            self.peer_limit_command_index = Some(self.setup_commands.len());
             self.setup_commands
                 .push(Command::Set(Setting::Number(PEERS, 0)));
         }
@@ -149,19 +149,22 @@ impl Subject {
             DEFAULT_NODES_MAX
         };
         self.nodes_max = created_node_count(file).clamp(default_max, NODES_MAX) as u8;
-        // A failure detector cannot fall silent.
-        if !self.has_members_question() {
-            // A panic shows again in the first run.
-            let measure =
-                |nodes| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(nodes)));
-            let [with_two_nodes, with_three_nodes] =
-                [2, 3].map(|nodes| measure(nodes).ok().flatten());
-            self.rounds_to_silence = RoundsToSilence {
-                with_two_nodes,
-                with_three_nodes,
-            };
+        Ok(())
+    }
+
+    /// Runs a few rooms without faults, to learn whether the protocol falls silent. A failure detector cannot.
+    pub(super) fn probe_for_silence(&mut self) {
+        if self.has_members_question() {
+            return;
         }
-        Ok(self)
+        // A panic shows again in the first run.
+        let measure =
+            |nodes| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(nodes)));
+        let [with_two_nodes, with_three_nodes] = [2, 3].map(|nodes| measure(nodes).ok().flatten());
+        self.rounds_to_silence = RoundsToSilence {
+            with_two_nodes,
+            with_three_nodes,
+        };
     }
 
     /// Keeps the commands of a scenario that all rooms get, and returns an empty run with them.
@@ -188,7 +191,7 @@ impl Subject {
                 _ => false,
             };
             self.has_unused_commands |= !is_used;
-            self.has_gossip_off |= is_gossip_off;
+            self.has_ignored_gossip_off |= is_gossip_off;
             if is_used {
                 simulation
                     .apply(command)
@@ -239,8 +242,9 @@ impl Subject {
     fn measure_rounds_to_silence_with_seed(&self, seed: Seed, node_count: u32) -> Option<u64> {
         let mut simulation = self.empty_room(seed).simulation;
         // The search's own limit on peers is the last command, and no part of the protocol.
-        for setting in
-            &self.setup_commands[..self.no_new_peers_index.unwrap_or(self.setup_commands.len())]
+        for setting in &self.setup_commands[..self
+            .peer_limit_command_index
+            .unwrap_or(self.setup_commands.len())]
         {
             simulation.apply(setting).ok()?;
         }
@@ -250,17 +254,17 @@ impl Subject {
                 join: None,
             })
             .ok()?;
-        let (mut last_sending_period, mut messages_sent) = (0, 0);
-        let period_length = Span::from_millis(self.round_ms * self.round_stretch_factor());
-        for periods in 1..=FAULTLESS_ROOM_PERIODS {
+        let (mut last_sending_round, mut messages_sent) = (0, 0);
+        let stretched_round = Span::from_millis(self.round_ms * self.round_stretch_factor());
+        for stretched_rounds in 1..=FAULTLESS_ROOM_STRETCHED_ROUNDS {
             let work_left = FAULTLESS_ROOM_WORK_MAX.saturating_sub(simulation.work());
-            if simulation.run_until(simulation.now() + period_length, work_left) == Ran::OutOfWork
-                || last_sending_period > PERIODS_TO_SILENCE_MAX
+            if simulation.run_until(simulation.now() + stretched_round, work_left) == Ran::OutOfWork
+                || last_sending_round > STRETCHED_ROUNDS_TO_SILENCE_MAX
                 || simulation.budget().busy_node.is_some()
             {
                 return None;
             }
-            if periods == 1 {
+            if stretched_rounds == 1 {
                 let (target, title) = (Target::All, "Emma".to_owned());
                 let input = if self.takes_requests {
                     Command::Request {
@@ -273,12 +277,12 @@ impl Subject {
                 simulation.apply(&input).ok()?;
             }
             if simulation.network().last_number() > messages_sent {
-                (messages_sent, last_sending_period) =
-                    (simulation.network().last_number(), periods);
+                (messages_sent, last_sending_round) =
+                    (simulation.network().last_number(), stretched_rounds);
             }
         }
-        (last_sending_period <= PERIODS_TO_SILENCE_MAX)
-            .then_some(last_sending_period * self.round_stretch_factor())
+        (last_sending_round <= STRETCHED_ROUNDS_TO_SILENCE_MAX)
+            .then_some(last_sending_round * self.round_stretch_factor())
     }
 }
 

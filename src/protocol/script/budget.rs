@@ -41,7 +41,7 @@ pub(crate) struct Budget {
     /// The first node whose timers have fired thousands of times without a pause, in a script or in Rust.
     pub(crate) busy_node: Option<NodeId>,
     /// The latest node whose timer was dropped because its timers kept time from passing, and the time of that.
-    pub(crate) stalled: Option<(NodeId, SimTime)>,
+    pub(crate) latest_dropped_timer: Option<(NodeId, SimTime)>,
 }
 
 /// What the calls of a script's `fn invariant()` have shown.
@@ -58,7 +58,7 @@ pub(super) enum InvariantState {
 
 impl Budget {
     /// A node is busy after this many timers without a [pause](Self::TIMER_PAUSE).
-    pub(crate) const BUSY_TIMERS: u32 = 6_000;
+    pub(crate) const TIMER_FIRINGS_UNTIL_BUSY: u32 = 6_000;
     /// The shortest time between two timers that counts as a pause.
     pub(crate) const TIMER_PAUSE: Span = Span::from_millis(2);
     /// The most timers of a node at one instant. Further ones are dropped, so that time can pass.

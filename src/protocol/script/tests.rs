@@ -461,7 +461,7 @@ fn a_copy_of_a_run_has_its_own_budget() {
 }
 
 #[test]
-fn a_random_comparison_shuffles() {
+fn sorting_with_a_random_comparator_shuffles() {
     let text = "fn on_timer() { let a = []; for i in 0..50 { a.push(i); } let b = a;
         b.sort(|a, b| random(3) - 1); let is_moved = a != b; b.sort(); print(is_moved && a == b); }";
     let mut run = scripted_room(1, "mine", text, "new 3");
@@ -474,7 +474,7 @@ fn a_random_comparison_shuffles() {
 }
 
 #[test]
-fn a_message_has_a_largest_size() {
+fn an_oversized_message_is_a_mistake() {
     let text =
         r#"fn on_timer() { let s = ""; s.pad(50000, "\x01"); send(this.peers[0], #{ s: s }); }"#;
     let mut run = scripted_room(1, "mine", text, "new 2");

@@ -115,7 +115,7 @@ impl Grading {
         let reason_nothing_runs = match &program {
             Ok(program) => exercise
                 .question_mismatch(program)
-                .map(|reason| FailureReport::with_likely_cause(reason, &[])),
+                .map(|reason| FailureReport::from_description(reason, &[])),
             Err(mistake) => Some(FailureReport::from_mistake(mistake.clone())),
         };
         let mut grading = Self {
@@ -228,7 +228,7 @@ impl Grading {
                     ..FailureReport::from_room_failure(failure, room, &warnings)
                 })
             }
-            Err(error) => Err(FailureReport::with_likely_cause(whole(&error), &[])),
+            Err(error) => Err(FailureReport::from_description(whole(&error), &[])),
         };
         item.record_seed(result);
         if item.outcome != Outcome::Waiting {
@@ -322,7 +322,7 @@ impl GradedItem {
 
 impl FailureReport {
     /// Returns a report that says what went wrong. A warning from the same run is the likely cause, and comes first.
-    fn with_likely_cause(description: String, warnings: &[Mistake]) -> Self {
+    fn from_description(description: String, warnings: &[Mistake]) -> Self {
         let mistake = warnings.first().cloned();
         Self {
             hint: match &mistake {
@@ -345,7 +345,7 @@ impl FailureReport {
     fn from_check_failure(failure: Failure, warnings: &[Mistake]) -> Self {
         match failure {
             Failure::Mistake(mistake) => Self::from_mistake(mistake),
-            Failure::Unmet { .. } => Self::with_likely_cause(failure.to_string(), warnings),
+            Failure::Unmet { .. } => Self::from_description(failure.to_string(), warnings),
         }
     }
 
@@ -374,7 +374,7 @@ impl FailureReport {
             | FailureKind::WrongAnswer { .. }
             | FailureKind::BrokenRule => String::new(),
         };
-        Self::with_likely_cause(
+        Self::from_description(
             format!("{description} {explanation}").trim_end().to_owned(),
             warnings,
         )

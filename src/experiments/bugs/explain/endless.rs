@@ -147,7 +147,10 @@ impl<'a> Explainer<'a> {
             .last()
             .and_then(|step| self.trace(step)?.timer_line);
         let (citation, name) = (self.blame_line(line, ", by"), self.node_name(node));
-        let (timers, pause) = (grouped(Budget::BUSY_TIMERS.into()), Budget::TIMER_PAUSE);
+        let (timers, pause) = (
+            grouped(Budget::TIMER_FIRINGS_UNTIL_BUSY.into()),
+            Budget::TIMER_PAUSE,
+        );
         format!(
             "{name} keeps setting timers{citation}: {timers} fire in a row, less than {pause} apart."
         )

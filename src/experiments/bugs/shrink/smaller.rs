@@ -96,7 +96,7 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         }));
         // Fewer nodes may need the setting that this room does without.
         let index = subject
-            .no_new_peers_index
+            .peer_limit_command_index
             .filter(|index| !case.setting_indices.contains(index));
         cases.extend(
             index.map(|index| edited(&without_last, |case| case.setting_indices.push(index))),
@@ -124,11 +124,11 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if case
         .setting_indices
         .iter()
-        .any(|setting_index| Some(*setting_index) == subject.no_new_peers_index)
+        .any(|setting_index| Some(*setting_index) == subject.peer_limit_command_index)
     {
         cases.push(edited(case, |case| {
             case.setting_indices
-                .retain(|setting_index| Some(*setting_index) != subject.no_new_peers_index);
+                .retain(|setting_index| Some(*setting_index) != subject.peer_limit_command_index);
         }));
     }
     cases

@@ -30,7 +30,7 @@ impl Trial {
     }
 
     /// Returns the failure of a room that does not agree at its deadline, although it could.
-    pub(super) fn late_failure(&self) -> Option<Failure> {
+    pub(super) fn missed_deadline_failure(&self) -> Option<Failure> {
         let now = self.room.now();
         let is_late = now >= self.agreement_deadline()?
             && !self.subject.may_disagree

@@ -17,7 +17,7 @@ impl Trial {
             self.too_many_in_flight(),
             self.busy_timers(),
             self.answer_mistake_or_impossible_answer(),
-            self.late_failure(),
+            self.missed_deadline_failure(),
         ];
         failures
             .into_iter()
