@@ -210,11 +210,11 @@ fn has_resolver(values: &Values<'_>) -> bool {
 fn weigh_patience(stable: f64, setup: &mut Setup) {
     let nodes = setup.given.nodes;
     let row = STABLE_AFTER.iter().find(|(most, _)| nodes <= *most);
-    let least = row.map_or(20.0, |(_, least)| *least);
+    let (size, least) = *row.unwrap_or(&(100, 20.0));
     if stable < least {
         let (stable, least) = (write_time(stable * 1e3), time(least));
         setup.flaw = Some(format!(
-            "stable-after {stable} is too short: {nodes} nodes need {least} to agree on who is unreachable, or both sides of a split may \
+            "stable-after {stable} is too short: for {size} nodes the manual recommends at least {least}, or both sides of a split may \
              be downed"
         ));
         let why = "The resolver must not decide before all nodes see the same; the default is enough for up to 100 nodes.";

@@ -39,6 +39,9 @@ const REUNION: f64 = 30.0;
 
 const JOINS: Fact = fact("joins-periodically", Holds(joins_periodically));
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
+const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
+const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \
+    check the settings of that library";
 
 #[derive(Debug)]
 pub(super) struct Memberlist;
@@ -52,7 +55,7 @@ impl Vendor for Memberlist {
             measured_against: Some("Serf's memberlist"),
             marks: "memberlist.Config, DefaultLANConfig, DefaultWANConfig, DefaultLocalConfig, memberlist.Create, ~hashicorp/memberlist",
             keys: KEYS,
-            facts: &[JOINS, ZEROED],
+            facts: &[JOINS, ZEROED, EMBEDDED],
             rules: &[late_probe],
             form: Form::Code,
             notation: Notation::Go,
@@ -143,6 +146,10 @@ fn period_of_joins<'a>(lines: &[&'a str]) -> Option<&'a str> {
 fn joins_periodically(text: &Text<'_>) -> bool {
     let join = text.found("Join");
     join.is_some_and(|it| it.value != Amount::Time(0.0))
+}
+
+fn is_embedded(text: &Text<'_>) -> bool {
+    text.has(".MemberlistConfig") && !text.has("memberlist.Create(")
 }
 
 fn starts_from_zero(text: &Text<'_>) -> bool {
