@@ -230,7 +230,7 @@ impl Explainer<'_> {
             WrongItem::ListedThoughDead(node) if !has_listed_before() => {
                 let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
                 format!(
-                    "{lead_up_clause}, {name} first hears of {}.",
+                    "{lead_up_clause}, {name} first lists {}.",
                     self.node_name(node)
                 )
             }

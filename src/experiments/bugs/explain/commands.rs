@@ -110,7 +110,18 @@ impl Explainer<'_> {
                     value: Some(value), ..
                 },
                 [_],
-            ) => format!("{names} gets the request {value}."),
+            ) => {
+                let is_simultaneous = replay.steps[..step_index].iter().any(|earlier| {
+                    earlier.at == step.at
+                        && matches!(earlier.command, Some(Command::Request { .. }))
+                });
+                let time_phrase = if is_simultaneous {
+                    " at the same instant"
+                } else {
+                    ""
+                };
+                format!("{names} gets the request {value}{time_phrase}.")
+            }
             (Command::New { name, .. }, _)
                 if step.at > SimTime::ZERO || self.initial_node_count().is_some() =>
             {

@@ -9,6 +9,7 @@ use crate::experiments::bugs::replay::{DeliveryOutcome, SentMessage, Step};
 use crate::experiments::bugs::tables::News;
 use crate::message::{NodeId, Packet};
 use crate::protocol::script::Condition;
+use crate::protocol::script::values::brief;
 use crate::topology::Topology;
 
 /// The most nodes that are named in the first sentence.
@@ -16,6 +17,15 @@ const NAMED_NODES_MAX: usize = 9;
 
 /// The most bytes of a packet from Rust that are shown.
 const SHOWN_BYTES_MAX: usize = 12;
+
+/// About the most characters of a script's message that are shown.
+const SHOWN_FIELDS_CHARS_MAX: usize = 60;
+
+/// Returns a script's message as it was written, if it has no `kind` that tells it from others.
+fn fields_without_kind(data: &[u8]) -> Option<String> {
+    let message: serde_json::Value = serde_json::from_slice(data).ok()?;
+    (!message["kind"].is_string()).then(|| brief(&message, SHOWN_FIELDS_CHARS_MAX))
+}
 
 impl Explainer<'_> {
     pub(super) fn node_name(&self, node: NodeId) -> String {
@@ -216,6 +226,9 @@ impl Explainer<'_> {
                     self.message_name(packet),
                     bytes.join(", ")
                 )
+            }
+            Packet::Custom(_, custom) if self.source.is_some() && quotation.is_none() => {
+                fields_without_kind(&custom.data).unwrap_or_else(|| self.message_name(packet))
             }
             _ => self.message_name(packet),
         };

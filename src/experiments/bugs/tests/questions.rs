@@ -165,7 +165,7 @@ fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
 }
 
 #[test]
-fn the_line_that_first_hears_of_a_dead_member_is_not_blamed() {
+fn the_line_that_first_lists_a_dead_member_is_not_blamed() {
     let no_timeout = replaced(HEARTBEATS, "now() - this.heard[port] < 9000", "true");
     let bug = bug_in(
         &no_timeout,
@@ -174,7 +174,7 @@ fn the_line_that_first_hears_of_a_dead_member_is_not_blamed() {
     let explanation = bug.to_string();
     assert!(
         bug.line.is_none()
-            && explanation.contains("first hears of Ivo")
+            && explanation.contains("first lists Ivo")
             && !explanation.contains("again"),
         "{bug}"
     );
@@ -200,6 +200,24 @@ fn the_rounds_of_a_script_with_a_question_keep_their_length() {
         .bug
         .expect("a bug");
     assert!(bug.scenario.contains("set gossip 1s"), "{}", bug.scenario);
+}
+
+#[test]
+fn a_message_without_a_kind_is_shown_with_its_fields_and_equal_times_are_told() {
+    let by_time = r#"const QUESTION = "sum";
+        fn on_start(book) { this.added = #{}; }
+        fn on_request(request) { this.added[`${now()}`] = request.value; send(this.peers[0], #{ at: now(), add: request.value }); }
+        fn on_message(m, from) { this.added[`${m.at}`] = m.add; }
+        fn answer() { this.added.values().reduce(|sum, value| sum + value, 0) }"#;
+    let scenario =
+        "new 2; message 1 of 8001 -> 8002 delay 1s; at 1s request 8001 4; at 1s request 8002 4";
+    let explanation = bug_in(by_time, scenario).to_string();
+    for part in [
+        "Kiran sends Ivo #{ add: 4, at: 1000 }",
+        "Ivo gets the request 4 at the same instant.",
+    ] {
+        assert!(explanation.contains(part), "{explanation}");
+    }
 }
 
 #[test]
