@@ -81,6 +81,14 @@ pub(super) fn one(
     } else {
         sheet.details(&grading)
     });
+    if grade.passes && exercise.search.is_some() && !json {
+        say(
+            program,
+            &format!(
+                "these rooms do not show every bug; {program} find-bug {path} tries thousands of others"
+            ),
+        );
+    }
     Ok(grade.passes)
 }
 

@@ -311,7 +311,8 @@ fn missing_messages_hint(run: &Simulation, overdue: &OverdueAnswer) -> Option<St
         )),
         (_, 0) => None,
         (arrived, lost) => Some(format!(
-            "Since {since} it has received {}, and {} lost. The sender is not told of a loss: does it try again?",
+            "Since {since} it has received {}, and {} lost. The sender is not told of a loss: does it try again until the receiver \
+             has it, and does the receiver accept what comes late?",
             counted(arrived, "message"),
             plural(lost, "was", "were")
         )),

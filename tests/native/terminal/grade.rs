@@ -165,6 +165,20 @@ Points: 1 of 2.
 }
 
 #[test]
+fn full_points_in_a_challenge_point_to_the_search() {
+    write(
+        "counts.rhai",
+        include_str!("../../scripts/counter/counts.rhai"),
+    );
+    let output = fed(&arguments("run counts.rhai --exercise counter"), "");
+    assert_eq!(output.status.code(), Some(0));
+    assert!(
+        text(&output.stderr).contains("find-bug counts.rhai"),
+        "{output:?}"
+    );
+}
+
+#[test]
 fn earlier_grades_in_the_folder_are_replaced_and_get_no_row() {
     folder("twice", &[("a.rhai", RIGHT.as_bytes())]);
     let line = "grade twice --exercise twice.txt --output twice/grades.txt";

@@ -195,7 +195,7 @@ fn wrong_counters_get_true_hints() {
                 original: "entries[id] = this.log[id];",
                 replacement: "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
                 failing_step_number: 4,
-                hint_parts: ["but the sum is", "try again?"],
+                hint_parts: ["but the sum is", "does it try again"],
             },
             WrongSolution {
                 base_code: counts,
@@ -234,7 +234,7 @@ fn wrong_broadcasts_get_true_hints() {
                 original: "now() - sent.at > 500",
                 replacement: "false",
                 failing_step_number: 2,
-                hint_parts: ["lacks the value", "never crossed it"],
+                hint_parts: ["lacks the value", "until its peer has it"],
             },
             WrongSolution {
                 base_code: repair,
