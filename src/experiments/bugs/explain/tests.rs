@@ -194,6 +194,14 @@ fn a_row_that_is_lost_again_is_told_with_its_line() {
 }
 
 #[test]
+fn a_long_message_without_a_kind_is_not_spelt_out() {
+    let push = "fn on_timer() { send(this.peers[0], #{ books: this.books }); }
+        fn on_message(m, from) { this.books.mixin(m.books); }";
+    let scenario = "new 2; at 2s book 8001 \"Emma\"";
+    assert_explains(push, &[], scenario, &["Ivo sends Kiran \"data\"."]);
+}
+
+#[test]
 fn an_old_answer_that_ends_the_repeats_is_told() {
     assert_explains(
         ACKING_SCRIPT,

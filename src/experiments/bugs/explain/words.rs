@@ -18,13 +18,14 @@ const NAMED_NODES_MAX: usize = 9;
 /// The most bytes of a packet from Rust that are shown.
 const SHOWN_BYTES_MAX: usize = 12;
 
-/// About the most characters of a script's message that are shown.
-const SHOWN_FIELDS_CHARS_MAX: usize = 60;
+/// The most bytes of JSON that a script's message may have in order to be shown.
+const SHOWN_JSON_BYTES_MAX: usize = 60;
 
-/// Returns a script's message as it was written, if it has no `kind` that tells it from others.
+/// Returns a script's message as it was written, if it is short and has no `kind` that tells it from others.
 fn fields_without_kind(data: &[u8]) -> Option<String> {
     let message: serde_json::Value = serde_json::from_slice(data).ok()?;
-    (!message["kind"].is_string()).then(|| brief(&message, SHOWN_FIELDS_CHARS_MAX))
+    let is_shown = data.len() <= SHOWN_JSON_BYTES_MAX && !message["kind"].is_string();
+    is_shown.then(|| brief(&message, 4 * SHOWN_JSON_BYTES_MAX))
 }
 
 impl Explainer<'_> {
