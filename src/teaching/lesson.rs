@@ -41,7 +41,7 @@ struct Problem {
 
 impl Problem {
     /// Returns the sentence with its line in the file. `lines_before` is the number of lines above the lesson.
-    fn with_line_number(&self, lines_before: usize) -> String {
+    fn sentence_with_line(&self, lines_before: usize) -> String {
         format!("line {}: {}", lines_before + self.line, self.sentence)
     }
 }
@@ -254,7 +254,7 @@ impl Lesson {
     fn read(text: &str, lines_before: usize) -> Result<Self, String> {
         let (lesson, problems) = Self::read_leniently(text, lines_before)?;
         match problems.first() {
-            Some(problem) => Err(problem.with_line_number(lines_before)),
+            Some(problem) => Err(problem.sentence_with_line(lines_before)),
             None => lesson.missing_line_sentence().map_or(Ok(lesson), Err),
         }
     }
@@ -268,11 +268,11 @@ impl Lesson {
             error.line += if error.line > 0 { lines_before } else { 0 };
             error.to_string()
         })?;
-        let command_weights = scenario.steps.iter().map(|step| match &step.action {
+        let node_counts = scenario.steps.iter().map(|step| match &step.action {
             ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
             _ => 1,
         });
-        if command_weights.sum::<u64>() > NODES_MAX {
+        if node_counts.sum::<u64>() > NODES_MAX {
             return Err(format!("a lesson has at most {NODES_MAX} nodes"));
         }
         let mut lesson = Self {
@@ -322,7 +322,7 @@ impl Lesson {
             (
                 self.tries
                     .iter()
-                    .any(|experiment| experiment.result.text.is_empty()),
+                    .any(|thing_to_try| thing_to_try.result.text.is_empty()),
                 "a result after each thing to try, like # after 9s: All have heard.",
             ),
             (
@@ -359,7 +359,7 @@ impl Lesson {
                     sources: Vec::new(),
                 });
             }
-            "source" => self.add_source(value)?,
+            "source" => self.add_report_source(value)?,
             "guesses" => self.set_guesses(value)?,
             "count" => self.count = Some(read_count(value)?),
             "speed" => self.speed = read_speed_index(value)?,
@@ -376,7 +376,7 @@ impl Lesson {
     }
 
     /// Adds a source, written as its address and its name, to the report of the failure.
-    fn add_source(&mut self, text: &str) -> Result<(), String> {
+    fn add_report_source(&mut self, text: &str) -> Result<(), String> {
         let report = self
             .account
             .as_mut()
@@ -422,11 +422,11 @@ impl Lesson {
 
     /// Sets the result of the latest thing to try.
     fn set_try_result(&mut self, time: &str, text: &str) -> Result<(), String> {
-        let experiment = self
+        let thing_to_try = self
             .tries
             .last_mut()
             .ok_or("a result comes after the thing to try, # try: …")?;
-        experiment.result = Stop {
+        thing_to_try.result = Stop {
             at: SimTime::ZERO + Span::parse(time)?,
             text: text.to_owned(),
             order: None,

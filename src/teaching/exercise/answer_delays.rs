@@ -41,7 +41,7 @@ pub(super) struct AnswerWatch {
     /// Each node's latest decrease.
     decreases: BTreeMap<NodeId, Decrease>,
     /// The number of log entries that have been examined.
-    examined_entries: u64,
+    examined_entry_count: u64,
 }
 
 impl AnswerWatch {
@@ -151,7 +151,7 @@ impl AnswerWatch {
         run: &'a Simulation,
     ) -> Option<(&'a Entry, NodeId)> {
         let length = run.journal().length();
-        let mut entries = (std::mem::replace(&mut self.examined_entries, length)..length)
+        let mut entries = (std::mem::replace(&mut self.examined_entry_count, length)..length)
             .filter_map(|number| run.journal().get(number));
         entries.find_map(|entry| match entry.what {
             EventKind::Believes {
@@ -282,7 +282,7 @@ fn unlisted_sender_hint(
 }
 
 /// Returns the time of the latest message that has come to a node, if that was some rounds ago.
-pub(super) fn silent_since(run: &Simulation, node: NodeId) -> Option<SimTime> {
+pub(super) fn nothing_received_since(run: &Simulation, node: NodeId) -> Option<SimTime> {
     let mut log = run.journal().of_node(run.last_entry(node));
     let (_, latest) = log.find(|(_, entry)| entry.what.arrival().is_some())?;
     (!is_recent(run, latest)).then_some(latest.at)

@@ -46,7 +46,7 @@ pub(super) struct ForwardingChecker {
     /// The number of messages that had been sent at the last check.
     sent_count: u64,
     /// The number of log entries that were checked.
-    checked_entries: u64,
+    checked_entry_count: u64,
 }
 
 impl ForwardingChecker {
@@ -63,7 +63,7 @@ impl ForwardingChecker {
             }
         }
         let length = run.journal().length();
-        let new_entry_numbers = std::mem::replace(&mut self.checked_entries, length)..length;
+        let new_entry_numbers = std::mem::replace(&mut self.checked_entry_count, length)..length;
         for entry in new_entry_numbers.filter_map(|number| run.journal().get(number)) {
             if let EventKind::Heard {
                 transit,

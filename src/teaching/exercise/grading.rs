@@ -355,7 +355,7 @@ impl FailureReport {
             FailureKind::MissingFavourite { .. } => {
                 format!("When the time is over, {}.", failure.sentence)
             }
-            FailureKind::Mistake(_) | FailureKind::BrokenRule | FailureKind::WrongAnswer { .. } => {
+            FailureKind::Mistake(_) | FailureKind::BrokenRule | FailureKind::LateAnswer { .. } => {
                 whole(&failure.sentence)
             }
         };
@@ -364,14 +364,14 @@ impl FailureReport {
             FailureKind::MissingFavourite {
                 cause: Some(cause), ..
             }
-            | FailureKind::WrongAnswer { cause: Some(cause) } => cause,
-            FailureKind::MissingFavourite { .. } | FailureKind::WrongAnswer { .. }
+            | FailureKind::LateAnswer { cause: Some(cause) } => cause,
+            FailureKind::MissingFavourite { .. } | FailureKind::LateAnswer { .. }
                 if warnings.is_empty() =>
             {
                 room.hint.clone()
             }
             FailureKind::MissingFavourite { .. }
-            | FailureKind::WrongAnswer { .. }
+            | FailureKind::LateAnswer { .. }
             | FailureKind::BrokenRule => String::new(),
         };
         Self::from_description(
@@ -392,7 +392,7 @@ impl FailedRun {
                 FailureKind::MissingFavourite { origin, .. } => Some(origin),
                 FailureKind::Mistake(_)
                 | FailureKind::BrokenRule
-                | FailureKind::WrongAnswer { .. } => None,
+                | FailureKind::LateAnswer { .. } => None,
             },
         }
     }

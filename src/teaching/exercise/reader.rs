@@ -233,7 +233,7 @@ enum CodeBlock {
 struct LatestKeyedLine {
     key: Key,
     /// The number of the last line of its text, which may continue below it.
-    last_line: usize,
+    last_line_number: usize,
 }
 
 /// Reads an exercise line by line.
@@ -248,7 +248,7 @@ struct Reader {
     code_indent: Option<usize>,
     latest_keyed_line: Option<LatestKeyedLine>,
     /// The number of the latest line of code.
-    latest_code_line: Option<usize>,
+    latest_code_line_number: Option<usize>,
     /// The number of the line of each check.
     check_line_numbers: Vec<usize>,
 }
@@ -265,7 +265,7 @@ impl Reader {
             Some((key, value)) => {
                 self.latest_keyed_line = Some(LatestKeyedLine {
                     key,
-                    last_line: line.number,
+                    last_line_number: line.number,
                 });
                 self.check_line_numbers
                     .extend((key == Key::Check).then_some(line.number));
@@ -275,13 +275,13 @@ impl Reader {
                 // One skipped line between two lines of starter code is an empty line of it.
                 if self.block == CodeBlock::StarterCode
                     && self
-                        .latest_code_line
-                        .is_some_and(|latest_line| latest_line + 2 == line.number)
+                        .latest_code_line_number
+                        .is_some_and(|latest_number| latest_number + 2 == line.number)
                     && self.code_indent.is_some()
                 {
                     self.current_step(Key::StarterCode)?.begin.push('\n');
                 }
-                self.latest_code_line = Some(line.number);
+                self.latest_code_line_number = Some(line.number);
                 self.add_code(line.text, line.indent)
             }
             None => self.read_prose(line, next),
@@ -459,7 +459,7 @@ impl Reader {
         }
         let Some(LatestKeyedLine { key, .. }) = self
             .latest_keyed_line
-            .filter(|latest| latest.last_line + 1 == line.number)
+            .filter(|latest| latest.last_line_number + 1 == line.number)
         else {
             return Ok(());
         };
@@ -473,7 +473,7 @@ impl Reader {
             append_words(text, line.text);
             self.latest_keyed_line = Some(LatestKeyedLine {
                 key,
-                last_line: line.number,
+                last_line_number: line.number,
             });
         }
         Ok(())

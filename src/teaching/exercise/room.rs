@@ -71,7 +71,7 @@ pub(super) enum FailureKind {
     /// A rule or a limit was broken; the sentence says which.
     BrokenRule,
     /// A node's answer was not right in time, for that `cause` if it is known.
-    WrongAnswer { cause: Option<String> },
+    LateAnswer { cause: Option<String> },
     /// The favourite of `origin` did not arrive in time, for that `cause` if it is known.
     MissingFavourite {
         origin: NodeId,
@@ -118,10 +118,10 @@ impl RoomAttempt {
         &mut self,
         work_max: u64,
     ) -> Option<Result<(), RoomFailure>> {
-        let work_limit = self.scheduled_run.work().saturating_add(work_max);
+        let work_at_slice_end = self.scheduled_run.work().saturating_add(work_max);
         loop {
-            match self.run_one_event() {
-                Ok(false) if self.scheduled_run.work() < work_limit => {}
+            match self.run_and_judge_event() {
+                Ok(false) if self.scheduled_run.work() < work_at_slice_end => {}
                 Ok(false) => return None,
                 result => return Some(result.map(|_| ())),
             }
@@ -153,19 +153,19 @@ impl RoomAttempt {
     }
 
     /// Lets one event happen, so that the result does not depend on time slices. Returns whether the room has passed.
-    fn run_one_event(&mut self) -> Result<bool, RoomFailure> {
+    fn run_and_judge_event(&mut self) -> Result<bool, RoomFailure> {
         // The least work that there is: one event.
         let progress = self.scheduled_run.finish_within(self.time_limit, 1);
         // A mistake of the script explains more than the error of the scenario that it may cause.
         self.check_mistakes()?;
-        let is_over = progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
+        let is_time_up = progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
         self.check_rules()?;
         self.check_budget()?;
         if let Some(judge) = &mut self.judge {
-            return judge.poll_and_judge(&self.scheduled_run, is_over, self.traffic.as_ref());
+            return judge.poll_and_judge(&self.scheduled_run, is_time_up, self.traffic.as_ref());
         }
         let run = &self.scheduled_run.simulation;
-        if !is_over {
+        if !is_time_up {
             return Ok(
                 run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST) && self.update_settled()
             );

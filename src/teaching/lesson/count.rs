@@ -155,7 +155,7 @@ impl Count {
             Self::Lost => summary.lost + summary.cut,
             Self::Notes => summary.control,
             Self::Deaths => run.found_dead(),
-            Self::Apart => mutually_dead_pairs(run),
+            Self::Apart => mutually_dead_pair_count(run),
             Self::Frozen => members
                 .filter(|member| member.status == Status::Frozen)
                 .count() as u64,
@@ -177,8 +177,8 @@ impl Count {
                 unlinked.count() as u64
             }
             Self::FalseAlarms => match subject.and_then(|id| run.members().get(id)) {
-                Some(accuser) => false_alarms(accuser),
-                None => members.map(false_alarms).sum(),
+                Some(accuser) => false_alarm_count(accuser),
+                None => members.map(false_alarm_count).sum(),
             },
         }
     }
@@ -190,7 +190,7 @@ fn other_node_count(run: &Simulation) -> u64 {
 }
 
 /// Returns how often a node has accused another that was up.
-fn false_alarms(accuser: &NodeEntry) -> u64 {
+fn false_alarm_count(accuser: &NodeEntry) -> u64 {
     let (_, wrongly) = accuser.accused;
     wrongly.into()
 }
@@ -260,7 +260,7 @@ pub fn node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
 }
 
 /// Returns the number of pairs of nodes that are up and think each other dead.
-fn mutually_dead_pairs(run: &Simulation) -> u64 {
+fn mutually_dead_pair_count(run: &Simulation) -> u64 {
     let up_nodes = run.members().iter();
     let up_nodes = up_nodes.filter(|(_, member)| member.status == Status::Up);
     let up_nodes: Vec<(NodeId, &NodeEntry)> = up_nodes.collect();

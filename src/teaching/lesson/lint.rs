@@ -34,7 +34,7 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
     let sources = split_into_lessons(text);
     let mut sentences: Vec<String> = sources
         .iter()
-        .flat_map(|source| lesson_sentences(source, &mut work_left))
+        .flat_map(|source| describe_lesson_problems(source, &mut work_left))
         .collect();
     if sentences.len() > LISTED_PROBLEMS_MAX {
         let omitted = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
@@ -45,7 +45,7 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
 }
 
 /// Returns a sentence for each mistake in one lesson: first those in its lines, then one about the whole.
-fn lesson_sentences(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
+fn describe_lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
     let LineProblems {
         mut problems,
         has_misspelt_key,
@@ -53,12 +53,12 @@ fn lesson_sentences(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
     let whole_lesson_error = match Lesson::read_leniently(&source.text, source.lines_before) {
         Ok((lesson, parse_problems)) => {
             // A missing line is only a consequence of a misspelt one.
-            let missing_line = lesson
+            let missing_line_sentence = lesson
                 .missing_line_sentence()
                 .filter(|_| !has_misspelt_key && parse_problems.is_empty());
             problems.extend(rehearsal_problems(&lesson, &parse_problems, work_left));
             problems.extend(parse_problems);
-            missing_line
+            missing_line_sentence
         }
         Err(sentence) => Some(sentence),
     };
@@ -66,7 +66,7 @@ fn lesson_sentences(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
     problems.dedup();
     let sentences = problems
         .iter()
-        .map(|problem| problem.with_line_number(source.lines_before));
+        .map(|problem| problem.sentence_with_line(source.lines_before));
     sentences.chain(whole_lesson_error).collect()
 }
 
@@ -91,12 +91,12 @@ fn intended_key(line: &str) -> Option<&'static str> {
     let head = head.trim();
     // Without its time or number.
     let head_without_time = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
-    let begins_with_word = |key: &&str| {
+    let begins_with_head = |key: &&str| {
         key.starts_with(&head_without_time.to_lowercase())
             && head_without_time.len() >= PREFIX_BYTES_MIN
     };
     let key = nearest(head_without_time, KEYS.into_iter())
-        .or_else(|| KEYS.into_iter().find(begins_with_word));
+        .or_else(|| KEYS.into_iter().find(begins_with_head));
     // Too many words are near `at` and `after`: these count only with a time after them, or if they are spelt exactly.
     key.filter(|key| {
         !matches!(*key, "at" | "after") || head_without_time != head || head_without_time == *key
@@ -112,9 +112,9 @@ struct LineProblems {
 /// Returns the mistakes that can be seen without playing the lesson.
 fn check_lines(text: &str) -> LineProblems {
     let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
-    let title_line = text.lines().position(has_words).map(|index| index + 1);
+    let title_line_number = text.lines().position(has_words).map(|index| index + 1);
     let has_about = lines_with_keys(text, &["about"]).next().is_some();
-    let last_caption_line = lines_with_keys(text, &["at"])
+    let last_caption_line_number = lines_with_keys(text, &["at"])
         .last()
         .map(|(number, _)| number);
     let (mut problems, mut keys_so_far) = (Vec::new(), Vec::new());
@@ -131,7 +131,7 @@ fn check_lines(text: &str) -> LineProblems {
             // The title is free, and so is the story unless it looks like the lines that every lesson has.
             let is_after_first_key = !keys_so_far.is_empty();
             let misspelling = misspelt_key_sentence(line, is_after_first_key, continues_sentence);
-            if let Some(sentence) = misspelling.filter(|_| Some(number) != title_line) {
+            if let Some(sentence) = misspelling.filter(|_| Some(number) != title_line_number) {
                 has_misspelt_key = true;
                 report(sentence);
             } else if continues_sentence && has_words(line) {
@@ -150,10 +150,10 @@ fn check_lines(text: &str) -> LineProblems {
         is_sentence_open = PROSE_KEYS.contains(&key)
             && !has_button
             && value.ends_with(|c: char| c.is_alphabetic() || c == ',');
-        value_sentences(key, value, has_about)
+        describe_value_problems(key, value, has_about)
             .into_iter()
             .for_each(&mut report);
-        if has_button && Some(number) == last_caption_line {
+        if has_button && Some(number) == last_caption_line_number {
             report(
                 "the button of the last caption does nothing; add a caption after it".to_owned(),
             );
@@ -166,14 +166,14 @@ fn check_lines(text: &str) -> LineProblems {
 }
 
 /// Returns a sentence for each mistake in the value of a line, in a lesson that may have an `# about:` line.
-fn value_sentences(key: &str, value: &str, has_about: bool) -> Vec<String> {
+fn describe_value_problems(key: &str, value: &str, has_about: bool) -> Vec<String> {
     match key {
         _ if PROSE_KEYS.contains(&key) => {
             let prose = split_at_arrow(value).map_or(value, |(prose, _)| prose);
             let has_lone_star = prose.matches('*').count() % 2 == 1;
             let lone_star = has_lone_star
                 .then(|| "a star has no partner; write new terms like *this*".to_owned());
-            placeholder_sentences(prose, has_about)
+            describe_placeholder_problems(prose, has_about)
                 .chain(lone_star)
                 .collect()
         }
@@ -236,7 +236,7 @@ fn needs_about_sentence(word: &str) -> String {
 }
 
 /// Returns what is wrong with the words in braces.
-fn placeholder_sentences(text: &str, has_about: bool) -> impl Iterator<Item = String> {
+fn describe_placeholder_problems(text: &str, has_about: bool) -> impl Iterator<Item = String> {
     let placeholders = || Count::keywords().chain(OTHER_PLACEHOLDERS);
     text.split('{').skip(1).filter_map(move |rest| {
         let Some((word, _)) = rest.split_once('}') else {
@@ -277,39 +277,39 @@ fn rehearsal_problems(
     if lesson.steps.is_empty() || !line_numbers(&["at"]).all(|line| was_read(&line)) {
         return Vec::new();
     }
-    let start = match Rehearsal::begin(lesson, work_left) {
-        Ok(start) => start,
+    let run_at_start = match Rehearsal::begin(lesson, work_left) {
+        Ok(run_at_start) => run_at_start,
         // An error without a line is put at the title.
         Err(halt) => return vec![halt_problem(1, halt)],
     };
-    let (mut problems, mut main_run) = (Vec::new(), start.clone());
+    let (mut problems, mut main_run) = (Vec::new(), run_at_start.clone());
     let has_reached_answer = play_captions(lesson, &mut main_run, work_left, &mut problems);
     let mut tried_runs = Vec::new();
-    for (experiment, line) in lesson
+    for (thing_to_try, line) in lesson
         .tries
         .iter()
         .zip(line_numbers(&["try", "go on"]).filter(was_read))
     {
         if has_reached_answer {
             problems.extend(early_result_problem(
-                experiment,
+                thing_to_try,
                 line,
                 main_run.simulation(),
             ));
-            match Rehearsal::play_try(experiment, &start, &main_run, work_left) {
+            match Rehearsal::play_try(thing_to_try, &run_at_start, &main_run, work_left) {
                 Ok(run) => tried_runs.push(run),
                 Err(halt) => problems.push(halt_problem(line, halt)),
             }
-        } else if experiment.begins_again {
+        } else if thing_to_try.begins_again {
             // The commands of a run that begins again can be checked without playing it.
-            let halt = start
+            let halt = run_at_start
                 .clone()
-                .apply_commands(&experiment.order.commands)
+                .apply_commands(&thing_to_try.order.commands)
                 .err();
             problems.extend(halt.map(|halt| halt_problem(line, halt)));
         }
     }
-    let runs: Vec<&Simulation> = [&start, &main_run]
+    let runs: Vec<&Simulation> = [&run_at_start, &main_run]
         .into_iter()
         .chain(&tried_runs)
         .map(Rehearsal::simulation)
@@ -366,20 +366,20 @@ fn halt_problem(line: usize, halt: Halt) -> Problem {
 
 /// Returns a problem if a thing to try continues the run from the answer, and its result is due before the answer.
 fn early_result_problem(
-    experiment: &Try,
+    thing_to_try: &Try,
     line: usize,
     run_at_answer: &Simulation,
 ) -> Option<Problem> {
-    let (result, now) = (&experiment.result, run_at_answer.now());
-    let is_early = !experiment.begins_again && !result.text.is_empty() && result.at < now;
+    let (result, now) = (&thing_to_try.result, run_at_answer.now());
+    let is_early = !thing_to_try.begins_again && !result.text.is_empty() && result.at < now;
     is_early.then(|| Problem {
         line,
         sentence: format!("# after counts from the start; give a time after {now}"),
     })
 }
 
-/// Returns a problem for each name in `# about:` or on a card that none of the `runs` has. It suggests a name from the run at the `end`.
-fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> Vec<Problem> {
+/// Returns a problem for each name in `# about:` or on a card that none of the `runs` has. It suggests a name from `run_at_end`.
+fn unknown_name_problems(text: &str, runs: &[&Simulation], run_at_end: &Simulation) -> Vec<Problem> {
     let about_names = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
     let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
         let (options, _) = PictureOptions::parse(value);
@@ -393,7 +393,7 @@ fn unknown_name_problems(text: &str, runs: &[&Simulation], end: &Simulation) -> 
         .filter(|(_, name)| !runs.iter().any(|run| has_node(run, name)))
         .map(|(line, name)| Problem {
             line,
-            sentence: unknown_name_sentence(end, &name),
+            sentence: unknown_name_sentence(run_at_end, &name),
         })
         .collect()
 }

@@ -101,19 +101,19 @@ impl Rehearsal {
 
     /// Plays a thing to try up to its result, in a copy of one of the two runs.
     pub(crate) fn play_try(
-        experiment: &Try,
+        thing_to_try: &Try,
         run_at_start: &Self,
         run_at_answer: &Self,
         work_left: &mut u64,
     ) -> Result<Self, Halt> {
-        let mut rehearsal = if experiment.begins_again {
+        let mut rehearsal = if thing_to_try.begins_again {
             run_at_start
         } else {
             run_at_answer
         }
         .clone();
-        rehearsal.apply_commands(&experiment.order.commands)?;
-        rehearsal.play_to(experiment.result.at, work_left)?;
+        rehearsal.apply_commands(&thing_to_try.order.commands)?;
+        rehearsal.play_to(thing_to_try.result.at, work_left)?;
         Ok(rehearsal)
     }
 }

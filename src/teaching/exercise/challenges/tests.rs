@@ -108,13 +108,13 @@ fn the_starter_code_of_each_challenge_compiles_and_fails_step_one() {
 
 #[test]
 fn a_script_for_another_question_does_not_run() {
-    let obstacle_of = |exercise: &Exercise| {
+    let reason_nothing_runs_in = |exercise: &Exercise| {
         grade_fully(exercise, COUNTER_SOLUTIONS[0])
             .reason_nothing_runs()
             .map(|report| (report.hint.clone(), report.mistake.is_some()))
     };
     assert_eq!(
-        obstacle_of(&shortened_challenge("alive")),
+        reason_nothing_runs_in(&shortened_challenge("alive")),
         Some((
             "This exercise needs const QUESTION = \"members\"; and fn answer().".to_owned(),
             false
@@ -122,7 +122,7 @@ fn a_script_for_another_question_does_not_run() {
     );
     let flooding = Exercise::read(crate::teaching::exercise::BUILT_IN).expect("the exercise");
     assert!(
-        obstacle_of(&flooding)
+        reason_nothing_runs_in(&flooding)
             .is_some_and(|(hint, has_mistake)| hint.contains("Choose a challenge") && !has_mistake)
     );
 }

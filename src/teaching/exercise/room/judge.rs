@@ -10,7 +10,7 @@ use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 use crate::teaching::exercise::TestRoom;
 use crate::teaching::exercise::answer_delays::{
-    AnswerWatch, OverdueAnswer, format_seconds, likely_cause, silent_since,
+    AnswerWatch, OverdueAnswer, format_seconds, likely_cause, nothing_received_since,
 };
 use crate::teaching::exercise::traffic::TrafficWatch;
 
@@ -159,7 +159,7 @@ impl Judge {
         }
         self.answer_watch.scan_new_entries_for_dropped_node(run).map_or(Ok(()), |(entry, dropped)| {
             let [name, dropped] = [entry.node, dropped].map(|node| run.directory().label(node));
-            let hint = match silent_since(run, entry.node) {
+            let hint = match nothing_received_since(run, entry.node) {
                 Some(since) => format!("No message has come to {name} since {}. Who should have told it?", tenths(since)),
                 None => format!("Does fresh news of every node keep coming, and does {name} wait long enough for it?"),
             };
@@ -190,13 +190,13 @@ impl Judge {
         }
         let sentence = match (self.messages_per_request_limit, messages_per_request) {
             (Some(limit), Some(messages_per_request)) if messages_per_request >= limit => {
-                let most_frequent_kind = traffic
+                let kind_sentence = traffic
                     .and_then(TrafficWatch::most_frequent_kind_sentence)
-                    .map(|most_frequent_kind| most_frequent_kind + " ")
+                    .map(|kind_sentence| kind_sentence + " ")
                     .unwrap_or_default();
                 format!(
                     "the room sent {} messages for each request, and has to send fewer than {}. \
-                     {most_frequent_kind}Could one message cover several requests?",
+                     {kind_sentence}Could one message cover several requests?",
                     grouped(messages_per_request),
                     grouped(limit)
                 )
@@ -212,7 +212,7 @@ impl Judge {
 
 /// Returns the failure of an answer that was not right in time.
 fn late_answer_failure(run: &Simulation, overdue: &OverdueAnswer, sentence: String) -> RoomFailure {
-    let kind = FailureKind::WrongAnswer {
+    let kind = FailureKind::LateAnswer {
         cause: likely_cause(run, overdue),
     };
     RoomFailure {

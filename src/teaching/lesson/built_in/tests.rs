@@ -51,7 +51,7 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
             lesson
                 .tries
                 .iter()
-                .map(|experiment| experiment.order.label.clone()),
+                .map(|thing_to_try| thing_to_try.order.label.clone()),
         );
         let mentioned: Vec<String> = texts
             .iter()
@@ -150,28 +150,28 @@ fn a_node_that_forgot_its_version_is_ignored_for_as_many_versions_as_it_had() {
 
 #[test]
 fn islands_need_few_peer_slots_and_simultaneous_joins() {
-    let runs_with_islands = |changes: &[(&str, &str)]| {
+    let island_run_count = |changes: &[(&str, &str)]| {
         let runs = (0..15).map(|seed| final_count(ISLAND_SLUG, Some(seed), changes));
         runs.filter(|cut_off| *cut_off > 0).count()
     };
     let separate_joins: String = (1..9)
         .map(|second| format!("at {second}s new 1 join 8001\n"))
         .collect();
-    let runs_with_islands_per_variant = [
-        runs_with_islands(&[]),
-        runs_with_islands(&[("new 8 join 8001\n", &separate_joins)]),
-        runs_with_islands(&[("active 2", "active 5")]),
+    let island_run_counts = [
+        island_run_count(&[]),
+        island_run_count(&[("new 8 join 8001\n", &separate_joins)]),
+        island_run_count(&[("active 2", "active 5")]),
     ];
     assert!(
-        runs_with_islands_per_variant[0] >= 3 && runs_with_islands_per_variant[1..] == [0, 0],
-        "{runs_with_islands_per_variant:?}"
+        island_run_counts[0] >= 3 && island_run_counts[1..] == [0, 0],
+        "{island_run_counts:?}"
     );
 }
 
 #[test]
 fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     let slug = "the-repair-that-prevents-repair";
-    let lost_links = |newcomers: &str, run_command: &str| {
+    let lost_link_count = |newcomers: &str, run_command: &str| {
         let newcomers = format!("new {newcomers} join");
         final_count(
             slug,
@@ -180,11 +180,11 @@ fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
         )
     };
     // The first node has room for five peers.
-    assert_eq!(lost_links("5", "run 1m"), 0);
+    assert_eq!(lost_link_count("5", "run 1m"), 0);
     for newcomers in ["6", "11"] {
         let (lost_in_half_a_minute, lost_in_a_minute) = (
-            lost_links(newcomers, "run 30s"),
-            lost_links(newcomers, "run 1m"),
+            lost_link_count(newcomers, "run 30s"),
+            lost_link_count(newcomers, "run 1m"),
         );
         assert!(
             lost_in_half_a_minute > 300
@@ -194,11 +194,11 @@ fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     }
     // The benefit of rejoining: the halves of a split room reconnect.
     let split_commands = "at 10s partition 8001,8002,8003,8004,8005,8006 | 8007,8008,8009,8010,8011,8012\nat 20s heal\nrun 1m";
-    let nodes_cut_off = |rejoin: &str| {
+    let cut_off_count = |rejoin: &str| {
         let text = failure_text_with(slug, &[("always", rejoin), ("run 1m", split_commands)]);
         Count::Alone.number(&finished(&text), None)
     };
-    assert_eq!(["never", "broken"].map(nodes_cut_off), [6, 0]);
+    assert_eq!(["never", "broken"].map(cut_off_count), [6, 0]);
 }
 
 #[test]
