@@ -64,11 +64,11 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
 
 /// The dialog on the page of a sweep.
 pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
-    let meaning = "The room with all your commands, and this sweep over it. The link computes the same results again.";
-    link_dialog(dispatch, paragraph("note", meaning), share)
+    let explanation = "The room with all your commands, and this sweep over it. The link computes the same results again.";
+    link_dialog(dispatch, paragraph("note", explanation), share)
 }
 
-/// The link in all its forms, below a `intro` that says what it contains.
+/// The link in all its forms, below an `intro` that says what it contains.
 fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> Html {
     let length = share.address.chars().count();
     // Some programs limit the whole address.

@@ -194,7 +194,7 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
     let words = option
         .words
         .iter()
-        .map(|word_index| (*word_index).into())
+        .map(|word| (*word).into())
         .collect();
     html! {
         <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>

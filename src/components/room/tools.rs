@@ -164,7 +164,7 @@ impl RoomButton {
         }
     }
 
-    fn view(self, dispatch: &Callback<Action>) -> Html {
+    fn into_html(self, dispatch: &Callback<Action>) -> Html {
         let Self {
             class,
             accessible_name,
@@ -219,9 +219,9 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
-                { RoomButton::add_node().view(dispatch) }
-                { RoomButton::freeze_or_thaw(summary).view(dispatch) }
-                { RoomButton::split_or_heal(summary).view(dispatch) }
+                { RoomButton::add_node().into_html(dispatch) }
+                { RoomButton::freeze_or_thaw(summary).into_html(dispatch) }
+                { RoomButton::split_or_heal(summary).into_html(dispatch) }
                 { overflow_menu(props) }
             </Toolbar>
             { view_toolbar(props) }

@@ -195,12 +195,12 @@ fn brick_wall((from, to): (Spot, Spot), font_size: f64) -> Html {
     } else {
         (0.0, half_thickness)
     };
-    let row = |side: f64| {
+    let row = |sign: f64| {
         let end = |spot: Spot| {
             format!(
                 "{} {}",
-                px(spot.x + side * offset_x),
-                px(spot.y + side * offset_y)
+                px(spot.x + sign * offset_x),
+                px(spot.y + sign * offset_y)
             )
         };
         html! { <path d={format!("M{}L{}", end(from), end(to))} /> }
@@ -257,8 +257,8 @@ fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
     } else {
         0.5
     };
-    let has_name = placing.has_names || person.is_marked;
-    let name = if has_name {
+    let shows_name = placing.has_names || person.is_marked;
+    let name = if shows_name {
         short(&person.name)
     } else if width >= 1.5 * font_size {
         person.abbreviation.clone()
@@ -278,7 +278,7 @@ fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
             <title>{ format!("{} {}", person.name, person.state) }</title>
             if person.is_marked { { rounded_rect("figure-ring", ring_size, ring_height * corner_ratio + 1.0) } }
             { rounded_rect("figure-body", size, height * corner_ratio) }
-            <text class={(!has_name).then_some("abbreviated")}>{ name }</text>
+            <text class={(!shows_name).then_some("abbreviated")}>{ name }</text>
             if person.tone == Tone::Frozen { { frozen_badge(size, font_size) } }
             if let Some(book) = person.book.as_ref().filter(|_| placing.has_notes) {
                 { tag("figure-book", book, book_centre, font_size) }
@@ -309,7 +309,7 @@ fn fault_tag(
     person: &Person,
     index: usize,
     placing: &Placing,
-    size @ (_, picture_height): Size,
+    picture_size @ (_, picture_height): Size,
 ) -> Option<Html> {
     let (text, spot, font_size) = (person.fault.as_ref()?, placing.spot(index), placing.font);
     let offset = half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
@@ -319,7 +319,7 @@ fn fault_tag(
     Some(tag(
         "figure-fault",
         text,
-        clamp_tag_centre(centre, text, font_size, size),
+        clamp_tag_centre(centre, text, font_size, picture_size),
         font_size,
     ))
 }

@@ -140,7 +140,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
     html! {
         <>
             { text_panel(props) }
-            if is_first_step && !props.file_errors.is_empty() { { problem_list(&props.file_errors) } }
+            if is_first_step && !props.file_errors.is_empty() { { file_error_list(&props.file_errors) } }
             if let Some(incident) = &step_context.story {
                 <section class="lesson-page" aria-label="What really happened" tabindex="0">
                     <div class="lesson-story">{ incident_report(incident) }</div>
@@ -229,11 +229,11 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
         tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
     let can_skip = step_context.next_try.is_some() && view.at + 1 < view.titles.len();
     // The first click changes what the button does, so the second click of a double click is ignored.
-    let advance = send_if_some(dispatch, |event: MouseEvent| {
+    let on_next = send_if_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
     });
     let (step_index, step_count) = step_context.progress;
-    let dots = (0..step_count)
+    let step_dots = (0..step_count)
         .map(|index| html! { <i class={classes!((index <= step_index).then_some("past"))} /> });
     html! {
         <Toolbar class="lesson-buttons" label="What to do next">
@@ -264,9 +264,9 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                     { "Back" }
                 </button>
                 <span class="lesson-dots" role="img" aria-label={format!("Step {} of {step_count}", step_index + 1)}>
-                    { for dots }
+                    { for step_dots }
                 </span>
-                <button type="button" class="primary" data-place="play" onclick={advance}>{ &view.next }</button>
+                <button type="button" class="primary" data-place="play" onclick={on_next}>{ &view.next }</button>
             </div>
         </Toolbar>
     }
@@ -347,13 +347,13 @@ fn person_card(figure: &Figure) -> Option<Html> {
 }
 
 /// The mistakes in a teacher's file.
-fn problem_list(problems: &[String]) -> Html {
-    let rows = problems
+fn file_error_list(errors: &[String]) -> Html {
+    let rows = errors
         .iter()
-        .map(|problem| html! { <li>{ whole(problem) }</li> });
+        .map(|error| html! { <li>{ whole(error) }</li> });
     html! {
         <details class="lesson-problems" open=true>
-            <summary>{ format!("This file has {}", counted(problems.len() as u64, "problem")) }</summary>
+            <summary>{ format!("This file has {}", counted(errors.len() as u64, "problem")) }</summary>
             <ul tabindex="0">{ for rows }</ul>
         </details>
     }

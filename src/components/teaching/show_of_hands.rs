@@ -55,24 +55,24 @@ pub(super) fn count_fields(
 }
 
 /// A bar for each guess; nothing if no hand was raised.
-pub(super) fn result_bars(guesses: &[String], correct_index: usize, hands: &[u32]) -> Html {
+pub(super) fn result_bars(guesses: &[String], right_index: usize, hands: &[u32]) -> Html {
     let count_max = hands.iter().copied().max().unwrap_or_default();
     if count_max == 0 {
         return Html::default();
     }
     let rows = guesses.iter().zip(hands).enumerate().map(|(index, (guess, count))| {
         html! {
-            <li class={classes!((index == correct_index).then_some("right"))}>
+            <li class={classes!((index == right_index).then_some("right"))}>
                 <span>
                     { guess }
-                    if index == correct_index { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }
+                    if index == right_index { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }
                 </span>
                 <b>{ count }</b>
                 <i style={format!("width: {}%", count * 100 / count_max)} />
             </li>
         }
     });
-    let right_count = hands.get(correct_index).copied().unwrap_or_default();
+    let right_count = hands.get(right_index).copied().unwrap_or_default();
     html! {
         <section class="lesson-aside hands" aria-label="Show of hands">
             <h2>{ format!("{right_count} of {} guessed right", hands.iter().sum::<u32>()) }</h2>

@@ -175,7 +175,7 @@ fn side_header(
         Side::Other => ("compare-other", "Against"),
     };
     let run = run_index.and_then(|index| comparison.runs.get(index));
-    let run = run.map(|(id, _)| *id);
+    let run_id = run.map(|(id, _)| *id);
     html! {
         <div class="compare-head">
             if let Some(selected_index) = selected_index {
@@ -184,7 +184,7 @@ fn side_header(
             if side == Side::Current && selected_index.is_none() {
                 <p class="compare-alone">{ "This run" }</p>
             } else {
-                <VariationForm {dispatch} {side} {run} has_no_other_run={selected_index.is_none()} />
+                <VariationForm {dispatch} {side} {run_id} has_no_other_run={selected_index.is_none()} />
             }
             if side == Side::Current { <RunsMenu {dispatch} /> }
         </div>
@@ -195,7 +195,7 @@ fn side_header(
 struct VariationFormProps {
     dispatch: Callback<Action>,
     side: Side,
-    run: Option<RunId>,
+    run_id: Option<RunId>,
     /// There is no other run yet.
     has_no_other_run: bool,
 }
@@ -205,7 +205,7 @@ struct VariationFormProps {
 fn VariationForm(props: &VariationFormProps) -> Html {
     let side = props.side;
     let field = use_node_ref();
-    use_effect_with((field.clone(), props.run), |(field, _)| {
+    use_effect_with((field.clone(), props.run_id), |(field, _)| {
         if let Some(field) = field.cast::<HtmlInputElement>() {
             field.set_value("");
         }

@@ -40,7 +40,7 @@ pub(super) fn short_name(node: &NodeView) -> String {
 }
 
 /// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
-/// that has room for it. The names of the nodes at the `preferred_indexes` indexes are placed before the others.
+/// that has room for it. The names of the nodes at the `preferred_indexes` are placed before the others.
 pub(super) fn place_names(
     picture: &PictureProps,
     seating: &Seating,
@@ -107,13 +107,13 @@ fn names_around_large_ring(
     /// The space between a disc's rim and its name, and the height of the letters above their baseline.
     const GAP_PX: f64 = 5.0;
     const ASCENT_PX: f64 = 12.0;
-    let fits = if viewport == Viewport::default() {
+    let rays_fit = if viewport == Viewport::default() {
         seating.has_rays
     } else {
         seating.spacing >= LINE_HEIGHT_PX * name_scale
     };
     let placement = |index: usize| {
-        if fits {
+        if rays_fit {
             NamePlacement::Radial
         } else if preferred_indexes.contains(&index) {
             // An angle above zero points to the lower half of the ring.

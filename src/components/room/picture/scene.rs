@@ -84,8 +84,8 @@ pub(super) fn uses_origin_colours(snapshot: &Snapshot) -> bool {
 }
 
 /// Returns the mark of a link, by its index.
-pub(super) fn mark_of(marks: &[LinkMark], link: usize) -> Option<&LinkMark> {
-    let index = marks.binary_search_by_key(&link, |mark| mark.link);
+pub(super) fn mark_of(marks: &[LinkMark], link_index: usize) -> Option<&LinkMark> {
+    let index = marks.binary_search_by_key(&link_index, |mark| mark.link);
     index.ok().map(|index| &marks[index])
 }
 
@@ -240,7 +240,7 @@ impl NodeLayout {
         }
     }
 
-    /// Computes the positions for the current key.
+    /// Computes the positions for the current inputs.
     fn compute_seating(&mut self) {
         let Some(inputs) = &self.inputs else {
             return;
@@ -406,7 +406,7 @@ pub(super) fn link_description(snapshot: &Snapshot, index: usize) -> String {
     };
     let name_at = |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
     let (a, b) = (name_at(a), name_at(b));
-    let mut label = if is_mutual {
+    let mut description = if is_mutual {
         format!("{a} and {b} know each other")
     } else {
         format!("{a} knows {b}, but not vice versa")
@@ -414,20 +414,20 @@ pub(super) fn link_description(snapshot: &Snapshot, index: usize) -> String {
     if let Some(mark) = mark_of(&snapshot.marks, index) {
         for (direction, (from, to)) in mark.ways.iter().zip([(a, b), (b, a)]) {
             if direction.is_cut {
-                label += &format!("; {from} → {to} is cut");
+                description += &format!("; {from} → {to} is cut");
             }
             if let Some(role) = direction.role {
-                label += &format!("; {from} → {to} is {role}");
+                description += &format!("; {from} → {to} is {role}");
             }
             if direction.is_held {
-                label += &format!("; {from} → {to} is held");
+                description += &format!("; {from} → {to} is held");
             }
             if let Some(latency) = &direction.latency {
-                label += &format!("; {from} → {to} takes {latency}");
+                description += &format!("; {from} → {to} takes {latency}");
             }
         }
     }
-    label
+    description
 }
 
 /// Returns what is at a position: a node's disc, else a message, else a node's halo, else a link. Messages start and end within the halo,
@@ -490,8 +490,8 @@ impl Journey {
         let (from, to) = (seating.seats.get(dot.from)?, seating.seats.get(dot.to)?);
         let (from, to) = between_discs(from.place, to.place, seating.disc() * RIM);
         let progress = match seating.wall_between(from, to) {
-            Some(wall) if dot.is_lost => wall,
-            Some(wall) => wall.min(dot.progress),
+            Some(wall_progress) if dot.is_lost => wall_progress,
+            Some(wall_progress) => wall_progress.min(dot.progress),
             None => dot.progress,
         };
         Some(Self { from, to, progress })

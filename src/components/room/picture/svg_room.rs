@@ -112,7 +112,7 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
                 />
             }
         });
-    let ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
+    let node_ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
     let is_dead_by_node: Vec<bool> = nodes
         .iter()
         .map(|node| node.status == Status::Dead)
@@ -135,7 +135,7 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
                 {link_marks}
                 {seating}
                 {selected_index}
-                {ids}
+                {node_ids}
                 {is_dead_by_node}
                 highlights={Rc::clone(highlights)}
             />
@@ -186,7 +186,7 @@ fn suspicion_lines(suspicions: &[Suspicion], seating: &Seating) -> Html {
 }
 
 /// The walls of a partition, and the letter of each side.
-fn wall_lines(seating: &Seating) -> Html {
+fn walls_and_side_letters(seating: &Seating) -> Html {
     let walls = seating.walls().into_iter().map(|(from, to)| {
         let (from, to) = between_discs(from, to, 6.0);
         html! { <line class="wall" x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
@@ -203,7 +203,7 @@ pub(super) fn group_borders(seating: &Seating) -> Html {
     /// The most groups with a box around them.
     const GROUP_BOXES_MAX: usize = 60;
     if seating.has_walls() {
-        return wall_lines(seating);
+        return walls_and_side_letters(seating);
     }
     let boxes = seating.clusters.iter().take(GROUP_BOXES_MAX).map(|cluster| {
         let area = cluster.area;
@@ -226,7 +226,7 @@ struct LinksProps {
     link_marks: Rc<Vec<LinkMark>>,
     seating: Rc<Seating>,
     selected_index: Option<usize>,
-    ids: Rc<Vec<NodeId>>,
+    node_ids: Rc<Vec<NodeId>>,
     /// Whether each node is dead.
     is_dead_by_node: Vec<bool>,
     highlights: Rc<Highlights>,
@@ -237,7 +237,7 @@ struct LinksProps {
 #[component]
 fn Links(props: &LinksProps) -> Html {
     let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
-    let (selected_index, ids, highlights) = (props.selected_index, &props.ids, &props.highlights);
+    let (selected_index, node_ids, highlights) = (props.selected_index, &props.node_ids, &props.highlights);
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
     let lines = links.iter().enumerate().filter_map(|(index, &(a, b, is_mutual))| {
@@ -246,7 +246,7 @@ fn Links(props: &LinksProps) -> Html {
         // Only dead nodes still know the link.
         let is_abandoned = *props.is_dead_by_node.get(a)? && (!is_mutual || *props.is_dead_by_node.get(b)?);
         let touches_selected = selected_index == Some(a) || selected_index == Some(b);
-        let is_highlighted = highlights.has_link(*ids.get(a)?, *ids.get(b)?);
+        let is_highlighted = highlights.has_link(*node_ids.get(a)?, *node_ids.get(b)?);
         let class = classes!(
             "link",
             seating.wall_between(from, to).map(|_| "across"),
@@ -274,7 +274,7 @@ fn Links(props: &LinksProps) -> Html {
         )
     });
     // Where almost everyone knows everyone, the lines would hide the rest.
-    let links_per_node = links.len() as f64 / ids.len().max(1) as f64;
+    let links_per_node = links.len() as f64 / node_ids.len().max(1) as f64;
     let fade_style =
         (links_per_node > 4.0).then(|| format!("--faint: {:.2}", (1.2 / links_per_node).min(0.2)));
     html! { <><g class="links" style={fade_style}>{ for lines }</g><g class="link-signs">{ for symbols }</g></> }
@@ -553,9 +553,9 @@ fn initial_or_status_symbol(node: &NodeView, radius: f64) -> Html {
 fn snowflake_path(radius: f64) -> String {
     let spoke = |index: u8| {
         let turn = f64::from(index) / 6.0;
-        let fork = on_circle(turn, radius * 0.55);
+        let branch_point = on_circle(turn, radius * 0.55);
         let branches =
-            [-0.06, 0.06].map(|spread| segment(fork, on_circle(turn + spread, radius * 0.9)));
+            [-0.06, 0.06].map(|spread| segment(branch_point, on_circle(turn + spread, radius * 0.9)));
         segment((0.0, 0.0), on_circle(turn, radius)) + &branches.concat()
     };
     (0..6).map(spoke).collect()
@@ -615,7 +615,7 @@ fn arc_path(radius: f64, from_turn: f64, to_turn: f64) -> String {
             px(radius)
         );
     }
-    let point_at = |share: f64| on_circle(share, radius);
+    let point_at = |turn: f64| on_circle(turn, radius);
     let ((x1, y1), (x2, y2)) = (point_at(from_turn), point_at(to_turn));
     let large_arc_flag = u8::from(to_turn - from_turn > 0.5);
     format!(

@@ -45,7 +45,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     let (figure, placing, font_size) = (&props.figure, &props.placing, props.placing.font);
     let animation = props.animation.clone().unwrap_or_default();
     let (frame, titles) = (animation.frame(), animation.titles());
-    let messages = titled_messages(figure, &frame.dots, &titles);
+    let messages = messages_to_draw(figure, &frame.dots, &titles);
     let is_detailed = messages.len() <= DETAILED_MESSAGES_MAX;
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
     let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
@@ -80,7 +80,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
 
 /// Returns the messages to draw, each with its book's title if it has one: first those that the figure keeps on display after their
 /// flight, then those in flight.
-fn titled_messages<'a>(
+fn messages_to_draw<'a>(
     figure: &'a Figure,
     dots: &'a [Dot],
     titles: &'a Titles,
@@ -112,7 +112,7 @@ struct TitleTags<'a> {
     tags: Vec<Html>,
     titles: Vec<&'a str>,
     /// The centres and sizes of these tags, and of those below people.
-    occupied: Vec<(Spot, Size)>,
+    occupied_boxes: Vec<(Spot, Size)>,
 }
 
 impl<'a> TitleTags<'a> {
@@ -121,7 +121,7 @@ impl<'a> TitleTags<'a> {
             placing,
             tags: Vec::new(),
             titles: Vec::new(),
-            occupied: book_tag_boxes(figure, placing),
+            occupied_boxes: book_tag_boxes(figure, placing),
         }
     }
 
@@ -152,7 +152,7 @@ impl<'a> TitleTags<'a> {
                 && (other_centre.y - centre.y).abs() * 2.0 < other_height + height
         };
         let covers_person = |index| self.placing.touches(index, centre, size);
-        if self.occupied.iter().any(overlaps) || (0..self.placing.sizes.len()).any(covers_person) {
+        if self.occupied_boxes.iter().any(overlaps) || (0..self.placing.sizes.len()).any(covers_person) {
             return;
         }
         let class = if dot.mark == PacketMark::News {
@@ -161,7 +161,7 @@ impl<'a> TitleTags<'a> {
             "figure-note"
         };
         self.tags.push(tag(class, title, centre, font_size));
-        self.occupied.push((centre, size));
+        self.occupied_boxes.push((centre, size));
         self.titles.push(title);
     }
 }
@@ -186,7 +186,7 @@ struct Track {
     /// The distance between the curve's ends, in CSS pixels.
     length: f64,
     /// The fraction of the curve at which it leaves its sender.
-    start: f64,
+    start_progress: f64,
     /// The fraction of the curve at which the message is.
     progress: f64,
 }
@@ -208,13 +208,13 @@ impl Track {
             curve.via = link_curve.via;
         }
         let length = distance(curve.from, curve.to).max(1.0);
-        let (start, end) = placing.open_part(curve, (dot.from, dot.to));
+        let (start_progress, end_progress) = placing.open_part(curve, (dot.from, dot.to));
         let flight_progress = if props.is_motion_reduced && !dot.is_lost {
             STILL_PROGRESS
         } else {
             dot.progress
         };
-        let unhindered = start + (end - start) * flight_progress;
+        let unhindered_progress = start_progress + (end_progress - start_progress) * flight_progress;
         let wall_progress = placing
             .seating
             .wall_between(curve.from, curve.to)
@@ -223,13 +223,13 @@ impl Track {
             .map(|wall_progress| wall_progress - WALL_GAP_EM * placing.font / length)
         {
             Some(stop) if dot.is_lost => stop,
-            Some(stop) => stop.min(unhindered),
-            None => unhindered,
+            Some(stop) => stop.min(unhindered_progress),
+            None => unhindered_progress,
         };
         Self {
             curve,
             length,
-            start,
+            start_progress,
             progress,
         }
     }
@@ -241,7 +241,7 @@ impl Track {
     /// Returns the point this far behind the message, but not behind its sender's edge.
     fn point_behind(&self, distance_px: f64) -> Spot {
         self.curve
-            .at((self.progress - distance_px / self.length).max(self.start.min(self.progress)))
+            .at((self.progress - distance_px / self.length).max(self.start_progress.min(self.progress)))
     }
 }
 

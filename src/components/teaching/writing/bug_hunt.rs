@@ -57,13 +57,13 @@ pub(super) fn script_search_pane(
             bug_action(BugAction::Close),
         ),
     };
-    let is_failing = view
+    let has_failing_case = view
         .case
         .as_ref()
         .is_some_and(|case| case.fixed_scenario.is_none());
     // Until the first search, the button above the editor is the primary one, because the task names that.
     let is_search_primary = !view.is_untried();
-    let can_replay = view.case.is_some() && (is_failing || view.is_stale);
+    let can_run_again = view.case.is_some() && (has_failing_case || view.is_stale);
     html! {
         <>
             <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
@@ -75,8 +75,8 @@ pub(super) fn script_search_pane(
             <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
                 { button(dispatch, "quiet", "Back", back_action) }
                 <span />
-                { search_button(dispatch, view, "Search", is_search_primary && !can_replay) }
-                if can_replay && view.progress.is_none() {
+                { search_button(dispatch, view, "Search", is_search_primary && !can_run_again) }
+                if can_run_again && view.progress.is_none() {
                     <button
                         type="button"
                         class="primary"

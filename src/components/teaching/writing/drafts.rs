@@ -90,7 +90,7 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
 }
 
 /// Returns whether the browser deletes a site's storage after seven days without a visit, as Safari and every browser on an iPad do.
-fn deletes_unused_storage() -> bool {
+fn browser_deletes_unused_storage() -> bool {
     let vendor = web_sys::window()
         .and_then(|window| js_sys::Reflect::get(&window.navigator(), &"vendor".into()).ok());
     vendor
@@ -112,7 +112,7 @@ pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> 
         <div class="drafts-news" aria-live="polite">
             if let Some(warning) = &view.warning {
                 <p class="unsaved">{ warning }</p>
-            } else if view.is_stored && deletes_unused_storage() {
+            } else if view.is_stored && browser_deletes_unused_storage() {
                 <p>{ "This browser deletes drafts after seven days without a visit. " }{ download_button() }</p>
             }
             if let Some(notice) = &view.notice {

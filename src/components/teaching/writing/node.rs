@@ -45,7 +45,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let (dispatch, node) = (&props.dispatch, &props.node);
     let current_tab = use_state_eq(|| NodeTab::Memory);
     let shows_log = *current_tab == NodeTab::Log;
-    let is_unfolded = use_state_eq(|| false);
+    let shows_long_values = use_state_eq(|| false);
     let scroll_area = use_node_ref();
     let why_cell = props
         .why_answer
@@ -66,7 +66,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
         .and_then(|row| row.person.colour)
         .map(colour_class);
     let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
-    let unlisted = card.more_books + card.table.len() - rows.len();
+    let unlisted_count = card.more_books + card.table.len() - rows.len();
     let tab_button = |label: &'static str, tab: NodeTab| {
         let aria_pressed = (*current_tab == tab).to_string();
         html! {
@@ -115,7 +115,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
                     if card.log.is_empty() { { paragraph("note", "Nothing has happened here yet.") } }
                 } else {
-                    if !node.variables.is_empty() { { foldable_variables(node, card.has_books, &is_unfolded) } }
+                    if !node.variables.is_empty() { { foldable_variables(node, card.has_books, &shows_long_values) } }
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     if card.has_books {
                         <div class="node-table">
@@ -127,7 +127,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                                     {rows}
                                     has_why_buttons=true
                                 />
-                                if unlisted > 0 { { paragraph("note", format!("and {unlisted} more")) } }
+                                if unlisted_count > 0 { { paragraph("note", format!("and {unlisted_count} more")) } }
                             </div>
                         </div>
                     }
@@ -141,7 +141,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
 fn foldable_variables(
     node: &NodeView,
     has_books: bool,
-    is_unfolded: &UseStateHandle<bool>,
+    shows_long_values: &UseStateHandle<bool>,
 ) -> Html {
     // The heading has the port.
     let variables = node
@@ -165,8 +165,8 @@ fn foldable_variables(
                 class="quiet wordless"
                 title="Long values"
                 aria-label="Long values"
-                aria-expanded={is_unfolded.to_string()}
-                onclick={store_on_click(is_unfolded, !**is_unfolded)}
+                aria-expanded={shows_long_values.to_string()}
+                onclick={store_on_click(shows_long_values, !**shows_long_values)}
             >
                 { icon(lucide::CHEVRON_RIGHT) }
             </button>

@@ -71,7 +71,7 @@ pub(super) fn exercise_step_pane(
     let rows = report.rows.iter().enumerate();
     let rows =
         rows.map(|(index, result)| result_item(dispatch, result, Some(index) == first_hint_index));
-    let next_button = match (step_number < step_count, view.is_done) {
+    let next_label_and_action = match (step_number < step_count, view.is_done) {
         (true, true) => Some(("Next step", WriteAction::Step(next_index))),
         (true, false) => Some(("Skip this step", WriteAction::Step(next_index))),
         (false, _) if has_puzzle => Some((
@@ -120,7 +120,7 @@ pub(super) fn exercise_step_pane(
                         if view.is_trying { { "Trying…" } } else { { format!("Try {}", counted(report.rooms, "room")) } }
                     </button>
                 }
-                if let Some((label, action)) = next_button {
+                if let Some((label, action)) = next_label_and_action {
                     <button
                         type="button"
                         class={if view.is_done { "primary" } else { "quiet" }}
@@ -149,7 +149,7 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
             if let Some(progress) = &row.progress { { " " }<small>{ progress }</small> }
         </>
     };
-    let show_button = row.room.map(|room_index| {
+    let show_me_button = row.room.map(|room_index| {
         let onclick = send_on_click(dispatch, Action::Write(WriteAction::Show(room_index)));
         html! {
             <button type="button" class="inline" aria-label={format!("Show me: {}", row.title)} {onclick}>
@@ -160,16 +160,16 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
     html! {
         <li {class}>
             if let Some(hint) = &row.hint {
-                if is_hint_open || show_button.is_some() {
+                if is_hint_open || show_me_button.is_some() {
                     <strong>{ title }</strong>
-                    <p>{ hint }{ " " }{ for show_button }</p>
+                    <p>{ hint }{ " " }{ for show_me_button }</p>
                 } else {
                     <details><summary>{ title }</summary><p>{ hint }</p></details>
                 }
             } else {
                 { title }
                 { " " }
-                { for show_button }
+                { for show_me_button }
             }
         </li>
     }
