@@ -63,7 +63,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     let (dispatch, tree, rumors) = (&props.dispatch, &props.tree, &props.rumors);
     // The rumor, and the node whose subtree is shown alone.
     let subtree_choice = use_state_eq(|| None::<(u64, NodeId)>);
-    let subtree_root = subtree_choice
+    let subtree_root_index = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
     let fixed_options = [("the rumor with the latest news", Action::Follow(None))];
@@ -75,7 +75,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             </div>
         };
     }
-    let layout = tree.layout(subtree_root);
+    let layout = tree.layout(subtree_root_index);
     let top_spreader_items = tree.most_children().into_iter().map(|index| {
         let node = &tree.nodes[index];
         let is_too_large = node.below as usize > DRAWN_MAX;
@@ -110,9 +110,9 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     { axis_toggle("By time", Across::Time) }
                 </div>
                 { replay_progress(props.retold) }
-                if let Some(subtree_root) = subtree_root {
+                if let Some(subtree_root_index) = subtree_root_index {
                     <span>
-                        { format!("Heard through {}. ", tree.nodes[subtree_root].name) }
+                        { format!("Heard through {}. ", tree.nodes[subtree_root_index].name) }
                         <button type="button" class="small" onclick={store_on_click(&subtree_choice, None)}>
                             { "Show all" }
                         </button>

@@ -33,9 +33,9 @@ use crate::message::NodeId;
 use crate::page::action::{Action, Figure, LanesAction, TimeAction};
 
 /// The smallest height of a lane, in CSS pixels: a touch target.
-const LANE_MIN_PX: f64 = 24.0;
+const LANE_HEIGHT_MIN_PX: f64 = 24.0;
 /// The largest height of a lane, in CSS pixels.
-const LANE_MAX_PX: f64 = 64.0;
+const LANE_HEIGHT_MAX_PX: f64 = 64.0;
 /// The height of the time axis, in CSS pixels.
 const AXIS_HEIGHT_PX: f64 = 26.0;
 /// The baseline of the labels on the time axis, in CSS pixels from its top.
@@ -156,8 +156,8 @@ fn rumor_select(props: &LanesViewProps) -> Html {
 /// The tools that choose the time on display.
 fn time_tools(props: &LanesViewProps) -> Html {
     let dispatch = &props.dispatch;
-    let mut spans: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
-    spans.extend(props.range.map(|_| "a selected range".into()));
+    let mut span_labels: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
+    span_labels.extend(props.range.map(|_| "a selected range".into()));
     let selected_index = props.range.map_or(props.span, |_| SPANS.len());
     let zoom_actions = [
         ("+", "Zoom in (+)", Zoom::In(None)),
@@ -171,7 +171,7 @@ fn time_tools(props: &LanesViewProps) -> Html {
     });
     html! {
         <>
-            { labelled_select("lane-span", "field", "Shows", spans, selected_index, dispatch.reform(Action::LaneSpan)) }
+            { labelled_select("lane-span", "field", "Shows", span_labels, selected_index, dispatch.reform(Action::LaneSpan)) }
             <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom_buttons }</div>
         </>
     }
@@ -342,7 +342,7 @@ fn Diagram(props: &DiagramProps) -> Html {
         width: (width - 1.0).max(1.0),
         lane: ((height - AXIS_HEIGHT_PX) / lane_count)
             .floor()
-            .clamp(LANE_MIN_PX, LANE_MAX_PX),
+            .clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
     };
     use_ctrl_wheel(
         &scroll_area,

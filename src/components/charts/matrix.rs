@@ -64,7 +64,7 @@ struct TopicTexts {
     /// The heading of the rows with the highest numbers.
     ranking_title: &'static str,
     /// The sentence in place of the ranking if all numbers are zero.
-    empty_ranking: &'static str,
+    empty_ranking_note: &'static str,
 }
 
 impl TopicTexts {
@@ -75,21 +75,21 @@ impl TopicTexts {
                 score_label: "behind",
                 score_tooltip: "The number of nodes whose newest favourite it does not know",
                 ranking_title: "Most behind",
-                empty_ranking: "Everyone knows everything.",
+                empty_ranking_note: "Everyone knows everything.",
             },
             Topic::Alive => Self {
                 description: "Each node's opinion of the others",
                 score_label: "false alarms",
                 score_tooltip: "The number of times it suspected a node that was up",
                 ranking_title: "Most false alarms",
-                empty_ranking: "Nobody has raised a false alarm.",
+                empty_ranking_note: "Nobody has raised a false alarm.",
             },
             Topic::Views => Self {
                 description: "Each node's view of the others",
                 score_label: "known by",
                 score_tooltip: "The number of nodes that have it in view: its in-degree",
                 ranking_title: "Best known",
-                empty_ranking: "Nobody knows anyone yet.",
+                empty_ranking_note: "Nobody knows anyone yet.",
             },
         }
     }
@@ -206,22 +206,22 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
             </span>
         }
     });
-    let table_max = if props.is_presenting {
+    let table_nodes_max = if props.is_presenting {
         PROJECTOR_TABLE_NODES_MAX
     } else {
         TABLE_NODES_MAX
     };
-    let is_unfolded = use_state_eq(|| false);
+    let are_tools_unfolded = use_state_eq(|| false);
     html! {
-        <div class={foldable_classes("matrix-room", *is_unfolded)}>
+        <div class={foldable_classes("matrix-room", *are_tools_unfolded)}>
             <Toolbar class="matrix-top" label="Knowledge">
                 if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topic_buttons }</div> }
                 <div class="views" role="group" aria-label="Order of the rows">{ for order_buttons }</div>
                 <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
-                { tools_toggle_button(&is_unfolded) }
+                { tools_toggle_button(&are_tools_unfolded) }
                 { save_picture_buttons(dispatch, Figure::Matrix) }
             </Toolbar>
-            if matrix.rows.len() <= table_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
+            if matrix.rows.len() <= table_nodes_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
         </div>
     }
 }
@@ -336,11 +336,11 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         }
     });
     let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
-        let why_column = props
+        let why_origin = props
             .asked
             .filter(|(node, _)| *node == row.id)
             .map(|(_, origin)| origin);
-        let highlighted_columns = highlights.cells.iter().filter(|(node, _)| *node == row.id);
+        let highlighted_cells = highlights.cells.iter().filter(|(node, _)| *node == row.id);
         html! {
             <TableRow
                 topic={matrix.topic}
@@ -348,11 +348,11 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
                 {dispatch}
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
-                {why_column}
+                {why_origin}
                 cursor_column={(cursor.row == index).then_some(cursor.column)}
                 is_selected={props.selected == Some(row.id)}
                 is_highlighted={highlights.has_node(row.id)}
-                highlighted_columns={highlighted_columns.map(|(_, origin)| *origin).collect::<Vec<_>>()}
+                highlighted_origins={highlighted_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
             />
         }
     });
@@ -388,12 +388,12 @@ struct TableRowProps {
     columns: Rc<Vec<Column>>,
     /// The keyboard's column.
     cursor_column: Option<usize>,
-    /// The column of the cell that "Why?" was asked about, if it is in this row.
-    why_column: Option<NodeId>,
+    /// The origin (column) of the cell that "Why?" was asked about, if it is in this row.
+    why_origin: Option<NodeId>,
     is_selected: bool,
     is_highlighted: bool,
-    /// The columns of the highlighted cells.
-    highlighted_columns: Vec<NodeId>,
+    /// The origins (columns) of the highlighted cells.
+    highlighted_origins: Vec<NodeId>,
 }
 
 /// A row of the table. It is a component, so that pointing at a cell redraws one or two rows, not all.
@@ -408,9 +408,9 @@ fn TableRow(props: &TableRowProps) -> Html {
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
-            (props.why_column == Some(column.id)).then_some("asked"),
+            (props.why_origin == Some(column.id)).then_some("asked"),
             props
-                .highlighted_columns
+                .highlighted_origins
                 .contains(&column.id)
                 .then_some("lit"),
         );

@@ -87,7 +87,7 @@ pub(super) fn answer_panel(
             { headline }
             { system_buttons(dispatch, state, detection_goal) }
             if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
-            <PoolFigures {dispatch} {pools} {watchable_fault} longest_pause={job.work.given.pause} {is_over} />
+            <PoolPanel {dispatch} {pools} {watchable_fault} longest_pause={job.work.given.pause} {is_over} />
             if !answer.advice.is_empty() {
                 { advice_card(dispatch, &state.question, detection_goal, &answer.advice, copy_result) }
             }
@@ -247,7 +247,7 @@ fn with_advice_applied(current_question: &Question, changes: &[Advice]) -> Quest
 }
 
 #[derive(PartialEq, Properties)]
-struct PoolFiguresProps {
+struct PoolPanelProps {
     dispatch: Callback<Action>,
     pools: Vec<Pool>,
     /// The kind of run that can be watched.
@@ -257,10 +257,10 @@ struct PoolFiguresProps {
     is_over: bool,
 }
 
-/// The figures of one pool: the one that the user chose, or else the first that fails.
+/// The tabs of the pools, and the figures, chart and notes of one: the one that the user chose, or else the first that fails.
 #[component]
-fn PoolFigures(props: &PoolFiguresProps) -> Html {
-    let PoolFiguresProps {
+fn PoolPanel(props: &PoolPanelProps) -> Html {
+    let PoolPanelProps {
         dispatch, pools, ..
     } = props;
     let chosen_index = use_state_eq(|| None);

@@ -16,7 +16,7 @@ fn examples() -> impl Iterator<Item = &'static Example> {
 }
 
 /// Returns the action that replaces the question, with all its circumstances, by an example.
-fn check_example(example: &Example) -> Action {
+fn example_action(example: &Example) -> Action {
     Action::Safety(SafetyAction::Begin(Question {
         text: example.text.to_owned(),
         system: None,
@@ -28,11 +28,11 @@ fn check_example(example: &Example) -> Action {
     }))
 }
 
-/// The menu of examples. With `restore_own` it offers the user's own question again, which an example has replaced.
-pub(super) fn examples_menu(dispatch: &Callback<Action>, restore_own: Option<Action>) -> Html {
+/// The menu of examples. With `restore_action` it offers the user's own question again, which an example has replaced.
+pub(super) fn examples_menu(dispatch: &Callback<Action>, restore_action: Option<Action>) -> Html {
     let buttons =
-        examples().map(|example| button(dispatch, "", example.title, check_example(example)));
-    let restore_button = restore_own.map(|action| button(dispatch, "", "Back to your own", action));
+        examples().map(|example| button(dispatch, "", example.title, example_action(example)));
+    let restore_button = restore_action.map(|action| button(dispatch, "", "Back to your own", action));
     html! {
         <Popover class="quiet at-end" title="Replace the configuration with an example" face={html! { "Examples" }}>
             { for buttons.chain(restore_button) }
@@ -48,7 +48,7 @@ pub(super) fn is_example(text: &str) -> bool {
 /// The explanation and the examples, in place of an answer.
 pub(super) fn empty_state(dispatch: &Callback<Action>) -> Html {
     let cards = examples().map(|example| {
-        let onclick = send_on_click(dispatch, check_example(example));
+        let onclick = send_on_click(dispatch, example_action(example));
         html! {
             <li>
                 <button type="button" {onclick}>

@@ -9,8 +9,8 @@ use crate::components::widgets::size::use_size;
 use crate::display::chart::pauses::pauses;
 
 /// A card for each key figure, which also has its value under the default settings.
-pub(super) fn figure_cards(headlines: &[Headline]) -> Html {
-    let cards = headlines.iter().map(|figure| {
+pub(super) fn figure_cards(figures: &[Headline]) -> Html {
+    let cards = figures.iter().map(|figure| {
         let default = figure.default.as_ref();
         html! {
             <div class={classes!("check-card", figure.fails.then_some("fails"))}>
@@ -20,7 +20,7 @@ pub(super) fn figure_cards(headlines: &[Headline]) -> Html {
             </div>
         }
     });
-    html! { if !headlines.is_empty() { <dl class="check-figures">{ for cards }</dl> } }
+    html! { if !figures.is_empty() { <dl class="check-figures">{ for cards }</dl> } }
 }
 
 #[derive(PartialEq, Properties)]
@@ -34,7 +34,7 @@ pub(super) struct PauseChartProps {
 }
 
 /// Returns a curve in words, for screen readers; `None` if its chance is nowhere zero.
-fn describe(settings_name: &str, curve: &Curve) -> Option<String> {
+fn describe_curve(settings_name: &str, curve: &Curve) -> Option<String> {
     let (last_safe_s, _) = curve.iter().rfind(|(_, chance)| *chance <= 0.0)?;
     let (end_s, chance) = curve.last()?;
     let percent = chance * 100.0;
@@ -54,7 +54,7 @@ pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
     ];
     let descriptions = curves
         .into_iter()
-        .filter_map(|(name, curve)| describe(name, curve));
+        .filter_map(|(name, curve)| describe_curve(name, curve));
     let label = format!(
         "{}Your pause: {}.",
         descriptions.collect::<String>(),

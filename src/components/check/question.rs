@@ -58,13 +58,13 @@ impl QuestionFormProps {
 #[component]
 pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let text = &props.question.text;
-    // The last question with a text of the user's.
-    let own_question = use_mut_ref(|| None);
+    // Asks the last question with a text of the user's.
+    let own_question_action = use_mut_ref(|| None);
     let is_example = examples::is_example(text);
     if !is_example {
-        *own_question.borrow_mut() = (!text.trim().is_empty()).then(|| props.ask_action());
+        *own_question_action.borrow_mut() = (!text.trim().is_empty()).then(|| props.ask_action());
     }
-    let restore_own = own_question.borrow().clone().filter(|_| is_example);
+    let restore_action = own_question_action.borrow().clone().filter(|_| is_example);
 
     let editor_ref = use_node_ref();
     use_scroll_after_paste(
@@ -96,7 +96,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
             <div class="check-head">
                 <h3><label for="configuration">{ "Configuration" }</label></h3>
                 { labelled_select("check-system", "check-field", "System", names, system_index.map_or(0, |index| index + 1), on_system) }
-                { examples::examples_menu(&props.dispatch, restore_own) }
+                { examples::examples_menu(&props.dispatch, restore_action) }
             </div>
             { editor(editor_ref, text, &props.marks, oninput) }
             { condition_fields(props) }

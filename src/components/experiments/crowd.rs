@@ -455,7 +455,7 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
         0 => "no".into(),
         rounds => format!("for {rounds} rounds").into(),
     });
-    let with_next_seed = CrowdConditions {
+    let reseeded = CrowdConditions {
         seed: conditions.seed + 1,
         ..conditions
     };
@@ -474,7 +474,7 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
             { labelled_select("crowd-loss", "field column", "Lost messages", losses.to_vec(), loss_index, on_loss) }
             { labelled_select("crowd-split", "field column", "Split into two halves", splits.to_vec(), split_index, on_split) }
             { checkbox("crowd-crash", "A tenth has crashed", conditions.has_crash, on_crash.reform(usize::from)) }
-            <button type="button" onclick={send_on_click(dispatch, Action::Crowd(CrowdAction::Begin(with_next_seed)))}>
+            <button type="button" onclick={send_on_click(dispatch, Action::Crowd(CrowdAction::Begin(reseeded)))}>
                 { "Pick others at random" }
             </button>
         </div>

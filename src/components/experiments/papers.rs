@@ -48,7 +48,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
                 <span
                     role="status"
                 >
-                    { progress_text(job, done, total) }
+                    { status_text(job, done, total) }
                 </span>
             </p>
             { conclusion((done == total).then(|| conclusion_text(papers))) }
@@ -141,7 +141,7 @@ fn format_result(number: f64, cell: &Cell) -> String {
 }
 
 /// Returns a sentence on how many runs are done, and whether any has found a bug in Watercooler.
-fn progress_text(job: &Job<Papers>, done: u64, total: u64) -> String {
+fn status_text(job: &Job<Papers>, done: u64, total: u64) -> String {
     let bug_warning = match job.work.violations() {
         0 => "",
         _ => " A consistency check failed: this is a bug in Watercooler.",

@@ -41,7 +41,7 @@ pub(crate) fn protocol_comparison_page(
         )
     };
     let plot_description = plot_points.iter().map(|point| {
-        let duration = time_until_all_heard(point.all_after);
+        let duration = format_time_to_reach_all(point.all_after);
         format!("{}: {duration}, {} messages", point.name, point.messages)
     });
     let plot_description = plot_description.collect::<Vec<_>>().join("; ");
@@ -135,7 +135,7 @@ fn protocol_row(dispatch: &Callback<Action>, index: usize, candidate: &Candidate
 }
 
 /// Formats the time until everyone had heard.
-fn time_until_all_heard(time_to_reach_all: Option<Span>) -> String {
+fn format_time_to_reach_all(time_to_reach_all: Option<Span>) -> String {
     time_to_reach_all.map_or("never".to_owned(), |after| tenths(SimTime::ZERO + after))
 }
 
@@ -143,7 +143,7 @@ fn time_until_all_heard(time_to_reach_all: Option<Span>) -> String {
 fn metric_cells(metrics: &RumorMetrics, was_stopped: bool) -> Vec<String> {
     let time_to_reach_all = match (metrics.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
-        (time_to_reach_all, _) => time_until_all_heard(time_to_reach_all),
+        (time_to_reach_all, _) => format_time_to_reach_all(time_to_reach_all),
     };
     // The times until 50%, 90% and 99% have heard.
     let [median, percentile_90, _] = metrics

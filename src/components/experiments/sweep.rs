@@ -146,7 +146,7 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepWindow, job: &Job<Swe
             </p>
             { conclusion(sweep_job.conclusion(gauge)) }
             { labelled_select("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
-            if let [axis] = &axes[..] { { sweep_curve(axis.name, gauge, sweep_job) } }
+            if let [axis] = &axes[..] { { results_plot(axis.name, gauge, sweep_job) } }
             if let Some((first_value, second_value)) = sweep_job.limit() {
                 { limit_note(dispatch, sweep_job, first_value, second_value) }
             }
@@ -223,8 +223,8 @@ fn cell_explanation(gauge: Gauge) -> String {
     )
 }
 
-/// The results of a sweep over one setting as a curve.
-fn sweep_curve(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html {
+/// The results of a sweep over one setting as a plot.
+fn results_plot(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html {
     let value_at = |index| job.grid.values(index).next().unwrap_or("");
     let points = job.points().iter().zip(0..);
     let results_by_value =
@@ -255,15 +255,15 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
         .iter()
         .map(|(value, numbers)| (&**value, *numbers));
     let results_by_value: Vec<SweepPoint<'_>> = results_by_value.collect();
-    let (name, format_value) = (gauge_name(gauge), |number| gauge.write(number));
+    let (name, format_result) = (gauge_name(gauge), |number| gauge.write(number));
     let (drawing, line_label, band_label) = match gauge {
         Gauge::Share => (
-            up_to(1.0, &results_by_value, &format_value, size),
+            up_to(1.0, &results_by_value, &format_result, size),
             name,
             "95% confidence interval",
         ),
         Gauge::Measure(_) => (
-            sweep_plot(&results_by_value, &format_value, size),
+            sweep_plot(&results_by_value, &format_result, size),
             "Median",
             "Up to the 99th percentile",
         ),
@@ -291,8 +291,8 @@ fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, job: &SweepJob) -> Html
         return Html::default();
     };
     let column_count = column_axis.values.len();
-    let values = job.points().iter().filter_map(|point| gauge.drawn(point));
-    let largest_value = values.map(|[_, middle, _]| middle).fold(0.0, f64::max);
+    let results = job.points().iter().filter_map(|point| gauge.drawn(point));
+    let largest_result = results.map(|[_, middle, _]| middle).fold(0.0, f64::max);
     let row_axis_names: Vec<&str> = row_axes.iter().map(|axis| axis.name).collect();
     let column_headers = column_axis.values.iter().map(|value| {
         html! { <th scope="col">{ &value.text }</th> }
@@ -301,7 +301,7 @@ fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, job: &SweepJob) -> Html
         let first_index = row * column_count as u64;
         let row_values: Vec<&str> = job.grid.values(first_index).take(row_axes.len()).collect();
         let cells = points.iter().zip(first_index..).map(|(point, index)| {
-            heat_cell(dispatch, gauge, point, index, &job.grid.called(index), largest_value)
+            heat_cell(dispatch, gauge, point, index, &job.grid.called(index), largest_result)
         });
         html! {
             <tr key={row.to_string()}>
@@ -323,14 +323,14 @@ fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, job: &SweepJob) -> Html
     }
 }
 
-/// The results of a point, shaded by their size relative to `largest_value`, as a button that opens one of its runs.
+/// The results of a point, shaded by their size relative to `largest_result`, as a button that opens one of its runs.
 fn heat_cell(
     dispatch: &Callback<Action>,
     gauge: Gauge,
     point: &GridPoint,
     index: u64,
     settings_label: &str,
-    largest_value: f64,
+    largest_result: f64,
 ) -> Html {
     let Some(numbers) = gauge.of(point) else {
         let placeholder = match (point.runs, point.refused) {
@@ -340,21 +340,21 @@ fn heat_cell(
         };
         return html! { <td class="early">{ placeholder }</td> };
     };
-    let format_value = |number| gauge.write(number);
+    let format_result = |number| gauge.write(number);
     let (main_text, detail_text, heat) = match (gauge, numbers) {
         (Gauge::Share, [low, share, high]) => (
-            format_value(share),
-            format!("{} to {}", format_value(low), format_value(high)),
+            format_result(share),
+            format!("{} to {}", format_result(low), format_result(high)),
             share,
         ),
         (Gauge::Measure(_), [median, percentile_90, percentile_99]) => (
-            format_value(median),
+            format_result(median),
             format!(
                 "{}, {}",
-                format_value(percentile_90),
-                format_value(percentile_99)
+                format_result(percentile_90),
+                format_result(percentile_99)
             ),
-            median / largest_value.max(1e-9),
+            median / largest_result.max(1e-9),
         ),
     };
     let convergence = format!("{} of {} runs converged", point.agreed(), point.runs);

@@ -31,7 +31,7 @@ const LATENCIES: [(&str, &str); 9] = [
 ];
 
 /// Kinds of loss: the mean length of a burst, and the label.
-const BURSTS: [(&str, &str); 4] = [
+const BURST_LENGTHS: [(&str, &str); 4] = [
     ("", "one by one"),
     ("3", "in bursts of 3"),
     ("10", "in bursts of 10"),
@@ -126,14 +126,14 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
-    let (chosen_sender, chosen_recipient) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
+    let (chosen_sender_index, chosen_recipient_index) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
     let clamp_index = |index: usize| index.min(nodes.len().saturating_sub(1));
     let (sender_index, recipient_index) =
-        (clamp_index(*chosen_sender), clamp_index(*chosen_recipient));
+        (clamp_index(*chosen_sender_index), clamp_index(*chosen_recipient_index));
     let port = |index: usize| nodes.get(index).map_or(0, |node| node.port);
-    let has_two_nodes = nodes.len() >= 2;
-    let scope = if has_two_nodes {
+    let has_several_nodes = nodes.len() >= 2;
+    let scope = if has_several_nodes {
         *chosen_scope
     } else {
         LinkScope::Everywhere
@@ -183,7 +183,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let value_if_everywhere_or =
         |name, value: &str| value_if_everywhere(name).unwrap_or_else(|| value.to_owned());
     let is_everywhere = scope == LinkScope::Everywhere;
-    let has_cities = props
+    let uses_city_latencies = props
         .settings
         .iter()
         .any(|(name, value)| *name == "latency" && value == "cities");
@@ -192,13 +192,13 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
             <p class="way">
                 <label>
                     <span class="unseen">{ "Links" }</span>
-                    <select id="fault-scope" onchange={on_scope} disabled={!has_two_nodes}>
+                    <select id="fault-scope" onchange={on_scope} disabled={!has_several_nodes}>
                         { for scope_options }
                     </select>
                 </label>
-                if scope.has_sender() { { node_select("way-from", "From", &chosen_sender) } }
+                if scope.has_sender() { { node_select("way-from", "From", &chosen_sender_index) } }
                 { scope.arrow() }
-                if scope.has_recipient() { { node_select("way-to", "To", &chosen_recipient) } }
+                if scope.has_recipient() { { node_select("way-to", "To", &chosen_recipient_index) } }
             </p>
             if scope.has_sender() && scope.has_recipient() { <p class="variations">{ for action_buttons }</p> }
             <div {key}>
@@ -221,7 +221,7 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                     value={value_if_everywhere("latency")}
                 />
                 <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
-                if has_cities {
+                if uses_city_latencies {
                     { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
                         A node's city is under One node.")) }
                 }
@@ -342,8 +342,8 @@ fn LossFields(props: &LinkFieldProps) -> Html {
         })
     };
     let burst_length = burst_length_in(&props.value);
-    let is_listed = BURSTS.iter().any(|(value, _)| *value == burst_length);
-    let options = BURSTS.map(|(value, label)| {
+    let is_listed = BURST_LENGTHS.iter().any(|(value, _)| *value == burst_length);
+    let options = BURST_LENGTHS.map(|(value, label)| {
         html! { <option key={value} {value} selected={value == burst_length}>{ label }</option> }
     });
     html! {

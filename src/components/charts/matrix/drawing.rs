@@ -17,7 +17,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 
 /// The most nodes in the ranking beside the drawing.
-const RANKED_MAX: usize = 12;
+const RANKING_ROWS_MAX: usize = 12;
 /// The number of rows and columns in the lens.
 const LENS_SIDE_CELLS: usize = 9;
 /// The smallest frame around a cell, in CSS pixels: smaller ones are invisible.
@@ -26,7 +26,7 @@ const FRAME_MIN_PX: f64 = 7.0;
 const GUTTER_LEFT_PX: f64 = 34.0;
 const GUTTER_TOP_PX: f64 = 26.0;
 /// The smallest distance between two of these numbers, in CSS pixels.
-const TICK_SPACING_PX: f64 = 44.0;
+const TICK_SPACING_MIN_PX: f64 = 44.0;
 
 /// The matrix as coloured squares, for rooms in which numbers would be too small. A lens shows the cells around the pointer or the
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
@@ -164,13 +164,13 @@ fn ranking(matrix: &Matrix) -> Html {
     let texts = TopicTexts::of(matrix.topic);
     let mut ranked: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
     sort::sort_by_key(&mut ranked, |row| std::cmp::Reverse(row.lag));
-    let unlisted = ranked.len().saturating_sub(RANKED_MAX);
-    let rows = ranked.iter().take(RANKED_MAX);
+    let unlisted = ranked.len().saturating_sub(RANKING_ROWS_MAX);
+    let rows = ranked.iter().take(RANKING_ROWS_MAX);
     let rows = rows.map(|row| number_row(row.name.to_string(), [row.lag.to_string()]));
     html! {
         <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={texts.ranking_title}>
             if ranked.is_empty() {
-                { paragraph("note", texts.empty_ranking) }
+                { paragraph("note", texts.empty_ranking_note) }
             } else {
                 <table class="numbers">
                     <caption><h2>{ texts.ranking_title }</h2></caption>
@@ -188,7 +188,7 @@ fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
     let steps = [10, 20, 50, 100, 200, 500, 1_000];
     let smallest_fitting = steps
         .into_iter()
-        .find(|step| *step as f64 * cell_px >= TICK_SPACING_PX);
+        .find(|step| *step as f64 * cell_px >= TICK_SPACING_MIN_PX);
     smallest_fitting.filter(|step| *step <= node_count)
 }
 
