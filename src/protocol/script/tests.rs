@@ -405,10 +405,10 @@ fn hostile_scripts_end_in_a_sentence() {
 fn a_room_stops_a_script_at_its_limits() {
     let send_to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
     let echo_storm_script = |first_message: &str, on_message_code: &str| {
-        let (first_message, resend) = (send_to_all(first_message), send_to_all("m"));
+        let (first_send_code, resend_code) = (send_to_all(first_message), send_to_all("m"));
         format!(
-            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first_message} }} fn \
-             on_message(m, f) {{ {on_message_code} {resend} }}"
+            "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first_send_code} }} fn \
+             on_message(m, f) {{ {on_message_code} {resend_code} }}"
         )
     };
     for (text, expected) in [

@@ -129,7 +129,7 @@ pub fn brief(value: &Value, chars_max: usize) -> String {
     }
 }
 
-/// Returns the variables of a node as names and shortened values.
+/// Returns the fields of a node's `state` for display, as names and shortened values.
 #[must_use]
 pub fn variables(state: &Value) -> Vec<(String, String)> {
     /// The length of a value, in characters.

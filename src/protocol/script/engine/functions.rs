@@ -303,7 +303,7 @@ fn register_trace_reports(engine: &mut Engine, turn: SharedTurn) {
         REPORT_CONDITION_FUNCTION,
         move |condition_number: i64, line: i64, is_true: bool| {
             turn.borrow_mut()
-                .record_and_override_condition(condition_number, line, is_true)
+                .record_and_maybe_reverse(condition_number, line, is_true)
         },
     );
 }

@@ -119,7 +119,7 @@ pub(super) struct ValueCost {
     pub(super) bytes: u64,
     work: u64,
     /// The depth of its nesting.
-    levels: u64,
+    depth: u64,
     /// The bytes of its longest text.
     longest_text_bytes: usize,
     /// The items of its longest list.
@@ -164,7 +164,7 @@ pub(super) struct Meter {
     /// The first limit that the call has exceeded, and where.
     exceeded_limit: Cell<Option<(Limit, Position)>>,
     /// The position at which Rhai has stopped the call at a limit of its own. Its error forgets that.
-    pub(super) stopped_at: Cell<Option<Position>>,
+    pub(super) stop_position: Cell<Option<Position>>,
     pending_book_writes: RefCell<Option<PendingBookWrites>>,
     /// The warnings, one for each place.
     pub(super) warnings: RefCell<Vec<Mistake>>,
@@ -187,7 +187,7 @@ impl Meter {
                 .take()
                 .saturating_add(STEP_GROWTH_BYTES_MAX * self.steps.take()),
             exceeded_limit: self.exceeded_limit.take().map(to_mistake),
-            end_position: self.stopped_at.take().unwrap_or(self.position.take()),
+            end_position: self.stop_position.take().unwrap_or(self.position.take()),
             pending_book_writes: self.pending_book_writes.take(),
             warnings: self.warnings.take(),
         }
@@ -201,8 +201,8 @@ impl Meter {
 
     /// Notes that the row of `this.books` with that key may change now, or any row if the key is `None`.
     pub(super) fn note_books_write(&self, key: Option<ImmutableString>) {
-        let change = PendingBookWrites::new(to_place(self.position.get()), key);
-        change.merge_into(&mut self.pending_book_writes.borrow_mut());
+        let write = PendingBookWrites::new(to_place(self.position.get()), key);
+        write.merge_into(&mut self.pending_book_writes.borrow_mut());
     }
 
     /// Fails if a limit is exceeded, now or earlier in the call.
@@ -247,24 +247,24 @@ impl Meter {
         self.latest_step_number.set(number);
     }
 
-    /// Charges `times` passes through a value, and returns its size. Fails if the value is too large. Also raises the estimated cost of a
+    /// Charges `times` passes through a value, and returns its cost. Fails if the value is too large. Also raises the estimated cost of a
     /// callback.
     pub(super) fn charge_passes(&self, value: &Dynamic, times: u64) -> RhaiResult<ValueCost> {
-        let size = self.measure(value);
-        self.check(Limit::ValueNesting, size.levels <= VALUE_DEPTH_MAX)?;
-        self.check(Limit::ValueBytes, size.bytes <= VALUE_BYTES_MAX)?;
-        self.check(Limit::TextBytes, size.longest_text_bytes <= TEXT_BYTES_MAX)?;
-        self.check(Limit::ListItems, size.longest_list_items <= LIST_ITEMS_MAX)?;
-        self.charge_work(size.work.saturating_mul(times))?;
+        let cost = self.measure(value);
+        self.check(Limit::ValueNesting, cost.depth <= VALUE_DEPTH_MAX)?;
+        self.check(Limit::ValueBytes, cost.bytes <= VALUE_BYTES_MAX)?;
+        self.check(Limit::TextBytes, cost.longest_text_bytes <= TEXT_BYTES_MAX)?;
+        self.check(Limit::ListItems, cost.longest_list_items <= LIST_ITEMS_MAX)?;
+        self.charge_work(cost.work.saturating_mul(times))?;
         self.callback_bytes
-            .set(self.callback_bytes.get().max(size.callback_bytes));
+            .set(self.callback_bytes.get().max(cost.callback_bytes));
         // `drain` and `retain` move the rest of the list for each item that they remove.
         self.callback_work.set(
             self.callback_work
                 .get()
-                .max(size.longest_list_items as u64 / MOVED_ITEMS_PER_WORK),
+                .max(cost.longest_list_items as u64 / MOVED_ITEMS_PER_WORK),
         );
-        Ok(size)
+        Ok(cost)
     }
 
     /// Charges finding or changing a part of a value, which takes time only in a text.
@@ -300,8 +300,8 @@ impl Meter {
 
     /// Charges `times` copies of a value.
     pub(super) fn charge_copies(&self, value: &Dynamic, times: u64) -> RhaiResult<()> {
-        let size = self.charge_passes(value, times)?;
-        self.charge_allocation(size.bytes.saturating_mul(times))
+        let cost = self.charge_passes(value, times)?;
+        self.charge_allocation(cost.bytes.saturating_mul(times))
     }
 
     /// Charges new data.
@@ -315,99 +315,99 @@ impl Meter {
         self.charge_work(bytes / ALLOCATED_BYTES_PER_WORK)
     }
 
-    /// Runs the body of a function that takes `depth` levels of the stack. Fails if the stack has no room for them.
+    /// Runs the body of a function that takes that many `levels` of the stack. Fails if the stack has no room for them.
     pub(super) fn run_nested<T>(
         &self,
-        depth: u64,
+        levels: u64,
         run: impl FnOnce() -> RhaiResult<T>,
     ) -> RhaiResult<T> {
-        let outer_depth = self.stack_levels.get();
-        self.check(Limit::StackLevels, outer_depth + depth <= STACK_LEVELS_MAX)?;
-        self.stack_levels.set(outer_depth + depth);
+        let outer_levels = self.stack_levels.get();
+        self.check(Limit::StackLevels, outer_levels + levels <= STACK_LEVELS_MAX)?;
+        self.stack_levels.set(outer_levels + levels);
         let result = run();
-        self.stack_levels.set(outer_depth);
+        self.stack_levels.set(outer_levels);
         result
     }
 
     /// Returns the bytes of a value outside a call, or the sentence for one that is nested too deep.
     pub(super) fn bytes_of(&self, value: &Dynamic) -> Result<u64, String> {
-        let ValueCost { bytes, levels, .. } = self.measure(value);
-        let is_within = levels <= VALUE_DEPTH_MAX;
+        let ValueCost { bytes, depth, .. } = self.measure(value);
+        let is_within = depth <= VALUE_DEPTH_MAX;
         is_within
             .then_some(bytes)
             .ok_or_else(|| Limit::ValueNesting.sentence())
     }
 
-    /// Returns the size of a value, which includes keys, curried arguments and streams of characters.
+    /// Returns the cost of a value, which includes keys, curried arguments and streams of characters.
     pub(super) fn measure(&self, value: &Dynamic) -> ValueCost {
-        let mut size = ValueCost::default();
-        self.add_size(value, 0, &mut size);
-        size
+        let mut cost = ValueCost::default();
+        self.add_cost(value, 0, &mut cost);
+        cost
     }
 
-    /// Adds the size of a value at that level of nesting to `size`.
-    fn add_size(&self, value: &Dynamic, level: u64, size: &mut ValueCost) {
+    /// Adds the cost of a value at that level of nesting to `cost`.
+    fn add_cost(&self, value: &Dynamic, level: u64, cost: &mut ValueCost) {
         // Printing and comparing go through a value again at each level; the first two are included in the constants.
         let passes = 1 + level.saturating_sub(2);
-        size.levels = size.levels.max(level);
+        cost.depth = cost.depth.max(level);
         if value.is_int() || level > VALUE_DEPTH_MAX {
             return;
         }
         // Unlike `as_array_ref` and its like, `read_lock` does not look up the name of another type.
         if let Some(text) = value.read_lock::<ImmutableString>() {
-            size.add_text(&text, level, passes);
+            cost.add_text(&text, level, passes);
         } else if let Some(list) = value.read_lock::<Array>() {
-            size.bytes += EMPTY_LIST_BYTES + ITEM_BYTES * list.len() as u64;
-            size.work += passes * (EMPTY_LIST_WORK + ITEM_WORK * list.len() as u64);
-            size.longest_list_items = size.longest_list_items.max(list.len());
+            cost.bytes += EMPTY_LIST_BYTES + ITEM_BYTES * list.len() as u64;
+            cost.work += passes * (EMPTY_LIST_WORK + ITEM_WORK * list.len() as u64);
+            cost.longest_list_items = cost.longest_list_items.max(list.len());
             if !list.is_empty() {
-                size.levels = size.levels.max(level + 1);
+                cost.depth = cost.depth.max(level + 1);
             }
             // The items are one level deeper.
             let item_passes = 1 + level.saturating_sub(1);
             for item in list.iter() {
                 // Most long lists are of IDs.
                 match item.read_lock::<ImmutableString>() {
-                    Some(text) => size.add_text(&text, level + 1, item_passes),
-                    None => self.add_size(item, level + 1, size),
+                    Some(text) => cost.add_text(&text, level + 1, item_passes),
+                    None => self.add_cost(item, level + 1, cost),
                 }
             }
         } else if let Some(map) = value.read_lock::<Map>() {
-            size.bytes += EMPTY_MAP_BYTES + ENTRY_BYTES * map.len() as u64;
-            size.work += passes * (EMPTY_MAP_WORK + ENTRY_WORK * map.len() as u64);
+            cost.bytes += EMPTY_MAP_BYTES + ENTRY_BYTES * map.len() as u64;
+            cost.work += passes * (EMPTY_MAP_WORK + ENTRY_WORK * map.len() as u64);
             for (key, item) in map.iter() {
-                size.add_text(key, level + 1, passes);
-                self.add_size(item, level + 1, size);
+                cost.add_text(key, level + 1, passes);
+                self.add_cost(item, level + 1, cost);
             }
         } else if let Some(pointer) = value.read_lock::<FnPtr>() {
-            self.add_pointer_size(&pointer, level, size);
+            self.add_pointer_cost(&pointer, level, cost);
         } else if let Some(bytes) = value.read_lock::<Blob>() {
-            size.bytes += EMPTY_LIST_BYTES + bytes.len() as u64;
-            size.work += bytes.len() as u64;
-            size.longest_text_bytes = size.longest_text_bytes.max(bytes.len());
+            cost.bytes += EMPTY_LIST_BYTES + bytes.len() as u64;
+            cost.work += bytes.len() as u64;
+            cost.longest_text_bytes = cost.longest_text_bytes.max(bytes.len());
         } else if value.is_variant() && value.type_name().ends_with("CharsStream") {
             // Its length cannot be read.
-            size.bytes += CHAR_BYTES * TEXT_BYTES_MAX as u64;
+            cost.bytes += CHAR_BYTES * TEXT_BYTES_MAX as u64;
         }
     }
 
-    /// Adds the size of a function pointer and its curried arguments to `size`.
-    fn add_pointer_size(&self, pointer: &FnPtr, level: u64, size: &mut ValueCost) {
+    /// Adds the cost of a function pointer and its curried arguments to `cost`.
+    fn add_pointer_cost(&self, pointer: &FnPtr, level: u64, cost: &mut ValueCost) {
         let mut curried = ValueCost::default();
         for item in pointer.iter_curry() {
             curried.bytes += ITEM_BYTES;
-            self.add_size(item, level + 1, &mut curried);
+            self.add_cost(item, level + 1, &mut curried);
         }
         // `map` and its like copy the arguments for each item. Only a function of the script counts them itself.
         if self.is_built_in(pointer.fn_name()) {
             let result_bytes =
                 curried.bytes + TEXT_GROWTH_FACTOR * curried.longest_text_bytes as u64;
-            size.callback_bytes = size.callback_bytes.max(result_bytes);
+            cost.callback_bytes = cost.callback_bytes.max(result_bytes);
         }
-        size.callback_bytes = size.callback_bytes.max(curried.callback_bytes);
-        size.bytes += FN_POINTER_BYTES + pointer.fn_name().len() as u64 + curried.bytes;
-        size.work += FN_POINTER_WORK + curried.work;
-        size.levels = size.levels.max(curried.levels);
+        cost.callback_bytes = cost.callback_bytes.max(curried.callback_bytes);
+        cost.bytes += FN_POINTER_BYTES + pointer.fn_name().len() as u64 + curried.bytes;
+        cost.work += FN_POINTER_WORK + curried.work;
+        cost.depth = cost.depth.max(curried.depth);
     }
 }
 

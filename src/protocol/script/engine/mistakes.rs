@@ -200,15 +200,15 @@ impl<'a> ErrorSite<'a> {
     fn explain_index_into_nothing(&self) -> Mistake {
         let (tokens, index) = (self.tokens, self.token_index);
         let is_at_value = tokens.text(index + 1) == "[" && tokens.text_before(index) != "[";
-        let opening_bracket = (0..=index).rfind(|earlier| tokens.text(*earlier) == "[");
-        let value_end = opening_bracket
+        let bracket_index = (0..=index).rfind(|earlier| tokens.text(*earlier) == "[");
+        let value_end = bracket_index
             .filter(|_| !is_at_value)
             .map_or(index, |bracket| bracket.wrapping_sub(1));
         self.explain_missing_value(value_end, "[…]")
     }
 
     /// Returns the place of the `{}` in `name = {}`, which is an empty block and so `()`, if it sets the value whose
-    /// last token is `last_index`.
+    /// last token is at `last_index`.
     fn empty_block_assignment_place(&self, last_index: usize) -> Option<Place> {
         let tokens = self.tokens;
         let is_field = |index: usize| matches!(tokens.text_before(index), "." | "?.");
@@ -228,7 +228,7 @@ impl<'a> ErrorSite<'a> {
         Some(tokens.all[name_index + 2].place)
     }
 
-    /// Returns how to name a value that is `()`, given the index of its `last_index` token.
+    /// Returns how to name a value that is `()`, given the index of its last token.
     fn missing_value(&self, last_index: usize) -> MissingValue {
         let tokens = self.tokens;
         match tokens.all.get(last_index).filter(|token| token.is_name()) {
@@ -240,7 +240,7 @@ impl<'a> ErrorSite<'a> {
         }
     }
 
-    /// Explains that an operation has got `()` from the value that ends with the `last_index` token.
+    /// Explains that an operation has got `()` from the value that ends with the token at `last_index`.
     fn explain_missing_value(&self, last_index: usize, operation: &str) -> Mistake {
         let tokens = self.tokens;
         if let Some(place) = self.empty_block_assignment_place(last_index) {

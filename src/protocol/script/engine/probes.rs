@@ -53,16 +53,16 @@ pub(super) struct EntryPoint {
 
 /// What a probe does.
 enum Action {
-    /// Counts a copy of the value.
-    CountCopy(Path),
-    /// Counts passes through the value.
-    CountRead { path: Path, passes: u64 },
-    /// Counts finding or changing a part of the value, which takes time only in a text.
-    CountLookup(Path),
-    /// Counts a method that does not look inside the items of a list or a map.
-    CountShallowMethod { path: Path, method: ImmutableString },
-    /// Counts a copy of the result of an expression.
-    CountResult,
+    /// Charges a copy of the value.
+    ChargeCopy(Path),
+    /// Charges passes through the value.
+    ChargeRead { path: Path, passes: u64 },
+    /// Charges finding or changing a part of the value, which takes time only in a text.
+    ChargeLookup(Path),
+    /// Charges a method that does not look inside the items of a list or a map.
+    ChargeShallowMethod { path: Path, method: ImmutableString },
+    /// Charges a copy of the result of an expression.
+    ChargeResult,
     /// Searches a list or a map for a text or a number, because Rhai would copy the list or the map first.
     Search { container: Path, item: Path },
     /// Runs the body of a function.
@@ -72,8 +72,8 @@ enum Action {
         name: ImmutableString,
         is_receiver: bool,
     },
-    /// Lends `this` to the closure of that name, which is about to be given to a method.
-    LendThis(ImmutableString),
+    /// Copies `this` for the closure of that name, which is about to be given to a method.
+    CopyThis(ImmutableString),
     /// Makes a constant at the top of the script known to the functions.
     DefineConstant(ImmutableString),
 }
@@ -211,19 +211,19 @@ impl Probe {
             meter.note_books_write(None);
         }
         let result = match &self.action {
-            Action::CountCopy(path) => return self.run_copy_probe(path, environment, context),
-            Action::CountRead { path, passes } => self.charge_in_place(path, context, |value| {
+            Action::ChargeCopy(path) => return self.run_copy_probe(path, environment, context),
+            Action::ChargeRead { path, passes } => self.charge_in_place(path, context, |value| {
                 meter.charge_passes(value, *passes).map(drop)
             }),
-            Action::CountLookup(path) => {
+            Action::ChargeLookup(path) => {
                 self.charge_in_place(path, context, |value| meter.charge_lookup(value))
             }
-            Action::CountShallowMethod { path, method } => {
+            Action::ChargeShallowMethod { path, method } => {
                 self.charge_in_place(path, context, |value| {
                     meter.charge_shallow_method(value, method)
                 })
             }
-            Action::CountResult => {
+            Action::ChargeResult => {
                 let value = context
                     .scope_mut()
                     .get_mut(PROBE_PREFIX)
@@ -247,7 +247,7 @@ impl Probe {
                 );
             }
             Action::DefineConstant(name) => variables.define_constant(name, context.scope()),
-            Action::LendThis(closure_name) => {
+            Action::CopyThis(closure_name) => {
                 variables.copy_this_for(closure_name, context.this_ptr(), meter)
             }
             // `run` has handled this.
@@ -256,12 +256,12 @@ impl Probe {
         result.map(|()| Dynamic::UNIT)
     }
 
-    /// Calls `count` with the value of a path that Rhai uses without copying it.
+    /// Calls `charge` with the value of a path that Rhai uses without copying it.
     fn charge_in_place(
         &self,
         path: &Path,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-        count: impl FnOnce(&Dynamic) -> RhaiResult<()>,
+        charge: impl FnOnce(&Dynamic) -> RhaiResult<()>,
     ) -> RhaiResult<()> {
         if self.rejects_write_to_read_only
             && path.root_value(context).is_some_and(Dynamic::is_read_only)
@@ -271,13 +271,13 @@ impl Probe {
             );
         }
         let result = path.follow(context, |path_end| match path_end {
-            PathEnd::Value(value) | PathEnd::StoppedAt(value) => count(value),
+            PathEnd::Value(value) | PathEnd::StoppedAt(value) => charge(value),
             PathEnd::ListProperty => Ok(()),
         });
         result.unwrap_or(Ok(()))
     }
 
-    /// Counts a copy of the value of a path. Returns the shortcut's value, or `()` if there is none.
+    /// Charges a copy of the value of a path. Returns the shortcut's value, or `()` if there is none.
     fn run_copy_probe(
         &self,
         path: &Path,
@@ -297,12 +297,12 @@ impl Probe {
                 .map(|()| Dynamic::UNIT);
         };
         if !shortcut_value.is_unit() {
-            context.global_runtime_state_mut().num_operations += path.steps();
+            context.global_runtime_state_mut().num_operations += path.step_count();
         }
         Ok(shortcut_value)
     }
 
-    /// Counts a copy of a value, if there will be one. Returns the shortcut's value, or `()` if there is none.
+    /// Charges a copy of a value, if there will be one. Returns the shortcut's value, or `()` if there is none.
     fn charge_copy_and_get_shortcut(&self, value: &Dynamic, meter: &Meter) -> RhaiResult<Dynamic> {
         if self.shortcut == Some(Shortcut::Presence) && !value.is_unit() {
             return Ok(Dynamic::TRUE);
@@ -335,7 +335,7 @@ impl Probe {
     }
 }
 
-/// Counts the most that Rhai can copy for a path that a probe cannot follow: the value on the way, and the indices.
+/// Charges the most that Rhai can copy for a path that a probe cannot follow: the value on the way, and the indices.
 fn charge_worst_case_copies(
     path: &Path,
     meter: &Meter,
@@ -423,7 +423,7 @@ impl FunctionBody {
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Box<EvalAltResult> {
         let meter = &*environment.meter;
-        // All other arguments were counted where the function is called.
+        // All other arguments were charged where the function is called.
         for name in self.parameters.iter().filter(|_| self.may_be_curried) {
             if let Some(Err(error)) = context
                 .scope()
@@ -448,8 +448,8 @@ impl FunctionBody {
             Err(exit) => exit,
         };
         let position = exit.position().or_else(meter.position.get());
-        if exit.is_system_exception() && meter.stopped_at.get().is_none() {
-            meter.stopped_at.set(Some(position));
+        if exit.is_system_exception() && meter.stop_position.get().is_none() {
+            meter.stop_position.set(Some(position));
         } else if matches!(*exit, EvalAltResult::Return(..)) {
             meter.position.set(position);
         }

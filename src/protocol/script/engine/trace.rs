@@ -45,7 +45,7 @@ pub(crate) struct TracedSend {
 
 impl Turn {
     /// Notes the result of a condition. Returns that result, or the opposite if this is the reversed condition.
-    pub(super) fn record_and_override_condition(
+    pub(super) fn record_and_maybe_reverse(
         &mut self,
         number: i64,
         line: i64,

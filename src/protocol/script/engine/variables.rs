@@ -101,16 +101,16 @@ impl ConstantsAndCaptures {
         this: Option<&Dynamic>,
         meter: &Meter,
     ) -> RhaiResult<()> {
-        let mut lent_this = self.this_copies.borrow_mut();
-        lent_this.remove(closure_name);
+        let mut this_copies = self.this_copies.borrow_mut();
+        this_copies.remove(closure_name);
         if let Some(this) = this {
             meter.charge_copies(this, 1)?;
-            lent_this.insert(closure_name.clone(), this.clone().into_read_only());
+            this_copies.insert(closure_name.clone(), this.clone().into_read_only());
         }
         Ok(())
     }
 
-    /// Runs the body of a closure, with the copy of `this` that it was lent.
+    /// Runs the body of a closure, with the copy of `this` that was made for it.
     #[inline(never)]
     pub(super) fn run_closure(
         &self,
@@ -118,8 +118,8 @@ impl ConstantsAndCaptures {
         code: &Expression<'_>,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let take_lent_this = || self.this_copies.borrow_mut().remove(closure_name);
-        let Some(mut this) = context.this_ptr().is_none().then(take_lent_this).flatten() else {
+        let take_this_copy = || self.this_copies.borrow_mut().remove(closure_name);
+        let Some(mut this) = context.this_ptr().is_none().then(take_this_copy).flatten() else {
             return context.eval_expression_tree(code);
         };
         let (engine, mut caches) = (context.engine(), Caches::new());
@@ -142,7 +142,7 @@ impl ConstantsAndCaptures {
             };
             let Some(cell_index) = value
                 .read_lock::<CellHandle>()
-                .map(|captured| captured.cell_index)
+                .map(|handle| handle.cell_index)
             else {
                 break;
             };

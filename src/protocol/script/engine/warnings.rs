@@ -34,12 +34,12 @@ pub(super) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
 /// Returns the sentence of the warning about the token with that index, if it gets one.
 fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<String> {
     let (text, previous) = (token.text, tokens.text_before(index));
-    let is_port = || text.parse().is_ok_and(|port: u16| port >= LIKELY_PORT_MIN);
+    let is_likely_port = || text.parse().is_ok_and(|port: u16| port >= LIKELY_PORT_MIN);
     match (tokens.text_before(index.wrapping_sub(1)), previous, text) {
-        ("port", ":", _) if is_port() => Some(format!(
+        ("port", ":", _) if is_likely_port() => Some(format!(
             "ports are texts, like this.port: write \"{text}\" instead of {text}"
         )),
-        ("port" | "from" | "peer", "==" | "!=", _) if is_port() => Some(format!(
+        ("port" | "from" | "peer", "==" | "!=", _) if is_likely_port() => Some(format!(
             "ports are texts: write \"{text}\" instead of {text}"
         )),
         (_, "=" | ":" | "??" | "(" | "," | "return", "{") if tokens.text(index + 1) == "}" => {
@@ -150,7 +150,7 @@ fn is_shadowed_in_closure(tokens: &Tokens<'_>, declaration_index: usize) -> bool
         && tokens
             .find(&["fn", name])
             .next()
-            .is_some_and(|function| function < declaration_index)
+            .is_some_and(|function_index| function_index < declaration_index)
 }
 
 /// The sentence for `{}`, which is an empty block.
@@ -173,8 +173,8 @@ impl MissingValue {
             "=" => tokens.text_before(*index) == ".",
             next => next == ":",
         };
-        let assigned = (0..tokens.all.len()).filter(is_assigned);
-        let known_fields: Vec<&str> = assigned
+        let assigned_indices = (0..tokens.all.len()).filter(is_assigned);
+        let known_fields: Vec<&str> = assigned_indices
             .map(|index| tokens.text(index))
             .chain(WELL_KNOWN_FIELD_NAMES)
             .collect();

@@ -166,26 +166,26 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
             2,
         ),
     ] {
-        let (events_with_rule, violation) = events_and_violation(invariant_body);
+        let (events_with_invariant, violation) = events_and_violation(invariant_body);
         let Finding { node, at, mistake } = violation.expect(invariant_body);
         assert!(
             mistake.sentence.starts_with(expected) && mistake.place.line == line,
             "{invariant_body}: {mistake}"
         );
         assert!(
-            events_with_rule == events && node.port().is_some() && at.as_micros() < 4_000_000,
+            events_with_invariant == events && node.port().is_some() && at.as_micros() < 4_000_000,
             "{invariant_body}"
         );
     }
 }
 
 #[test]
-fn the_rules_of_flooding_are_checked_only_for_scripts_that_claim_them() {
+fn the_invariants_of_flooding_are_checked_only_for_scripts_that_claim_them() {
     let code_that_keeps_ttl = SOLUTION.replace("m.ttl -= 1;", "");
     let code_that_repeats = SOLUTION
         .replace("if m.uuid in this.seen { return; }", "")
         .replace("ttl: 8", "ttl: 4");
-    for (text, rule) in [
+    for (text, invariant) in [
         (code_that_keeps_ttl, Invariant::Ttl),
         (code_that_repeats, Invariant::Floods),
     ] {
@@ -201,13 +201,13 @@ fn the_rules_of_flooding_are_checked_only_for_scripts_that_claim_them() {
                 "set topology complete\nnew 4",
             );
             run.tell("run 4s").expect("time passes");
-            let standing = run.invariants().standing(rule);
+            let standing = run.invariants().standing(invariant);
             let is_claimed = name != "mine" || !claim_code.is_empty();
             let actual = (standing.violation.is_some(), standing.excuse.is_some());
             assert_eq!(
                 actual,
                 (is_claimed, !is_claimed),
-                "{rule:?} {name} {claim_code}"
+                "{invariant:?} {name} {claim_code}"
             );
         }
     }

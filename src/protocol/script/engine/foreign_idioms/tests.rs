@@ -58,8 +58,8 @@ fn follow_advice(line: &str, mistake: &Mistake) -> Option<String> {
 fn each_idiom_leads_to_working_code_in_one_step() {
     let mut failures = Vec::new();
     for case in CASES.lines().filter(|line| !line.is_empty()) {
-        let sentence_case = case.split_once(" ## ");
-        let (line, expected) = sentence_case.or(case.split_once(" ==> ")).expect(case);
+        let line_and_sentence = case.split_once(" ## ");
+        let (line, expected) = line_and_sentence.or(case.split_once(" ==> ")).expect(case);
         let line = &line.replace("\\n", "\n");
         let mistake = match value_of_r(&script_with_line(line)) {
             Ok(result) => {
@@ -70,7 +70,7 @@ fn each_idiom_leads_to_working_code_in_one_step() {
         };
         let result_after_advice =
             follow_advice(line, &mistake).map(|line| value_of_r(&script_with_line(&line)));
-        let is_right = match sentence_case {
+        let is_right = match line_and_sentence {
             Some(_) => mistake.sentence.contains(expected),
             None => result_after_advice == Some(Ok(expected.to_owned())),
         };

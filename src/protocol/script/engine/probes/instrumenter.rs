@@ -25,7 +25,7 @@ use crate::protocol::script::engine::{CLOSURE_PREFIX, Mistake, to_place};
 const FREE_LITERAL_BYTES_MAX: u64 = 200;
 /// The stack that a call of a function takes, in levels of nesting.
 const CALL_STACK_LEVELS: u64 = 4;
-/// The functions whose results are small. If a script defines one of these itself, its result is counted inside it.
+/// The functions whose results are small. If a script defines one of these itself, its result is charged inside it.
 const SMALL_RESULT_FUNCTIONS: [&str; 10] = [
     "send", "wake", "print", "push", "contains", "len", "is_empty", "new_id", "now", "random",
 ];
@@ -59,7 +59,7 @@ pub(super) fn instrument(
 ) -> Result<(ProbedScript, Vec<Probe>), Mistake> {
     let closures = numbered_closures(code);
     let mut instrumenter = Instrumenter {
-        script_functions: code
+        script_function_names: code
             .iter_fn_def()
             .map(|function| function.name.clone())
             .collect(),
@@ -73,9 +73,9 @@ pub(super) fn instrument(
         tokens,
         probes: Vec::new(),
         stack_levels: 0,
-        stack_levels_max: 0,
+        deepest_stack_levels: 0,
         next_call_captures: false,
-        lends_this: false,
+        closures_get_this: false,
         is_in_closure: false,
         method_receivers: Vec::new(),
         initializers: BTreeMap::new(),
@@ -177,7 +177,7 @@ impl VisitedChain {
 /// Walks through the syntax tree of a script and adds the probes.
 struct Instrumenter<'a> {
     /// The names of the script's functions.
-    script_functions: Vec<ImmutableString>,
+    script_function_names: Vec<ImmutableString>,
     /// The parameters of all closures. The variables that they capture are among these, and may be shared cells.
     closure_parameters: Vec<ImmutableString>,
     /// See [`numbered_closures`].
@@ -190,11 +190,11 @@ struct Instrumenter<'a> {
     /// The nesting of the current part.
     stack_levels: u64,
     /// The deepest nesting in the current function so far.
-    stack_levels_max: u64,
+    deepest_stack_levels: u64,
     /// Whether the next call gives a closure its captured variables. Rhai's statement before that call sets it.
     next_call_captures: bool,
     /// Whether the closures in the current part get `this`.
-    lends_this: bool,
+    closures_get_this: bool,
     is_in_closure: bool,
     /// The variables whose methods get the current part as an argument.
     method_receivers: Vec<ImmutableString>,
@@ -208,11 +208,11 @@ impl Instrumenter<'_> {
     // -- probes --
 
     /// Returns a new probe, and the expression that runs it.
-    fn new_probe(&mut self, action: Action, steps: u64, position: Position) -> (ProbeId, Expr) {
+    fn new_probe(&mut self, action: Action, overhead_steps: u64, position: Position) -> (ProbeId, Expr) {
         let id = self.probes.len();
         self.probes.push(Probe {
             action,
-            overhead_steps: steps,
+            overhead_steps,
             position,
             watched_operand: None,
             shortcut: None,
@@ -240,10 +240,10 @@ impl Instrumenter<'_> {
         id
     }
 
-    /// Puts a probe after an expression, which counts its result.
+    /// Puts a probe after an expression, which charges its result.
     fn probe_after(&mut self, expr: &mut Expr) -> ProbeId {
         let (name, position) = (PROBE_PREFIX.into(), expr.position());
-        let result = Box::new((
+        let declaration = Box::new((
             Ident {
                 name,
                 pos: position,
@@ -251,14 +251,14 @@ impl Instrumenter<'_> {
             take(expr),
             None,
         ));
-        let (id, probe) = self.new_probe(Action::CountResult, RESULT_PROBE_STEPS, position);
+        let (id, probe) = self.new_probe(Action::ChargeResult, RESULT_PROBE_STEPS, position);
         let single_pass = FlowControl {
             expr: Expr::Unit(position),
             body: StmtBlock::new([Stmt::Expr(probe.into())], position, position),
             branch: StmtBlock::NONE,
         };
         let statements = [
-            Stmt::Var(result, ASTFlags::empty(), position),
+            Stmt::Var(declaration, ASTFlags::empty(), position),
             Stmt::While(single_pass.into(), position),
         ];
         *expr = Expr::Stmt(StmtBlock::new(statements, position, position).into());
@@ -268,7 +268,7 @@ impl Instrumenter<'_> {
     /// Gives a probe a shortcut, if it copies a path and the shortcut saves work.
     fn allow_shortcut(&mut self, id: Option<ProbeId>, shortcut: Shortcut) {
         if let Some(probe) = id.map(|id| &mut self.probes[id])
-            && matches!(&probe.action, Action::CountCopy(path) if !path.is_root() || shortcut == Shortcut::Presence)
+            && matches!(&probe.action, Action::ChargeCopy(path) if !path.is_root() || shortcut == Shortcut::Presence)
         {
             probe.shortcut = Some(shortcut);
         }
@@ -277,7 +277,7 @@ impl Instrumenter<'_> {
     /// Runs `instrument` for a part that takes `levels` more levels of the stack.
     fn with_deeper_stack<T>(&mut self, levels: u64, instrument: impl FnOnce(&mut Self) -> T) -> T {
         self.stack_levels += levels;
-        self.stack_levels_max = self.stack_levels_max.max(self.stack_levels);
+        self.deepest_stack_levels = self.deepest_stack_levels.max(self.stack_levels);
         let result = instrument(self);
         self.stack_levels -= levels;
         result
@@ -285,7 +285,7 @@ impl Instrumenter<'_> {
 
     /// Returns whether the script defines a function of that name.
     fn is_script_function(&self, function: &str) -> bool {
-        self.script_functions.iter().any(|name| name == function)
+        self.script_function_names.iter().any(|name| name == function)
     }
 
     /// Returns whether a name can only mean a function of the script.
@@ -326,8 +326,8 @@ impl Instrumenter<'_> {
             .get(&function.name)
             .map(|closure| closure.name.clone());
         // Rhai takes no step to call an empty function.
-        let steps = PROBE_STEPS + u64::from(body.is_empty());
-        (self.stack_levels_max, self.is_in_closure) = (0, closure_name.is_some());
+        let overhead_steps = PROBE_STEPS + u64::from(body.is_empty());
+        (self.deepest_stack_levels, self.is_in_closure) = (0, closure_name.is_some());
         self.initializers.clear();
         self.visit_block(&mut body);
         let name = closure_name
@@ -336,12 +336,12 @@ impl Instrumenter<'_> {
         let parameters = function.params.to_vec();
         let action = Action::FunctionBody(FunctionBody {
             code: Expr::Stmt(body.into()),
-            stack_levels: self.stack_levels_max + CALL_STACK_LEVELS,
+            stack_levels: self.deepest_stack_levels + CALL_STACK_LEVELS,
             parameters: parameters.clone(),
             may_be_curried: self.may_curry,
             closure_name,
         });
-        let (id, probe) = self.new_probe(action, steps, function.body.start_position());
+        let (id, probe) = self.new_probe(action, overhead_steps, function.body.start_position());
 
         let probed = ScriptFuncDef {
             name: name.clone(),
@@ -441,7 +441,7 @@ impl Instrumenter<'_> {
         Stmt::Expr(call.into())
     }
 
-    /// Adds probes to both sides of an assignment, and one that counts the access to its target.
+    /// Adds probes to both sides of an assignment, and one that charges the access to its target.
     fn visit_assignment(&mut self, operator: &OpAssignment, sides: &mut BinaryExpr) {
         let operator_text = operator
             .get_op_assignment_info()
@@ -468,9 +468,9 @@ impl Instrumenter<'_> {
         }
         let rejects_write_to_read_only = path.variable.is_none() || self.is_in_closure;
         let action = if is_lookup {
-            Action::CountLookup(path)
+            Action::ChargeLookup(path)
         } else {
-            Action::CountRead { path, passes: 1 }
+            Action::ChargeRead { path, passes: 1 }
         };
         // The left side has to stay something that can be assigned to, so its probe stands on the right.
         let id = self.probe_before(&mut sides.rhs, action);
@@ -478,7 +478,7 @@ impl Instrumenter<'_> {
         self.probes[id].rejects_write_to_read_only = rejects_write_to_read_only;
     }
 
-    /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and counting it would assume the longest.
+    /// Adds probes to the items of a `for`. A stream of characters ends with the loop, and charging it would assume the longest.
     fn visit_loop_items(&mut self, expr: &mut Expr) {
         let (_, links) = split_chain(expr);
         if matches!(links.last(), Some(ChainLink::Method(call, _)) if call.name == "chars") {
@@ -507,7 +507,7 @@ impl Instrumenter<'_> {
             return Some(if may_be_cell {
                 self.probe_after(expr)
             } else {
-                self.probe_before(expr, Action::CountCopy(path))
+                self.probe_before(expr, Action::ChargeCopy(path))
             });
         }
         let search = self.search_action(expr);
@@ -531,14 +531,14 @@ impl Instrumenter<'_> {
         });
         let closure_that_gets_this = literal_value
             .read_lock::<FnPtr>()
-            .filter(|_| self.lends_this)
+            .filter(|_| self.closures_get_this)
             .map(|closure| closure.fn_name().into());
         let is_large = self.meter.measure(&literal_value).bytes > FREE_LITERAL_BYTES_MAX;
         if has_closure || is_large {
             *expr = Expr::DynamicConstant(literal_value.into(), expr.position());
         }
         if let Some(closure) = closure_that_gets_this {
-            self.probe_before(expr, Action::LendThis(closure));
+            self.probe_before(expr, Action::CopyThis(closure));
             return None;
         }
         is_large.then(|| self.probe_after(expr))
@@ -572,11 +572,11 @@ impl Instrumenter<'_> {
 
     /// Adds probes to an operand. Returns the probe that sees its value, if one does.
     fn visit_operand(&mut self, expr: &mut Expr, operator: &str) -> Option<ProbeId> {
-        let value =
+        let description =
             describe_operand(expr).filter(|_| OPERATORS_THAT_WARN_OF_UNIT.contains(&operator));
         let id = self.visit_expression(expr)?;
-        if let Some(value) = value {
-            let initializer = match &value.missing {
+        if let Some(description) = description {
+            let initializer = match &description.missing {
                 MissingValue::Variable(name) => {
                     self.initializers.get(name.as_str()).cloned().flatten()
                 }
@@ -584,7 +584,7 @@ impl Instrumenter<'_> {
             };
             let (operator, warning) = (operator.into(), OnceCell::new());
             self.probes[id].watched_operand = Some(Box::new(WatchedOperand {
-                description: value,
+                description,
                 initializer,
                 operator,
                 warning,
@@ -600,7 +600,7 @@ impl Instrumenter<'_> {
         }
     }
 
-    /// Adds probes to the parts of an expression. Returns whether its result is still to be counted.
+    /// Adds probes to the parts of an expression. Returns whether its result is still to be charged.
     #[deny(
         clippy::wildcard_enum_match_arm,
         reason = "a new kind of expression needs its probes"
@@ -679,7 +679,7 @@ impl Instrumenter<'_> {
         }
     }
 
-    /// Adds probes to a call like `f(a, b)`. Returns whether its result is still to be counted.
+    /// Adds probes to a call like `f(a, b)`. Returns whether its result is still to be charged.
     fn visit_function_call(&mut self, expr: &mut Expr) -> bool {
         let Expr::FnCall(call, _) = expr else {
             return true;
@@ -697,12 +697,12 @@ impl Instrumenter<'_> {
             let books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
             let is_search = name == "contains" && !self.is_script_function(&name);
             let action = if is_search {
-                Action::CountShallowMethod {
+                Action::ChargeShallowMethod {
                     path,
                     method: name.clone(),
                 }
             } else {
-                Action::CountCopy(path)
+                Action::ChargeCopy(path)
             };
             let id = self.probe_before(expr, action);
             self.probes[id].books_write = books_write;
@@ -710,7 +710,7 @@ impl Instrumenter<'_> {
         !SMALL_RESULT_FUNCTIONS.contains(&name.as_str())
     }
 
-    /// Adds probes to a chain that is no path. Returns whether its result is still to be counted.
+    /// Adds probes to a chain that is no path. Returns whether its result is still to be charged.
     fn visit_chain_value(&mut self, expr: &mut Expr) -> bool {
         let chain = self.visit_chain(expr);
         let is_lookup = chain.is_lookup();
@@ -725,7 +725,7 @@ impl Instrumenter<'_> {
             SHALLOW_READ_METHODS.contains(&name) || SHALLOW_WRITE_METHODS.contains(&name)
         };
         let action = match &chain.later_links[..] {
-            _ if is_lookup => Action::CountLookup(path),
+            _ if is_lookup => Action::ChargeLookup(path),
             // The function has probes of its own. But they notice no write to `this.books` if its `this` is a part of that.
             [VisitedLink::Method(name)]
                 if self.is_unambiguous_script_function(name)
@@ -733,11 +733,11 @@ impl Instrumenter<'_> {
             {
                 return true;
             }
-            [VisitedLink::Method(name)] if is_shallow(name) => Action::CountShallowMethod {
+            [VisitedLink::Method(name)] if is_shallow(name) => Action::ChargeShallowMethod {
                 path,
                 method: name.clone(),
             },
-            links => Action::CountRead {
+            links => Action::ChargeRead {
                 path,
                 passes: links.len() as u64,
             },
@@ -758,8 +758,8 @@ impl Instrumenter<'_> {
             self.visit_nested(CHAIN_STACK_LEVELS, [root]);
         }
         let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
-        for (link, depth) in links.into_iter().zip(CHAIN_STACK_LEVELS..) {
-            self.with_deeper_stack(depth, |instrumenter| match (link, &mut chain.path) {
+        for (link, levels) in links.into_iter().zip(CHAIN_STACK_LEVELS..) {
+            self.with_deeper_stack(levels, |instrumenter| match (link, &mut chain.path) {
                 (ChainLink::Field(name), Some(path)) if chain.later_links.is_empty() => {
                     path.push_field(name);
                 }
@@ -789,15 +789,15 @@ impl Instrumenter<'_> {
     ) {
         let outer_receiver_count = self.method_receivers.len();
         self.method_receivers.extend(variable);
-        let lends_this = self.should_lend_this(&call.name, position);
-        let outer_lends_this = replace(&mut self.lends_this, lends_this);
+        let closures_get_this = self.closure_needs_this(&call.name, position);
+        let outer_closures_get_this = replace(&mut self.closures_get_this, closures_get_this);
         self.visit_nested(0, call.args.iter_mut());
-        self.lends_this = outer_lends_this;
+        self.closures_get_this = outer_closures_get_this;
         self.method_receivers.truncate(outer_receiver_count);
     }
 
     /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
-    fn should_lend_this(&self, method: &str, position: Position) -> bool {
+    fn closure_needs_this(&self, method: &str, position: Position) -> bool {
         let (tokens, start) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
         let arguments =
             || tokens.source_text(start..tokens.index_after_group(start).unwrap_or_default());

@@ -168,26 +168,26 @@ impl Path {
     }
 
     /// Returns the number of steps that Rhai takes to follow it, which a probe with a shortcut has to count in its place.
-    pub(super) fn steps(&self) -> u64 {
+    pub(super) fn step_count(&self) -> u64 {
         let steps_of = |key: &PathKey| match key {
             PathKey::Field(_) => 1,
             PathKey::Literal(_) => 1 + u64::from(self.keys.len() > 1),
-            PathKey::Path(path) => 1 + path.steps(),
+            PathKey::Path(path) => 1 + path.step_count(),
         };
         1 + u64::from(!self.is_root()) + self.keys.iter().map(steps_of).sum::<u64>()
     }
 
     /// Returns the stack that Rhai needs to follow it, in levels of nesting.
     pub(super) fn stack_levels(&self) -> u64 {
-        let depths = self
+        let levels_by_key = self
             .keys
             .iter()
             .zip(CHAIN_STACK_LEVELS..)
-            .map(|(key, depth)| match key {
-                PathKey::Path(path) => depth + path.stack_levels(),
-                PathKey::Field(_) | PathKey::Literal(_) => depth,
+            .map(|(key, levels)| match key {
+                PathKey::Path(path) => levels + path.stack_levels(),
+                PathKey::Field(_) | PathKey::Literal(_) => levels,
             });
-        depths.max().unwrap_or_default()
+        levels_by_key.max().unwrap_or_default()
     }
 
     /// Returns the paths in its brackets.
@@ -228,7 +228,7 @@ impl Path {
         &self,
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Option<Dynamic> {
-        self.follow(context, |found| match found {
+        self.follow(context, |path_end| match path_end {
             PathEnd::Value(value) if value.is_string() || value.is_int() => {
                 Some(value.flatten_clone())
             }
