@@ -153,14 +153,14 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
 
 /// The memory of the page, and the part of it that holds snapshots for going back.
 fn memory_table(checkpoints: CheckpointUsage, page_bytes: u64) -> Html {
-    let checkpoint_usage = format!(
+    let checkpoint_usage_text = format!(
         "{} of at most {}",
         bytes(checkpoints.bytes as u64),
         bytes(checkpoints.bytes_max as u64)
     );
     let rows = [
         ("", "Used by the page", bytes(page_bytes)),
-        ("", "Snapshots for going back", checkpoint_usage),
+        ("", "Snapshots for going back", checkpoint_usage_text),
         (
             "of-which",
             "snapshots of this run",

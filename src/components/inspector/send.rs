@@ -124,7 +124,7 @@ fn before_and_after(preview: &Preview, caption: String) -> Html {
         .iter()
         .filter(|comparison| !comparison.is_change())
         .count();
-    let unlisted = unchanged_count.saturating_sub(UNCHANGED_ROWS_MAX);
+    let unlisted_count = unchanged_count.saturating_sub(UNCHANGED_ROWS_MAX);
     let mut unchanged_so_far = 0;
     let rows = comparisons
         .iter()
@@ -149,7 +149,7 @@ fn before_and_after(preview: &Preview, caption: String) -> Html {
                 { table_head("", &["What", "Before", "After"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if unlisted > 0 { { paragraph("more", format!("and {unlisted} more without a change")) } }
+            if unlisted_count > 0 { { paragraph("more", format!("and {unlisted_count} more without a change")) } }
         </>
     }
 }

@@ -93,7 +93,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             </th>
         }
     });
-    let unlisted = traffic.nodes_total - traffic.nodes.len();
+    let unlisted_count = traffic.nodes_total - traffic.nodes.len();
     html! {
         <details class="budget" id="budget">
             <summary>{ "Traffic: messages and bytes, by node and by link" }</summary>
@@ -109,8 +109,8 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
                 <thead><tr>{ for columns }</tr></thead>
                 <tbody>{ for nodes.into_iter().map(|node| node_row(node, &props.dispatch)) }</tbody>
             </table>
-            if unlisted > 0 {
-                { paragraph("more", format!("and {} with less traffic", counted(unlisted as u64, "node"))) }
+            if unlisted_count > 0 {
+                { paragraph("more", format!("and {} with less traffic", counted(unlisted_count as u64, "node"))) }
             }
             <h3>
                 { format!("The busiest of {}", counted(traffic.links_total as u64, "link")) }

@@ -111,10 +111,10 @@ pub fn Cards(props: &CardsProps) -> Html {
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
     };
-    let row_height = sizes.tile_height * props.text;
+    let tile_row_height = sizes.tile_height * props.text;
     let onscroll = tile_layout.map(|_| {
         state_setter(&top_row).reform(move |event: Event| {
-            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / row_height) as usize
+            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / tile_row_height) as usize
         })
     });
     // The app chooses which nodes get full cards, so it has to know how many fit.
@@ -123,9 +123,9 @@ pub fn Cards(props: &CardsProps) -> Html {
         tile_layout
             .map(|tile_layout| tile_layout.open)
             .filter(|_| unscaled_width > 0.0),
-        move |open_count| {
-            if let Some(open_count) = *open_count {
-                dispatch.emit(Action::Room(RoomAction::FitCards(open_count)));
+        move |full_card_count| {
+            if let Some(full_card_count) = *full_card_count {
+                dispatch.emit(Action::Room(RoomAction::FitCards(full_card_count)));
             }
         },
     );
@@ -176,14 +176,14 @@ impl CardBuilder<'_> {
 
     /// Returns the CSS classes for the parts that not all protocols have.
     fn optional_section_classes(&self) -> Classes {
-        let nodes = self.props.snapshot.nodes.iter().map(|node| node.id);
+        let node_ids = self.props.snapshot.nodes.iter().map(|node| node.id);
         // All nodes run the same protocols, so one card stands for all. Each has at least one group of peers.
         let first_card = self
             .context
             .full_card_nodes
             .iter()
             .copied()
-            .chain(nodes)
+            .chain(node_ids)
             .next()
             .and_then(|id| self.card_contents.get(id));
         classes!(
@@ -269,7 +269,7 @@ impl CardBuilder<'_> {
         let has_tile = placement == Placement::AboveTiles;
         let props = self.props;
         let node = &props.snapshot.nodes[index];
-        let card = CardProps {
+        let card_props = CardProps {
             dispatch: props.dispatch.clone(),
             node: Rc::clone(node),
             side: props.snapshot.sides.get(index).copied(),
@@ -298,7 +298,7 @@ impl CardBuilder<'_> {
         html! {
             <RoomCard
                 key={node.id.0}
-                card_props={card}
+                {card_props}
                 {content}
                 colour_index={self.colour_indexes[index]}
                 table_lines_max={self.table_lines_max()}

@@ -66,8 +66,8 @@ const LEGEND_ROW_PX: f64 = 16.0;
 /// The height of the row above the picture if it has the tools too.
 const TOOLS_ROW_PX: f64 = 32.0;
 /// The smallest space that has tools, in CSS pixels.
-const TOOLS_WIDTH_MIN_PX: f64 = 300.0;
-const TOOLS_HEIGHT_MIN_PX: f64 = 240.0;
+const WIDTH_FOR_TOOLS_PX: f64 = 300.0;
+const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;
 
 /// The picture, as large as the space allows.
 #[component]
@@ -99,7 +99,7 @@ fn PictureFrame(
     let container = use_node_ref();
     let (width, height) = use_size(&container);
     let is_only_picture = props.side.is_none();
-    let has_tools = is_only_picture && width >= TOOLS_WIDTH_MIN_PX && height >= TOOLS_HEIGHT_MIN_PX;
+    let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
     let top_row_px = (if has_tools {
         TOOLS_ROW_PX
     } else {
@@ -107,10 +107,10 @@ fn PictureFrame(
     } * props.text)
         .ceil();
     let followed_news = room_context.followed_news.as_ref();
-    let has_too_much_news = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room_context.has_books;
+    let follows_by_default = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room_context.has_books;
     let has_follow_menu = has_tools
         && room_context.is_interactive
-        && (room_context.followed_news.is_some() || has_too_much_news);
+        && (room_context.followed_news.is_some() || follows_by_default);
     // The menu takes the legend's place, so the legend moves below the picture.
     let bottom_row_px = if has_follow_menu {
         (LEGEND_ROW_PX * props.text).ceil()

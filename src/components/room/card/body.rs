@@ -25,11 +25,11 @@ const TABLE_LINES_MIN: usize = 2;
 /// The most peers that need no scrolling.
 const UNSCROLLED_PEERS_MAX: usize = 2;
 
-/// The parts of a full card. If the card `has_tab_stops`, the Tab key stops at those that scroll. `state_line` stands above the log.
+/// The parts of a full card. If the card `has_tab_stops`, the Tab key stops at those that scroll. `status_line` stands above the log.
 pub(super) fn full_body(
     props: &RoomCardProps,
     content: &CardView,
-    state_line: Html,
+    status_line: Html,
     has_tab_stops: bool,
 ) -> Html {
     let (dispatch, node) = (&props.card_props.dispatch, &props.card_props.node);
@@ -39,7 +39,7 @@ pub(super) fn full_body(
     // Each group's title takes the space of a peer. The first title is always there.
     let slots_per_group = content.peers.iter().map(|group| group.people.len() + 1);
     let has_many_peers = slots_per_group.sum::<usize>() > UNSCROLLED_PEERS_MAX + 1;
-    let lines = content.log.iter().map(|line| {
+    let log_items = content.log.iter().map(|line| {
         // A message that is received and passed on is one entry, but has two lines.
         let key = line.number * 2 + u64::from(line.is_outgoing);
         html! { <LogItem {key} {line} /> }
@@ -72,7 +72,7 @@ pub(super) fn full_body(
             </div>
             { facts_line(&content.facts) }
             <div class="card-events">
-                { state_line }
+                { status_line }
                 <ol
                     class="card-log scrolls"
                     aria-label={format!("Log of {name}, latest first")}
@@ -80,7 +80,7 @@ pub(super) fn full_body(
                     onclick={send_on_click(dispatch, Action::Room(RoomAction::FollowPointed))}
                     {onkeydown}
                 >
-                    { for lines }
+                    { for log_items }
                 </ol>
             </div>
         </>
@@ -145,12 +145,12 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
         )
     };
     // Rows beyond `TABLE_ROWS_MAX` are counted with the books that the view has left out.
-    let cut_row_count = if *is_expanded {
+    let truncated_row_count = if *is_expanded {
         props.rows.len() - rows.len()
     } else {
         0
     };
-    let unlisted_count = props.unlisted_count + cut_row_count;
+    let unlisted_count = props.unlisted_count + truncated_row_count;
     let can_scroll = overflows && *is_expanded || unlisted_count > 0;
     html! {
         <>

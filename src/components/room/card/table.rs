@@ -45,13 +45,13 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
         >
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { table_head("", &headings) }
-            <tbody>{ for props.rows.iter().map(|row| table_row(props, row)) }</tbody>
+            <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>
         </table>
     }
 }
 
 /// The row for one origin's book.
-fn table_row(props: &BooksTableProps, row: &TableRow) -> Html {
+fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     let (class, version_prefix) = match row.state {
         RowState::Missing => ("missing", ""),
         RowState::Old => ("old", "old "),

@@ -54,7 +54,7 @@ pub(super) enum PictureMsg {
     PointerMove(PointerEvent),
     PointerUp(PointerEvent),
     /// The pointer has left the picture, or the browser has cancelled it.
-    PointerLeave(PointerEvent),
+    PointerLeaveOrCancel(PointerEvent),
     Click(MouseEvent),
     ContextMenu(MouseEvent),
     KeyDown(KeyboardEvent),
@@ -137,7 +137,7 @@ pub(super) struct InteractivePicture {
     /// The next click is only the end of another gesture.
     ignores_next_click: bool,
     /// The nodes that the tool Sides has painted.
-    painted: BTreeSet<NodeId>,
+    painted_nodes: BTreeSet<NodeId>,
     /// What the pointer is on, and where it came onto that.
     hover: Option<(Hit, Spot)>,
     /// The node that was clicked. Its frequent actions are offered beside it while it is selected.
@@ -148,7 +148,7 @@ pub(super) struct InteractivePicture {
     /// It exists while there is something to cancel.
     escape_listener: Option<EventListener>,
     /// The timer for the next step of the force layout.
-    settle_timer: Option<Timeout>,
+    force_layout_timer: Option<Timeout>,
     glide: Option<Glide>,
     recent_message_kinds: RecentMessageKinds,
 }
@@ -183,7 +183,7 @@ impl Component for InteractivePicture {
             PictureMsg::PointerDown(event) => self.on_pointer_down(ctx, &event),
             PictureMsg::PointerMove(event) => self.on_pointer_move(ctx, &event),
             PictureMsg::PointerUp(event) => self.on_pointer_up(ctx, &event),
-            PictureMsg::PointerLeave(event) => self.on_pointer_leave_or_cancel(ctx, &event),
+            PictureMsg::PointerLeaveOrCancel(event) => self.on_pointer_leave_or_cancel(ctx, &event),
             PictureMsg::Click(event) => self.on_click(ctx, &event),
             PictureMsg::ContextMenu(event) => self.on_context_menu(ctx, &event),
             PictureMsg::KeyDown(event) => self.on_key_down(ctx, &event),
@@ -191,7 +191,7 @@ impl Component for InteractivePicture {
             PictureMsg::SelectTool(tool) => {
                 self.tool = tool;
                 self.gesture = Gesture::Idle;
-                self.painted.clear();
+                self.painted_nodes.clear();
                 true
             }
             PictureMsg::Zoom(zoom) => {
@@ -199,10 +199,10 @@ impl Component for InteractivePicture {
                 true
             }
             PictureMsg::ForceLayoutStep => {
-                self.settle_timer = None;
+                self.force_layout_timer = None;
                 self.layout.advance_force_layout();
                 self.update_screen_positions(ctx);
-                self.schedule_settling(ctx);
+                self.schedule_force_layout_step(ctx);
                 true
             }
             PictureMsg::GlideFrame(now_ms) => {
@@ -211,7 +211,7 @@ impl Component for InteractivePicture {
             }
             PictureMsg::Partition => self.partition_painted(ctx),
             PictureMsg::ClearPaint => {
-                self.painted.clear();
+                self.painted_nodes.clear();
                 true
             }
             // The pointer may still be down, and its release must not count as a click.
@@ -268,8 +268,8 @@ impl Component for InteractivePicture {
                     onpointerdown={link.callback(PictureMsg::PointerDown)}
                     onpointermove={link.callback(PictureMsg::PointerMove)}
                     onpointerup={link.callback(PictureMsg::PointerUp)}
-                    onpointercancel={link.callback(PictureMsg::PointerLeave)}
-                    onpointerleave={link.callback(PictureMsg::PointerLeave)}
+                    onpointercancel={link.callback(PictureMsg::PointerLeaveOrCancel)}
+                    onpointerleave={link.callback(PictureMsg::PointerLeaveOrCancel)}
                     onclick={link.callback(PictureMsg::Click)}
                     oncontextmenu={link.callback(PictureMsg::ContextMenu)}
                     onkeydown={link.callback(PictureMsg::KeyDown)}
@@ -413,10 +413,10 @@ impl InteractivePicture {
             } else if !has_same_node_count {
                 self.glide = None;
             }
-            self.update_seating();
+            self.update_screen_seating();
         }
-        self.update_names(ctx);
-        self.schedule_settling(ctx);
+        self.update_name_placements(ctx);
+        self.schedule_force_layout_step(ctx);
         let has_titles = allows_titles(picture_props)
             && titles_fit(&picture_props.moving.titles(), *size, picture_props.text);
         self.recent_message_kinds
@@ -439,10 +439,10 @@ impl InteractivePicture {
     }
 
     /// Schedules the next step of the force layout, if it is still running.
-    fn schedule_settling(&mut self, ctx: &Context<Self>) {
-        if self.layout.is_settling() && self.settle_timer.is_none() {
+    fn schedule_force_layout_step(&mut self, ctx: &Context<Self>) {
+        if self.layout.is_settling() && self.force_layout_timer.is_none() {
             let link = ctx.link().clone();
-            self.settle_timer = Some(Timeout::new(0, move || {
+            self.force_layout_timer = Some(Timeout::new(0, move || {
                 link.send_message(PictureMsg::ForceLayoutStep);
             }));
         }
@@ -450,12 +450,12 @@ impl InteractivePicture {
 
     /// Moves the nodes and their names on the screen, after the layout, the glide or the viewport has changed.
     fn update_screen_positions(&mut self, ctx: &Context<Self>) {
-        self.update_seating();
-        self.update_names(ctx);
+        self.update_screen_seating();
+        self.update_name_placements(ctx);
     }
 
     /// Applies the glide and the zoom to the positions.
-    fn update_seating(&mut self) {
+    fn update_screen_seating(&mut self) {
         let unzoomed = &self.layout.unzoomed_seating;
         self.screen_seating = Rc::new(match &self.glide {
             Some(glide) => unzoomed
@@ -466,7 +466,7 @@ impl InteractivePicture {
     }
 
     /// Places the names, first those of the selected node and of the nodes that the page draws attention to.
-    fn update_names(&mut self, ctx: &Context<Self>) {
+    fn update_name_placements(&mut self, ctx: &Context<Self>) {
         let InteractivePictureProps {
             picture_props,
             size,

@@ -25,9 +25,9 @@ pub(super) struct Palette {
     pub node_colours: Vec<String>,
     pub font: String,
     /// The colour of a message that has no origin's colour.
-    pub message: String,
-    /// The colour of lost messages and of warnings.
-    pub lost: String,
+    pub neutral_message: String,
+    /// The colour of what has gone wrong: lost messages, wrong answers, and the sign of a node with faults.
+    pub warning: String,
     /// The colour of what works: right answers, and links in use.
     pub healthy: String,
     pub background: String,
@@ -48,8 +48,8 @@ impl Palette {
             node_colours: (0..COLOURS)
                 .map(|index| property(&format!("--person-{index}")))
                 .collect(),
-            message: property("--message"),
-            lost: property("--lost"),
+            neutral_message: property("--message"),
+            warning: property("--lost"),
             healthy: property("--up"),
             background: property("--bg"),
             text: property("--text"),

@@ -120,15 +120,16 @@ impl LinkLayer {
             let (from, to, _) = snapshot.links[link];
             [from, to].map(|index| snapshot.nodes.get(index).map(|node| node.id))
         };
-        let links = 0..snapshot.links.len();
+        let link_indexes = 0..snapshot.links.len();
         if scene.selected.is_some() {
-            let links_of_selected = links
+            let links_of_selected = link_indexes
                 .clone()
                 .filter(|link| ends_of(*link).contains(&scene.selected));
             self.draw_links(scene, links_of_selected, &self.palette.accent, 1.8);
         }
         if !highlights.links.is_empty() {
-            let highlighted = links.filter(|link| matches!(ends_of(*link), [Some(from), Some(to)] if highlights.has_link(from, to)));
+            let highlighted = link_indexes
+                .filter(|link| matches!(ends_of(*link), [Some(from), Some(to)] if highlights.has_link(from, to)));
             self.draw_links(scene, highlighted, &self.palette.text, 3.0);
         }
     }
@@ -272,7 +273,7 @@ enum FillMeaning {
 impl FillMeaning {
     fn of(scene: &PictureScene) -> Self {
         match scene.followed_colour_index() {
-            Some(colour) => Self::FollowedNews(colour),
+            Some(colour_index) => Self::FollowedNews(colour_index),
             None if scene.verdicts.is_empty() => Self::Knowledge,
             None => Self::RightAnswer,
         }
@@ -282,14 +283,14 @@ impl FillMeaning {
     fn rim_colour(self, palette: &Palette) -> &str {
         match self {
             Self::Knowledge | Self::FollowedNews(_) => &palette.border,
-            Self::RightAnswer => &palette.lost,
+            Self::RightAnswer => &palette.warning,
         }
     }
 
     fn colour(self, palette: &Palette) -> &str {
         match self {
             Self::Knowledge => &palette.accent,
-            Self::FollowedNews(colour) => &palette.node_colours[colour],
+            Self::FollowedNews(colour_index) => &palette.node_colours[colour_index],
             Self::RightAnswer => &palette.healthy,
         }
     }
@@ -537,7 +538,7 @@ fn draw_warning_sign(context: &CanvasRenderingContext2d, palette: &Palette, radi
     context.set_stroke_style_str(&palette.background);
     context.set_line_width(2.0);
     context.stroke();
-    context.set_fill_style_str(&palette.lost);
+    context.set_fill_style_str(&palette.warning);
     context.fill();
     if radius >= EXCLAMATION_RADIUS_MIN_PX {
         let exclamation_width = radius * 0.24;

@@ -21,9 +21,9 @@ pub(super) struct Layers {
 
 #[derive(Default)]
 struct LayerState {
-    messages: Option<MessageLayer>,
-    links: Option<LinkLayer>,
-    nodes: Option<NodeLayer>,
+    message_layer: Option<MessageLayer>,
+    link_layer: Option<LinkLayer>,
+    node_layer: Option<NodeLayer>,
     /// The inputs for which the layers were made.
     config: Option<LayerConfig>,
     /// The current scene; kept because messages move between two renderings.
@@ -111,9 +111,9 @@ impl LayerState {
             return false;
         }
         self.config = Some(config);
-        self.messages = messages.and_then(|canvas| MessageLayer::new(&canvas, size));
-        self.links = links.and_then(|canvas| LinkLayer::new(&canvas, size));
-        self.nodes = nodes.and_then(|canvas| NodeLayer::new(&canvas, size));
+        self.message_layer = messages.and_then(|canvas| MessageLayer::new(&canvas, size));
+        self.link_layer = links.and_then(|canvas| LinkLayer::new(&canvas, size));
+        self.node_layer = nodes.and_then(|canvas| NodeLayer::new(&canvas, size));
         true
     }
 
@@ -123,7 +123,7 @@ impl LayerState {
         if self.drawn_frame.as_ref().is_some_and(is_drawn) {
             return;
         }
-        if let (Some(layer), Some(scene)) = (&mut self.messages, &self.scene) {
+        if let (Some(layer), Some(scene)) = (&mut self.message_layer, &self.scene) {
             layer.draw(&frame.dots, &self.animation.titles(), scene);
             self.drawn_frame = Some(Rc::clone(frame));
         }
@@ -134,10 +134,10 @@ impl LayerState {
         let Some(scene) = self.scene.as_ref().filter(|scene| scene.uses_canvases) else {
             return;
         };
-        if let Some(layer) = &mut self.links {
+        if let Some(layer) = &mut self.link_layer {
             layer.draw(scene);
         }
-        if let Some(layer) = &mut self.nodes {
+        if let Some(layer) = &mut self.node_layer {
             layer.draw(scene);
         }
     }

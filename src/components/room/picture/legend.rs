@@ -16,7 +16,7 @@ struct MessageEntry {
     applies_to: fn(&Dot) -> bool,
 }
 
-/// The keys of messages.
+/// The entries for messages.
 const MESSAGE_ENTRIES: [MessageEntry; 5] = [
     MessageEntry {
         class: "key-rumor",
@@ -44,13 +44,13 @@ const MESSAGE_ENTRIES: [MessageEntry; 5] = [
         applies_to: |dot| dot.is_copy,
     },
 ];
-/// The number of keys at the start of [`MESSAGE_ENTRIES`] that explain shapes. They are not needed while messages carry their titles.
+/// The number of entries at the start of [`MESSAGE_ENTRIES`] that explain shapes. They are not needed while messages carry their titles.
 const SHAPE_ENTRY_COUNT: usize = 3;
 
-/// The CSS class of a key, and its label if there is such a thing on the screen.
+/// The CSS class of an entry, and its label if there is such a thing on the screen.
 type Entry = (&'static str, Option<&'static str>);
 
-/// The time for which a key outlasts its last message, so that the legend does not flicker.
+/// The time for which an entry outlasts its last message, so that the legend does not flicker.
 const ENTRY_LINGER: Span = Span::from_micros(1_500_000);
 
 /// The time at which each kind of message was last on the screen.
@@ -75,7 +75,7 @@ impl RecentMessageKinds {
     }
 }
 
-/// The legend of a picture, with a key for each kind of message, link and node on the screen.
+/// The legend of a picture, with an entry for each kind of message, link and node on the screen.
 pub(super) struct Legend<'a> {
     pub snapshot: &'a Snapshot,
     pub room_context: &'a RoomContext,
@@ -122,7 +122,7 @@ impl Legend<'_> {
         self.room_context.followed_news.is_some()
     }
 
-    /// Returns the keys of recent messages, and those of the followed news.
+    /// Returns the entries for recent messages, and those for the followed news.
     fn message_entries(&self) -> Vec<Entry> {
         let entries = MESSAGE_ENTRIES
             .iter()
@@ -159,7 +159,7 @@ impl Legend<'_> {
         entries
     }
 
-    /// Returns the keys of the links' roles and faults. Cut links that cross a wall need no key.
+    /// Returns the entries for the links' roles and faults. Cut links that cross a wall need none.
     fn link_entries(&self) -> [Entry; 5] {
         let (snapshot, marks) = (self.snapshot, &self.snapshot.marks);
         let is_cut_within_side = |mark: &LinkMark| {

@@ -24,8 +24,8 @@ const UNFOLLOWED_SCALE: f64 = 0.55;
 const SELECTED_ORIGIN_SCALE: f64 = 1.35;
 /// The index of the colour for messages without that of an origin. It follows the nodes' colours.
 const NEUTRAL_COLOUR_INDEX: usize = COLOURS;
-/// The kinds of messages, in the order of their sprites.
-const MESSAGE_KINDS: [PacketMark; 3] = [PacketMark::News, PacketMark::Question, PacketMark::Answer];
+/// The marks that give messages their shapes, in the order of their sprites.
+const PACKET_MARKS: [PacketMark; 3] = [PacketMark::News, PacketMark::Question, PacketMark::Answer];
 
 /// Draws the messages.
 pub(super) struct MessageLayer {
@@ -52,7 +52,7 @@ struct Rasteriser {
 
 impl Rasteriser {
     fn new(palette: &Palette, size: Size, pixel_ratio: f64) -> Option<Self> {
-        let colours = palette.node_colours.iter().chain([&palette.message]);
+        let colours = palette.node_colours.iter().chain([&palette.neutral_message]);
         Some(Self {
             colours: colours
                 .map(|css| raster::colour(css))
@@ -177,18 +177,18 @@ impl MessageLayer {
             .iter()
             .filter_map(|dot| PlacedMessage::new(dot, scene, selected_index, radius))
             .collect();
-        let sprite_messages = messages
+        let shape_messages = messages
             .iter()
             .filter(|message| !message.dot.is_lost && !message.is_arrow);
         match &mut self.rasteriser {
             Some(rasteriser) if dots.len() > SPRITE_MESSAGES_MAX => {
                 rasteriser.raster.wipe();
-                for message in sprite_messages {
+                for message in shape_messages {
                     rasteriser.add(message, radius * message.scale);
                 }
                 rasteriser.copy_to(&self.context);
             }
-            _ => self.draw_sprites(sprite_messages, radius),
+            _ => self.draw_sprites(shape_messages, radius),
         }
         if scene.allows_titles && titles_fit(titles, scene.size, scene.text_scale) {
             self.draw_titles(&messages, titles, scene);
@@ -203,7 +203,7 @@ impl MessageLayer {
         self.palette
             .node_colours
             .get(index)
-            .unwrap_or(&self.palette.message)
+            .unwrap_or(&self.palette.neutral_message)
     }
 
     /// Sets the colours for the shape of a message. That of a second copy is hollow.
@@ -248,11 +248,11 @@ impl MessageLayer {
         {
             return;
         }
-        let count = (NEUTRAL_COLOUR_INDEX + 1) * MESSAGE_KINDS.len() * 2;
+        let count = (NEUTRAL_COLOUR_INDEX + 1) * PACKET_MARKS.len() * 2;
         let sheet = SpriteSheet::new(count, radius * 1.7, |context, index| {
             let (colour_index, mark, is_copy) = (
-                index / 2 / MESSAGE_KINDS.len(),
-                MESSAGE_KINDS[index / 2 % MESSAGE_KINDS.len()],
+                index / 2 / PACKET_MARKS.len(),
+                PACKET_MARKS[index / 2 % PACKET_MARKS.len()],
                 index % 2 == 1,
             );
             context.begin_path();
@@ -272,8 +272,8 @@ impl MessageLayer {
     /// Covers messages with their titles, unless those would cover a node. `titles` are oldest first; of two that would
     /// overlap, the older one is drawn.
     fn draw_titles(&self, messages: &[PlacedMessage<'_>], titles: &Titles, scene: &PictureScene) {
-        /// The shortest journey with a label, in CSS pixels. On a shorter one it would cover a name.
-        const JOURNEY_MIN_PX: f64 = 44.0;
+        /// The shortest journey with a title, in CSS pixels. On a shorter one it would cover a name.
+        const TITLED_JOURNEY_MIN_PX: f64 = 44.0;
         let (seats, disc_radius) = (&scene.seating.seats, scene.seating.disc());
         // Lost, held and second copies keep their symbols, which say more than a title.
         let is_plain = |dot: &Dot| !(dot.is_lost || dot.is_held || dot.is_copy);
@@ -286,7 +286,7 @@ impl MessageLayer {
                 continue;
             };
             let pill = TitlePill::new(title, message.position, scene.text_scale);
-            let fits = message.journey.length() >= JOURNEY_MIN_PX * scene.text_scale
+            let fits = message.journey.length() >= TITLED_JOURNEY_MIN_PX * scene.text_scale
                 && !seats
                     .iter()
                     .any(|seat| pill.covers(seat.place, disc_radius))
@@ -310,7 +310,7 @@ impl MessageLayer {
     fn draw_symbols(&self, message: &PlacedMessage<'_>, radius: f64, scene: &PictureScene) {
         let (dot, Spot { x, y }) = (message.dot, message.position);
         if dot.is_lost {
-            draw_cross(&self.context, (x, y), radius, &self.palette.lost, 2.5);
+            draw_cross(&self.context, (x, y), radius, &self.palette.warning, 2.5);
         } else if message.is_arrow {
             self.draw_arrow(message, radius * 1.6);
         }
@@ -376,11 +376,11 @@ fn outline_width(radius: f64, is_copy: bool) -> f64 {
 
 /// Returns the index of a sprite: there is one for each colour, kind, and first or second copy.
 fn sprite_index(colour_index: usize, mark: PacketMark, is_copy: bool) -> usize {
-    let mark_index = MESSAGE_KINDS
+    let mark_index = PACKET_MARKS
         .iter()
         .position(|candidate| *candidate == mark)
         .unwrap_or(0);
-    (colour_index * MESSAGE_KINDS.len() + mark_index) * 2 + usize::from(is_copy)
+    (colour_index * PACKET_MARKS.len() + mark_index) * 2 + usize::from(is_copy)
 }
 
 /// Adds a diamond around (0, 0) to the path.

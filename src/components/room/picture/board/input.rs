@@ -70,7 +70,7 @@ impl InteractivePicture {
             (Tool::Link, _) => node_index.map_or(Gesture::Idle, link_from),
             (Tool::Sides, _) => {
                 let id = node_id_of_index(ctx, node_index);
-                let is_painted = id.is_some_and(|id| self.painted.contains(&id));
+                let is_painted = id.is_some_and(|id| self.painted_nodes.contains(&id));
                 let mode = if is_painted {
                     PaintMode::Remove
                 } else {
@@ -461,8 +461,8 @@ impl InteractivePicture {
             return false;
         };
         match mode {
-            PaintMode::Add => self.painted.insert(id),
-            PaintMode::Remove => self.painted.remove(&id),
+            PaintMode::Add => self.painted_nodes.insert(id),
+            PaintMode::Remove => self.painted_nodes.remove(&id),
         }
     }
 
@@ -471,10 +471,10 @@ impl InteractivePicture {
         let snapshot = &ctx.props().picture_props.snapshot;
         let nodes = snapshot.nodes.iter();
         let painted_by_index: Vec<bool> =
-            nodes.map(|node| self.painted.contains(&node.id)).collect();
+            nodes.map(|node| self.painted_nodes.contains(&node.id)).collect();
         let command = self.with_drawing_area(snapshot, |area| area.partition(&painted_by_index));
         if command.is_ok() {
-            self.painted.clear();
+            self.painted_nodes.clear();
         }
         self.send_commands_or_refusal(ctx, command.map(|command| vec![command]));
         true

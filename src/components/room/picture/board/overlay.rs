@@ -151,10 +151,10 @@ impl InteractivePicture {
                 ..
             } => match seats.get(from_index) {
                 Some(seat) => {
-                    let target = self
+                    let target_index = self
                         .node_index_at(pointer)
                         .filter(|index| *index != from_index);
-                    let end = target
+                    let end = target_index
                         .and_then(|index| seats.get(index))
                         .map_or(pointer, |seat| seat.place);
                     line("link-to-be", (seat.place, end))
@@ -165,12 +165,12 @@ impl InteractivePicture {
                 Html::default()
             }
         };
-        if gesture_lines == Html::default() && self.painted.is_empty() {
+        if gesture_lines == Html::default() && self.painted_nodes.is_empty() {
             return Html::default();
         }
         let paint_radius = (self.screen_seating.disc() * HALO).max(PAINT_RADIUS_MIN_PX);
         let nodes = props.snapshot.nodes.iter().zip(seats);
-        let painted = nodes.filter(|(node, _)| self.painted.contains(&node.id));
+        let painted = nodes.filter(|(node, _)| self.painted_nodes.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
             html! {
                 <g key={node.id.0} class="painted">
@@ -211,7 +211,7 @@ impl InteractivePicture {
     /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
     pub(super) fn partition_controls(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        let painted_count = self.painted.len();
+        let painted_count = self.painted_nodes.len();
         let node_count = ctx.props().picture_props.snapshot.nodes.len();
         html! {
             <div class="picture-notes">
