@@ -108,9 +108,9 @@ pub struct Search {
     parameters: Parameters,
     subject: Subject,
     /// The scenario as it is, if it is to be checked.
-    plan: Option<Plan>,
+    plan_to_check: Option<Plan>,
     /// The number of pieces merged.
-    merged_pieces: u64,
+    merged_piece_count: u64,
     failed_run: Option<FailedRun>,
     /// What was tried so far.
     pub tried: Tried,
@@ -260,9 +260,9 @@ impl Search {
         }
         Ok(Self {
             subject,
-            plan: is_checking.then(|| Plan::from_file(file)).transpose()?,
+            plan_to_check: is_checking.then(|| Plan::from_file(file)).transpose()?,
             parameters,
-            merged_pieces: 0,
+            merged_piece_count: 0,
             failed_run: None,
             tried: Tried::default(),
             bug: None,
@@ -338,7 +338,7 @@ impl Search {
     pub fn shrinking(&self) -> Option<Self> {
         let mut next = self.clone();
         next.parameters.stage = Stage::Shrinking(next.failed_run.take()?);
-        next.merged_pieces = 0;
+        next.merged_piece_count = 0;
         Some(next)
     }
 
@@ -351,8 +351,8 @@ impl Search {
     /// Computes all pieces on this thread, and shrinks what they find.
     #[must_use]
     pub fn finished(mut self) -> Self {
-        while self.needs(self.merged_pieces) {
-            let mut piece = self.begin(self.merged_pieces);
+        while self.needs(self.merged_piece_count) {
+            let mut piece = self.begin(self.merged_piece_count);
             let outcome = loop {
                 if let Some(outcome) = self.go_on(&mut piece) {
                     break outcome;
@@ -435,18 +435,18 @@ impl JobSpec for Search {
             return Piece(PieceState::Shrink(Box::new(shrinker)));
         }
         let random_plan = || self.case(self.parameters.runs.start + number).plan(subject);
-        let plan = self.plan.clone().unwrap_or_else(random_plan);
+        let plan = self.plan_to_check.clone().unwrap_or_else(random_plan);
         let trial = Trial::new(subject, plan, Patience::Full);
         Piece(PieceState::Run(Box::new(trial)))
     }
 
-    fn go_on(&self, Piece(work): &mut Piece) -> Option<Outcome> {
+    fn go_on(&self, Piece(state): &mut Piece) -> Option<Outcome> {
         let mut outcome = Outcome::default();
-        match work {
+        match state {
             PieceState::Run(trial) => {
                 let verdict = trial.advance()?;
                 outcome.tried = trial.tally(&verdict);
-                match (verdict, &self.plan) {
+                match (verdict, &self.plan_to_check) {
                     (Verdict::Failed(failure), Some(plan)) => {
                         outcome.bug = Some(explain::explain_failure(&self.subject, plan, &failure));
                     }
@@ -465,7 +465,7 @@ impl JobSpec for Search {
 
     fn take(&mut self, outcome: Outcome) {
         if let Some(kind) = outcome.failure_kind {
-            let number = self.parameters.runs.start + self.merged_pieces;
+            let number = self.parameters.runs.start + self.merged_piece_count;
             self.failed_run = Some(FailedRun { number, kind });
         }
         if let (Stage::Shrinking(FailedRun { kind, .. }), None) =
@@ -473,7 +473,7 @@ impl JobSpec for Search {
         {
             self.tried.unrepeated = Some(kind);
         }
-        self.merged_pieces += 1;
+        self.merged_piece_count += 1;
         self.tried.add(&outcome.tried);
         self.bug = outcome.bug;
     }

@@ -86,7 +86,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     }
 }
 
-/// Returns all buttons, and whether each is unusable: disabled or invisible.
+/// Returns all buttons, and whether each is usable: neither disabled nor invisible.
 fn buttons_with_usability(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
     let bar = bar.cast::<Element>();
     let Some(Ok(buttons)) = bar.map(|bar| bar.query_selector_all("button, summary")) else {
@@ -98,8 +98,8 @@ fn buttons_with_usability(bar: &NodeRef) -> Vec<(HtmlElement, bool)> {
         .map(|button| {
             // The class `away` makes a button invisible, while it keeps its space.
             let is_invisible = button.closest(".away").ok().flatten().is_some();
-            let is_unusable = is_invisible || button.has_attribute("disabled");
-            (button, is_unusable)
+            let is_usable = !is_invisible && !button.has_attribute("disabled");
+            (button, is_usable)
         })
         .collect()
 }
@@ -116,8 +116,8 @@ fn reachable_buttons(bar: &NodeRef) -> Vec<HtmlElement> {
         menu.is_some_and(|menu| menu != bar && bar.contains(Some(&menu)))
     };
     let is_reachable = |button: &HtmlElement| !is_in_menu(button) && button.offset_width() > 0;
-    let enabled = buttons.filter(|(_, is_unusable)| !is_unusable);
-    enabled
+    let usable = buttons.filter(|(_, is_usable)| *is_usable);
+    usable
         .map(|(button, _)| button)
         .filter(is_reachable)
         .collect()

@@ -253,7 +253,7 @@ impl Case {
                 return self.join_commands(&self.actions[..index], peer, subject);
             }
             Action::SlowLink(ends, latency) => {
-                return self.lag_commands(ends, Span::from_millis(latency));
+                return self.slow_link_commands(ends, Span::from_millis(latency));
             }
             Action::NewFavourite(node, title_index) => Command::Book {
                 target: target(node),
@@ -341,18 +341,18 @@ impl Case {
         ]
     }
 
-    fn lag_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
+    fn slow_link_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
         let (one, other) = ends;
         let new_link = (!self.initial_links().contains(&ends)).then(|| link_command(one, [other]));
         let scope = Scope::Link(LinkRef {
             both_ways: true,
             ..link_ref(ends)
         });
-        let lag = Command::Links(
+        let set_latency = Command::Links(
             LinkSetting::Latency(Some(Latency::Constant(latency))),
             scope,
         );
-        new_link.into_iter().chain([lag]).collect()
+        new_link.into_iter().chain([set_latency]).collect()
     }
 
     /// Returns whether its faults of messages are short. A membership protocol must take a long silence for a crash.

@@ -191,7 +191,7 @@ fn has_reached_symptom(
         Symptom::Mistake { entry_number } => room.journal().length() > *entry_number,
         Symptom::OlderVersion(change) => steps
             .last()
-            .is_some_and(|step| step.changes.contains(change)),
+            .is_some_and(|step| step.row_changes.contains(change)),
         Symptom::BrokenRustRule(_) => subject.broken_rule(room).is_some(),
         Symptom::BrokenFloodingRule(rule) => room.invariants().standing(*rule).violation.is_some(),
         Symptom::BrokenScriptInvariant => room.broken_invariant().is_some(),
@@ -269,7 +269,7 @@ impl Explainer<'_> {
         self.replay
             .steps
             .get(step_index)
-            .map_or(SimTime::ZERO, |step_index| step_index.at)
+            .map_or(SimTime::ZERO, |step| step.at)
     }
 
     /// Returns the step whose time a sentence gets. The one that leads up to the decisive step has the time of the
@@ -389,7 +389,7 @@ impl Explainer<'_> {
     }
 
     /// Returns the line that sends a node its first message in a step.
-    fn sending_line(&self, step: &Step, to: NodeId) -> Option<usize> {
+    fn first_sending_line(&self, step: &Step, to: NodeId) -> Option<usize> {
         let mut sends = self.trace(step)?.sends.into_iter();
         sends
             .find(|send| send.port == to.port())

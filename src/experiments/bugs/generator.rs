@@ -247,19 +247,19 @@ impl<'a> CaseBuilder<'a> {
 
     /// Returns the beginning and the end of an outage.
     fn pick_outage(&mut self) -> (u64, u64) {
-        let (start_ms, end) = (self.pick_instant_ms(), self.case.end_ms);
+        let (start_ms, end_ms) = (self.pick_instant_ms(), self.case.end_ms);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
-        if end >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
+        if end_ms >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
             return (
                 self.pick_span_ms(self.round_ms / 2),
-                end - self.pick_span_ms(end / 2),
+                end_ms - self.pick_span_ms(end_ms / 2),
             );
         }
         let max = self
             .draws
-            .pick(&[self.round_ms / 4, 2 * self.round_ms, end, end]);
+            .pick(&[self.round_ms / 4, 2 * self.round_ms, end_ms, end_ms]);
         let until_ms = start_ms + self.pick_span_ms(max);
-        (start_ms, until_ms.min(end.max(start_ms) + self.round_ms))
+        (start_ms, until_ms.min(end_ms.max(start_ms) + self.round_ms))
     }
 
     /// Adds a new favourite, or a request if the script has a question and takes any.
@@ -275,8 +275,8 @@ impl<'a> CaseBuilder<'a> {
         if self.subject.question.is_none() {
             return self.add_favourites();
         }
-        let large_count = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
-        for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, large_count]) {
+        let large_input_count = self.draws.pick(&[12, 12, 12, REQUESTS_MAX]);
+        for _ in 0..self.draws.pick(&[1, 1, 2, 2, 3, 4, 6, large_input_count]) {
             self.add_input();
         }
     }

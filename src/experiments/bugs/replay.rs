@@ -34,9 +34,9 @@ pub(super) struct Step {
     pub(super) command: Option<Command>,
     /// Its entries of the log, with their numbers.
     pub(super) entries: Vec<(u64, Entry)>,
-    pub(super) changes: Vec<RowChange>,
+    pub(super) row_changes: Vec<RowChange>,
     /// The rows that are gone from a table.
-    pub(super) forgotten: Vec<News>,
+    pub(super) forgotten_rows: Vec<News>,
     /// The node that has acted.
     pub(super) node: Option<NodeId>,
     /// The number of the message that arrived.
@@ -92,7 +92,7 @@ pub(super) struct Replay {
     pub(super) steps: Vec<Step>,
     pub(super) messages: BTreeMap<u64, SentMessage>,
     /// The number of messages on each link.
-    counts_by_link: BTreeMap<(NodeId, NodeId), u64>,
+    sent_counts_by_link: BTreeMap<(NodeId, NodeId), u64>,
     tables: TableSnapshots,
     /// The commands that are still to come.
     pending_commands: VecDeque<(SimTime, Command)>,
@@ -102,7 +102,7 @@ pub(super) struct Replay {
 impl Step {
     /// Returns what its node has learned.
     pub(super) fn learned_news(&self) -> impl Iterator<Item = News> {
-        self.changes.iter().map(|change| change.new)
+        self.row_changes.iter().map(|change| change.new)
     }
 
     /// Returns the fields of `this` that its call changes, given the trace of that call.
@@ -198,7 +198,7 @@ impl Replay {
             room: subject.empty_room(plan.seed),
             steps: Vec::new(),
             messages: BTreeMap::new(),
-            counts_by_link: BTreeMap::new(),
+            sent_counts_by_link: BTreeMap::new(),
             tables: TableSnapshots::default(),
             pending_commands: commands.cloned().collect(),
             until,
@@ -211,7 +211,7 @@ impl Replay {
             room: self.room.clone(),
             steps: Vec::new(),
             messages: BTreeMap::new(),
-            counts_by_link: self.counts_by_link.clone(),
+            sent_counts_by_link: self.sent_counts_by_link.clone(),
             tables: self.tables.clone(),
             pending_commands: self.pending_commands.clone(),
             until: self.until,
@@ -245,19 +245,19 @@ impl Replay {
         let (simulation, commands) = (&mut self.room.simulation, &mut self.pending_commands);
         let work_limit = simulation.work().saturating_add(work_max);
         let work_left = |simulation: &Simulation| work_limit.saturating_sub(simulation.work());
-        let skip = || {
+        let run_to_end = || {
             commands
                 .drain(..)
                 .all(|(at, command)| apply_at(simulation, at, &command, work_left(simulation)))
                 && simulation.run_until(end, work_left(simulation)) == Ran::ToTheEnd
         };
-        catch_unwind(AssertUnwindSafe(skip)).unwrap_or(false)
+        catch_unwind(AssertUnwindSafe(run_to_end)).unwrap_or(false)
     }
 
     /// Takes a step and notes what happens in it. Returns false after a panic.
     fn record_step(&mut self, command: Option<&Command>, action: &dyn Fn(&mut Simulation)) -> bool {
         let simulation = &mut self.room.simulation;
-        let (first_entry, first_message) = (
+        let (first_entry_number, first_message_number) = (
             simulation.journal().length(),
             simulation.network().last_number() + 1,
         );
@@ -275,15 +275,15 @@ impl Replay {
         let mut step = Step {
             at: self.room.now(),
             command: command.cloned(),
-            changes,
-            forgotten,
-            entries: (first_entry..journal.length()).filter_map(entry).collect(),
+            row_changes: changes,
+            forgotten_rows: forgotten,
+            entries: (first_entry_number..journal.length()).filter_map(entry).collect(),
             call: calls
                 .into_iter()
                 .find(|call| call.function.starts_with("on_")),
             ..Step::default()
         };
-        self.note_sent(first_message, &mut step);
+        self.note_sent(first_message_number, &mut step);
         self.note_deliveries(&mut step);
         if has_panicked && command.is_none() {
             self.note_unlogged_arrival(&mut step);
@@ -324,7 +324,7 @@ impl Replay {
             .range_mut(first_number..)
             .filter(|(_, message)| !message.flight.is_copy)
         {
-            let count = self.counts_by_link.entry(message.link()).or_default();
+            let count = self.sent_counts_by_link.entry(message.link()).or_default();
             *count += 1;
             message.number_on_link = *count;
             step.sent_numbers.push(*number);
@@ -508,7 +508,7 @@ impl Replay {
     }
 
     /// Returns the step in which a node has crashed last.
-    pub(super) fn crash_step(&self, node: NodeId) -> Option<usize> {
+    pub(super) fn last_crash_step(&self, node: NodeId) -> Option<usize> {
         self.steps.iter().rposition(|step| {
             step.command.as_ref().is_some_and(|command| {
                 matches!(command, Command::Kill(_)) && self.nodes_of(command) == [node]
@@ -544,12 +544,12 @@ impl Replay {
     /// Returns the last step with a command or a fault, also if that is only a message to a dead node.
     pub(super) fn last_fault_step(&self) -> usize {
         let last_blocked = self.messages.values().rfind(|message| message.is_blocked());
-        self.last_disturbance_step()
+        self.last_intervention_step()
             .max(last_blocked.map_or(0, |message| message.step))
     }
 
     /// Returns the last step with a command or an intercepted message.
-    pub(super) fn last_disturbance_step(&self) -> usize {
+    pub(super) fn last_intervention_step(&self) -> usize {
         let last_command = self.steps.iter().rposition(|step| step.command.is_some());
         self.last_interception_step()
             .max(last_command.unwrap_or_default())

@@ -175,7 +175,7 @@ impl Explainer<'_> {
             entry.node == wrong.node
                 && matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == member)
         };
-        let suspicion_steps: Vec<usize> = (replay.last_disturbance_step()..replay.steps.len())
+        let taken_for_dead_steps: Vec<usize> = (replay.last_intervention_step()..replay.steps.len())
             .filter(|index| {
                 replay.steps[*index]
                     .entries
@@ -183,15 +183,15 @@ impl Explainer<'_> {
                     .any(|(_, entry)| takes_for_dead(entry))
             })
             .collect();
-        let [first_suspicion, _, ..] = suspicion_steps[..] else {
+        let [first_step, _, ..] = taken_for_dead_steps[..] else {
             return false;
         };
         let (name, member) = (self.node_name(wrong.node), self.node_name(member));
         let sentence =
             format!("{name} takes {member} for dead again and again, and for alive in between.");
         self.sentences
-            .insert(Slot::Effect.in_step(first_suspicion), sentence);
-        self.decisive_step = first_suspicion;
+            .insert(Slot::Effect.in_step(first_step), sentence);
+        self.decisive_step = first_step;
         true
     }
 
@@ -200,7 +200,7 @@ impl Explainer<'_> {
         let (replay, item) = (self.replay, WrongItem::from_flaw(&wrong.flaw)?);
         // Until it crashes, a node is rightly listed.
         let first_step = match item {
-            WrongItem::ListedThoughDead(node) => replay.crash_step(node)?,
+            WrongItem::ListedThoughDead(node) => replay.last_crash_step(node)?,
             _ => 0,
         };
         let mut changes = replay
@@ -275,8 +275,8 @@ impl Explainer<'_> {
         let (first_calm_step, mut arrival_steps) =
             (replay.last_fault_step(), Vec::from_iter(arrival_steps));
         // Those after the faults show best what keeps the run as it is.
-        let arrivals_during_faults = arrival_steps.partition_point(|step| *step < first_calm_step);
-        arrival_steps.rotate_left(arrivals_during_faults);
+        let first_calm_index = arrival_steps.partition_point(|step| *step < first_calm_step);
+        arrival_steps.rotate_left(first_calm_index);
         match self
             .what_if
             .critical_condition(arrival_steps.into_iter(), &is_all_right)
@@ -286,7 +286,7 @@ impl Explainer<'_> {
                 wrong.node,
                 first_step
                     .saturating_sub(1)
-                    .max(replay.last_disturbance_step()),
+                    .max(replay.last_intervention_step()),
             ),
         }
     }

@@ -9,10 +9,10 @@ use crate::message::NodeId;
 use crate::protocol::script::Call;
 use crate::protocol::script::values::brief;
 
-/// The most characters that a value may have as JSON in order to be shown.
-const VALUE_JSON_CHARS_MAX: usize = 40;
+/// The most bytes that a value may have as JSON in order to be shown.
+const VALUE_JSON_BYTES_MAX: usize = 40;
 /// Enough for such a value as a script writes it, with `#{` and spaces.
-const VALUE_RHAI_CHARS_MAX: usize = 4 * VALUE_JSON_CHARS_MAX;
+const VALUE_RHAI_CHARS_MAX: usize = 4 * VALUE_JSON_BYTES_MAX;
 
 impl Explainer<'_> {
     /// Narrates a condition as "Ada does not answer, because…" if what it prevents shows from outside, and else as "…is true. Otherwise…".
@@ -171,7 +171,7 @@ impl Explainer<'_> {
             .trace(step)
             .and_then(|trace| trace.state.get(field).cloned());
         let change_phrase =
-            match value.filter(|value| value.to_string().len() <= VALUE_JSON_CHARS_MAX) {
+            match value.filter(|value| value.to_string().len() <= VALUE_JSON_BYTES_MAX) {
                 Some(value) => format!("becomes {}", brief(&value, VALUE_RHAI_CHARS_MAX)),
                 None => "changes".to_owned(),
             };
@@ -210,7 +210,7 @@ impl Explainer<'_> {
                     calls().filter(|(step_index, _)| *step_index >= critical.step);
                 let is_stuck =
                     later_calls.all(|(_, call)| call.field(field).as_ref() == Some(value));
-                (is_stuck && value.to_string().len() <= VALUE_JSON_CHARS_MAX)
+                (is_stuck && value.to_string().len() <= VALUE_JSON_BYTES_MAX)
                     .then_some((field, value))
             })?;
         let value_text = brief(value, VALUE_RHAI_CHARS_MAX);

@@ -43,7 +43,7 @@ struct MissingNews {
     /// One for each peer that could help. There is at least one.
     gaps: Vec<Gap>,
     /// The number of other favourites that some node lacks.
-    other_count: u64,
+    other_favourite_count: u64,
 }
 
 impl MissingNews {
@@ -85,7 +85,7 @@ impl MissingNews {
 /// Returns the missing favourite with the highest version; `None` if none is missing, or no peer has it.
 fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
     let (nodes, mut gap_groups) = (living_nodes(simulation), Vec::new());
-    let mut origins_lacked = 0_u64;
+    let mut missing_favourite_count = 0_u64;
     for &origin in &nodes {
         let Some((book, version)) = simulation.favourite_of(origin) else {
             continue;
@@ -98,7 +98,7 @@ fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
         let (holders, lacking_nodes): (Vec<NodeId>, Vec<NodeId>) = nodes
             .iter()
             .partition(|node| simulation.holds_newest(**node, origin));
-        origins_lacked += u64::from(!lacking_nodes.is_empty());
+        missing_favourite_count += u64::from(!lacking_nodes.is_empty());
         for lacking in lacking_nodes {
             let peers = holders
                 .iter()
@@ -114,9 +114,9 @@ fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
     sort::sort_by_key(&mut gap_groups, |gaps| {
         std::cmp::Reverse(gaps.first().map(|gap| gap.news.version))
     });
-    let other_count = origins_lacked.checked_sub(1)?;
+    let other_favourite_count = missing_favourite_count.checked_sub(1)?;
     let gaps = gap_groups.swap_remove(0);
-    (!gaps.is_empty()).then_some(MissingNews { gaps, other_count })
+    (!gaps.is_empty()).then_some(MissingNews { gaps, other_favourite_count })
 }
 
 impl<'a> Explainer<'a> {
@@ -149,7 +149,7 @@ impl<'a> Explainer<'a> {
                     .unwrap_or_default(),
             );
         }
-        self.missing_news_sentence(gap, learning_step.is_some(), waited, missing.other_count)
+        self.missing_news_sentence(gap, learning_step.is_some(), waited, missing.other_favourite_count)
     }
 
     /// Narrates how far the news comes, and looks for the reason from a step on.
@@ -270,7 +270,7 @@ impl<'a> Explainer<'a> {
         Gap { news, lacking, .. }: Gap,
         has_known: bool,
         waited: Span,
-        other_count: u64,
+        other_favourite_count: u64,
     ) -> String {
         let (name, likes) = (self.node_name(lacking), self.likes_clause(news));
         let member = self.replay.room.members().get(lacking);
@@ -292,11 +292,11 @@ impl<'a> Explainer<'a> {
             }
             None => format!("{name} never learns that {likes}"),
         };
-        let others_clause = match other_count {
+        let others_clause = match other_favourite_count {
             0 => String::new(),
             _ => format!(
                 "; {} missing somewhere too",
-                plural(other_count, "other favourite is", "other favourites are")
+                plural(other_favourite_count, "other favourite is", "other favourites are")
             ),
         };
         format!(
@@ -314,7 +314,7 @@ impl<'a> Explainer<'a> {
         let steps = &self.replay.steps;
         self.narrate_path_of_news(lacking, news, steps.len());
         let is_forgotten_in = |index: &usize| {
-            steps[*index].node == Some(lacking) && steps[*index].forgotten.contains(&news)
+            steps[*index].node == Some(lacking) && steps[*index].forgotten_rows.contains(&news)
         };
         // Otherwise it is a restart, which has a sentence of its own.
         let Some(step) = (learning_step..steps.len()).find(is_forgotten_in) else {
@@ -446,12 +446,12 @@ impl<'a> Explainer<'a> {
             .values()
             .filter(is_stale)
             .take(CHAIN_MESSAGES_MAX);
-        let harmful = self.what_if.harmful_arrivals(
+        let harmful_steps = self.what_if.harmful_arrivals(
             stale.filter_map(SentMessage::arrival_step),
             None,
             &|simulation| gap.is_closed(simulation),
         );
-        let Some((&step, Some(message))) = harmful
+        let Some((&step, Some(message))) = harmful_steps
             .first()
             .map(|step| (step, replay.arrived_in(&replay.steps[*step])))
         else {

@@ -36,10 +36,10 @@ impl<'a> Explainer<'a> {
                 .iter()
                 .any(|message| message.has_same_link_and_kind(chain[*index]))
         };
-        let first_repeat = (1..chain.len())
+        let first_repeat_index = (1..chain.len())
             .find(is_repeat)
             .unwrap_or(CHAIN_MESSAGES_MAX);
-        chain.truncate(first_repeat.min(2 * CHAIN_MESSAGES_MAX) + 1);
+        chain.truncate(first_repeat_index.min(2 * CHAIN_MESSAGES_MAX) + 1);
         for (index, message) in chain.iter().enumerate() {
             let message = self
                 .replay
@@ -86,7 +86,7 @@ impl<'a> Explainer<'a> {
                 0,
             ))
         };
-        let example = cycles.find_map(|chain| chain).or_else(last_without_cause);
+        let example = cycles.find_map(|cycle| cycle).or_else(last_without_cause);
         if let Some((last, length @ 1..)) = example {
             self.narrate_chain(last.flight.number, length);
             self.decisive_step = last.step;
@@ -147,18 +147,18 @@ impl<'a> Explainer<'a> {
             .last()
             .and_then(|step| self.trace(step)?.timer_line);
         let (citation, name) = (self.blame_line(line, ", by"), self.node_name(node));
-        let (timers, pause) = (
+        let (firing_count, pause) = (
             grouped(Budget::TIMER_FIRINGS_UNTIL_BUSY.into()),
             Budget::TIMER_PAUSE,
         );
         format!(
-            "{name} keeps setting timers{citation}: {timers} fire in a row, less than {pause} apart."
+            "{name} keeps setting timers{citation}: {firing_count} fire in a row, less than {pause} apart."
         )
     }
 
     /// Returns the line that has sent a message.
     pub(super) fn sending_line_of(&self, message: &SentMessage) -> Option<usize> {
-        self.sending_line(&self.replay.steps[message.step], message.flight.to)
+        self.first_sending_line(&self.replay.steps[message.step], message.flight.to)
     }
 
     /// Returns whether any message of this kind gets a reply. Those that are replies themselves count apart from the others.

@@ -110,7 +110,7 @@ impl Explainer<'_> {
                 replay.sent_in(step).next()?,
             ))
         });
-        let Some((node, arrived, message)) = forwarding else {
+        let Some((node, arrived, forwarded)) = forwarding else {
             return format!("A rule of flooding is broken: {}.", rule.name());
         };
         let ttl =
@@ -119,13 +119,13 @@ impl Explainer<'_> {
             |message: &SentMessage| message.flight.packet.rumor().map(|rumor| rumor.uuid);
         let is_earlier_forward = |other: &&SentMessage| {
             other.from == node
-                && other.step < message.step
-                && rumor_uuid(other) == rumor_uuid(message)
+                && other.step < forwarded.step
+                && rumor_uuid(other) == rumor_uuid(forwarded)
         };
         let manner = match replay.messages.values().find(is_earlier_forward) {
             _ if rule == Invariant::Ttl => format!(
                 "with TTL {}, although it came with TTL {}",
-                ttl(message),
+                ttl(forwarded),
                 ttl(arrived)
             ),
             Some(earlier) => {
@@ -138,7 +138,7 @@ impl Explainer<'_> {
             self.narrate_lead_up(self.decisive_step, node, 2),
             self.node_name(node),
         );
-        let citation = self.blame_line(self.sending_line_of(message), ", at");
+        let citation = self.blame_line(self.sending_line_of(forwarded), ", at");
         format!(
             "{lead_up_clause}, {name} passes it on {manner}{citation}. That breaks a rule of flooding, which the script claims."
         )

@@ -21,7 +21,7 @@ struct ExchangeKind<'a> {
 impl<'a> Explainer<'a> {
     /// Says why news does not cross a gap after a step.
     pub(super) fn narrate_steady_state(&mut self, gap: Gap, first_calm_step: usize) {
-        let telling_arrival_at = |to| {
+        let example_arrival_at = |to| {
             let arrivals = || {
                 self.messages_with_news(gap.news, to)
                     .filter(|message| message.arrival_step().is_some())
@@ -30,37 +30,37 @@ impl<'a> Explainer<'a> {
                 .find(|message| message.arrival_step() >= Some(first_calm_step))
                 .or(arrivals().next())
         };
-        let (first_to_lacking, first_to_holder) = (
-            telling_arrival_at(gap.lacking),
-            telling_arrival_at(gap.holder),
+        let (example_to_lacking, example_to_holder) = (
+            example_arrival_at(gap.lacking),
+            example_arrival_at(gap.holder),
         );
         let had_no_effect = |message: &&SentMessage| {
             self.replay
                 .learned_from(message)
                 .all(|learned| learned != gap.news)
         };
-        if let Some(message) = first_to_lacking.filter(had_no_effect) {
+        if let Some(message) = example_to_lacking.filter(had_no_effect) {
             return self.narrate_ignored_news(message, gap);
         }
         let has_holder_sent_it = self
             .messages_with_news(gap.news, gap.lacking)
             .any(|message| message.from == gap.holder);
         // The holder is at fault if it has never passed the news on, or does not do so again after the faults.
-        let first_to_holder = first_to_holder.filter(|message| {
+        let example_to_holder = example_to_holder.filter(|message| {
             gap.holder != gap.news.origin
                 && (!has_holder_sent_it || message.arrival_step() > Some(first_calm_step))
         });
-        if first_to_holder.is_some_and(|message| self.try_narrate_faulty_forwarding(message, gap)) {
+        if example_to_holder.is_some_and(|message| self.try_narrate_faulty_forwarding(message, gap)) {
             return;
         }
-        let last_narrated = self
+        let last_narrated_step = self
             .sentences
             .keys()
             .next_back()
             .map(|position| position.step);
         let after_step = first_calm_step
             .max(self.decisive_step)
-            .max(last_narrated.unwrap_or_default());
+            .max(last_narrated_step.unwrap_or_default());
         let kinds = self.exchange_kinds();
         let is_narrated = kinds
             .iter()

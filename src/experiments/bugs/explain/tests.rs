@@ -4,7 +4,7 @@ use crate::experiments::bugs::Search;
 use crate::experiments::bugs::tests::{ACKING_SCRIPT, bug_in, check_scenario};
 
 /// A right protocol that asks a peer for newer rows once a second, unless it still waits for an answer.
-const PULL: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
+const PULL_SCRIPT: &str = r#"fn on_start(book) { this.busy = false; wake(1000, "ask"); }
 fn on_wake(what) {
     if what == "timeout" { this.busy = false; return; }
     wake(1000, "ask");
@@ -59,7 +59,7 @@ fn assert_explains(
 #[test]
 fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[("wake(500, \"timeout\");", "")],
         "new 2; message 1 of 8002 -> 8001 drop",
         &[
@@ -73,7 +73,7 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
 #[test]
 fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[("version > (m.have[key] ?? 0)", "version == 1")],
         ONE_NEW_FAVOURITE,
         &[
@@ -81,7 +81,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
         ],
     );
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[("version > known.version", "version > known.version + 1")],
         ONE_NEW_FAVOURITE,
         &[
@@ -94,10 +94,10 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
 fn a_favourite_that_two_nodes_lack_is_one_favourite() {
     let only_first_versions = [("version > (m.have[key] ?? 0)", "version == 1")];
     let one = "new 3; at 3s book 8001 \"Emma\"";
-    assert_explains(PULL, &only_first_versions, one, &["without a fault."]);
+    assert_explains(PULL_SCRIPT, &only_first_versions, one, &["without a fault."]);
     let two = format!("{one}; at 3s book 8002 \"Dune\"");
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &only_first_versions,
         &two,
         &["; 1 other favourite is missing somewhere too."],
@@ -109,7 +109,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
     // A sum of ports as the digest. Taking "rows" for a digest would bring the news.
     let sum = "let have = 0; for key in this.books.keys() { have += parse_int(key); }";
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[
             ("let have = #{};", sum),
             (
@@ -130,7 +130,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
 #[test]
 fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[
             (
                 "    wake(1000, \"ask\");\n    if this.busy { return; }\n",
@@ -146,7 +146,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
         &["From then on Ivo sends Kiran no \"digest\": on_wake has set no new timer."],
     );
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[("random_peer()", "this.peers[0]")],
         "set topology line; new 3",
         &[
@@ -158,7 +158,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
 #[test]
 fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
     assert_explains(
-        PULL,
+        PULL_SCRIPT,
         &[(
             "for key in this.books.keys() {\n",
             "for key in [this.port] {\n",
@@ -398,7 +398,7 @@ fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
 fn an_outage_is_told_with_its_duration() {
     let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
         fn on_message(m, from) { this.books[from] = m.books[from]; }";
-    for (outage, explanation) in [
+    for (outage, expected) in [
         ("kill 8002; at 8s restart 8002", "Ivo restarts after 8s, "),
         ("freeze 8002; at 6s thaw 8002", "Ivo thaws after 6s, "),
         (
@@ -406,7 +406,7 @@ fn an_outage_is_told_with_its_duration() {
             "The network heals after 7.5s.",
         ),
     ] {
-        assert_explains(gives_up, &[], &format!("new 2; {outage}"), &[explanation]);
+        assert_explains(gives_up, &[], &format!("new 2; {outage}"), &[expected]);
     }
 }
 

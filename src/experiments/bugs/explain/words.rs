@@ -16,13 +16,13 @@ use crate::topology::Topology;
 const NAMED_NODES_MAX: usize = 9;
 
 /// The most bytes of a packet from Rust that are shown.
-const SHOWN_BYTES_MAX: usize = 12;
+const SHOWN_RAW_BYTES_MAX: usize = 12;
 
 /// The most bytes of JSON that a script's message may have in order to be shown.
 const SHOWN_JSON_BYTES_MAX: usize = 60;
 
 /// Returns a script's message as it was written, if it is short and has no `kind` that tells it from others.
-fn fields_without_kind(data: &[u8]) -> Option<String> {
+fn spelt_out_message(data: &[u8]) -> Option<String> {
     let message: serde_json::Value = serde_json::from_slice(data).ok()?;
     let is_shown = data.len() <= SHOWN_JSON_BYTES_MAX && !message["kind"].is_string();
     is_shown.then(|| brief(&message, 4 * SHOWN_JSON_BYTES_MAX))
@@ -203,7 +203,7 @@ impl Explainer<'_> {
         );
         let packet = &message.flight.packet;
         let only_news = match packet.rumors() {
-            [only_news] => Some(News::from_rumor(only_news)),
+            [rumor] => Some(News::from_rumor(rumor)),
             _ => None,
         };
         let mut news = self.relevant_news.iter().copied();
@@ -219,7 +219,7 @@ impl Explainer<'_> {
         });
         let description = match packet {
             Packet::Custom(_, custom)
-                if self.source.is_none() && (1..=SHOWN_BYTES_MAX).contains(&custom.data.len()) =>
+                if self.source.is_none() && (1..=SHOWN_RAW_BYTES_MAX).contains(&custom.data.len()) =>
             {
                 let bytes: Vec<String> = custom.data.iter().map(u8::to_string).collect();
                 format!(
@@ -229,7 +229,7 @@ impl Explainer<'_> {
                 )
             }
             Packet::Custom(_, custom) if self.source.is_some() && quotation.is_none() => {
-                fields_without_kind(&custom.data).unwrap_or_else(|| self.message_name(packet))
+                spelt_out_message(&custom.data).unwrap_or_else(|| self.message_name(packet))
             }
             _ => self.message_name(packet),
         };
