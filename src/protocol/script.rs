@@ -14,7 +14,7 @@ use super::{
 use crate::base::heap::RC_OVERHEAD;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
-use answers::AnswerCache;
+use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
 pub(crate) use budget::Budget;
 use budget::InvariantState;
@@ -45,7 +45,7 @@ const PURPOSE_ROUND_PEERS: u8 = 0;
 const PURPOSE_OTHER: u8 = 2;
 
 /// The work of writing or reading a byte of a message.
-const BYTE_WORK: u64 = 10;
+const MESSAGE_BYTE_WORK: u64 = 10;
 
 /// The work of the network and the log for a rumor.
 const RUMOR_MESSAGE_WORK: u64 = 1_000;
@@ -91,7 +91,7 @@ pub struct Script {
     timers: TimerValues,
     size_guard: SizeGuard,
     growth_watch: GrowthWatch,
-    answer_cache: AnswerCache,
+    answer_state: AnswerState,
 }
 
 /// A version of a node's favourite book.
@@ -183,7 +183,7 @@ impl CustomProtocol for Script {
             Some(rumor) => self.handle_rumor(*rumor, sender, node),
             None if node.cx.out.budget.is_stopped => {}
             None => {
-                node.cx.out.budget.work += BYTE_WORK * packet.data.len() as u64;
+                node.cx.out.budget.work += MESSAGE_BYTE_WORK * packet.data.len() as u64;
                 let to_send = self.run_hook(
                     "on_message",
                     vec![json::parse_lossy(&packet.data), sender],
@@ -240,7 +240,7 @@ impl Script {
             timers: TimerValues::default(),
             size_guard: SizeGuard::default(),
             growth_watch: GrowthWatch::default(),
-            answer_cache: AnswerCache::default(),
+            answer_state: AnswerState::default(),
         }
     }
 
@@ -256,11 +256,11 @@ impl Script {
     /// Updates the node's own row in `this.books` if it has a new favourite.
     fn write_own_row(&mut self, cx: &Context<'_>) {
         let version = cx.me.version();
-        let favourite_in_own_row = Favourite {
+        let favourite = Favourite {
             book: cx.me.favourite(),
             version,
         };
-        if self.favourite_in_own_row.replace(favourite_in_own_row) == Some(favourite_in_own_row) {
+        if self.favourite_in_own_row.replace(favourite) == Some(favourite) {
             return;
         }
         let title = cx.around.directory.title(cx.me.favourite());
@@ -277,8 +277,8 @@ impl Script {
         }
     }
 
-    /// Calls a hook if the script defines it, applies its effects and logs its mistakes. Returns the messages to send. `peers_key` keys the
-    /// call's first random choice of peers.
+    /// Calls a hook if the script defines it, applies its effects and logs its mistakes. Returns the messages to send. `peers_draw_key`
+    /// keys the call's first random choice of peers.
     fn run_hook(
         &mut self,
         hook: &str,
@@ -338,8 +338,8 @@ impl Script {
     /// Applies those effects of a call that are not charged to the room's budget: changed books, warnings, used IDs and printed lines. Also
     /// trims `this.seen`.
     fn apply_unbudgeted_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
-        if let Some(change) = turn.pending_book_writes.take() {
-            change.merge_into(&mut self.pending_book_writes);
+        if let Some(writes) = turn.pending_book_writes.take() {
+            writes.merge_into(&mut self.pending_book_writes);
             self.favourite_in_own_row = None;
         }
         turn.warnings.extend(
@@ -378,7 +378,7 @@ impl Script {
             .budget
             .add_work(turn.work, cx.now)
             .map_err(LimitExceeded::at(last_effect_place))?;
-        let mut wakeups = Vec::new();
+        let mut timers_to_set = Vec::new();
         for TimerRequest {
             after,
             value,
@@ -389,7 +389,7 @@ impl Script {
                 .program
                 .bytes_of(&value)
                 .map_err(LimitExceeded::at(Some(place)))?;
-            wakeups.push((after, self.timers.add(value, bytes)));
+            timers_to_set.push((after, self.timers.add(value, bytes)));
         }
         self.size_guard.note_call(turn.work, turn.growth_bytes);
         if let Err(reason) = self
@@ -406,7 +406,7 @@ impl Script {
         Budget::check_timer_count(self.timers.len())
             .map_err(LimitExceeded::at(last_timer_place))?;
         let to_send = self.prepare_and_charge_messages(&turn.sent, mistakes, cx)?;
-        for (after, timer_id) in wakeups {
+        for (after, timer_id) in timers_to_set {
             cx.wake(after, 0, cx.me.id(), timer_id);
         }
         Ok(to_send)
@@ -419,12 +419,12 @@ impl Script {
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
-        let (mut ready, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
+        let (mut prepared, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
         for outgoing in outgoing_messages {
             let exceeded_here = LimitExceeded::at(Some(outgoing.place));
             let message = prepare_message(outgoing, &mut latest_rumor, cx);
             // Most calls send copies of one rumor, so only the first is examined.
-            if ready.is_empty() && matches!(message, Ok((_, MessageContent::Rumor(_)))) {
+            if prepared.is_empty() && matches!(message, Ok((_, MessageContent::Rumor(_)))) {
                 add_warnings(Vec::from_iter(extra_field_warning(outgoing)), cx);
             }
             let (work, bytes) = match &message {
@@ -441,17 +441,17 @@ impl Script {
             };
             cx.out
                 .budget
-                .add_work(work + BYTE_WORK * bytes, cx.now)
+                .add_work(work + MESSAGE_BYTE_WORK * bytes, cx.now)
                 .map_err(exceeded_here)?;
             match message {
                 Ok(message) => {
-                    cx.out.budget.add_in_flight(bytes).map_err(exceeded_here)?;
-                    ready.push(message);
+                    cx.out.budget.add_bytes_in_flight(bytes).map_err(exceeded_here)?;
+                    prepared.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),
             }
         }
-        Ok(ready)
+        Ok(prepared)
     }
 
     /// Drops the oldest items of `this.seen`, as the cache of all nodes does. Returns whether there were any.
@@ -482,11 +482,11 @@ impl Script {
     /// Drops the cached answer, updates the believed table from `this.books`, and checks the invariant.
     fn end_event(&mut self, cx: &mut Context<'_>) {
         self.prepare_next_answer(cx);
-        if let Some(change) = self.pending_book_writes.take()
+        if let Some(writes) = self.pending_book_writes.take()
             && let Some(reason) =
-                books::update_believed_table(&self.state, &change, self.latest_arrival, cx)
+                books::update_believed_table(&self.state, &writes, self.latest_arrival, cx)
         {
-            add_warnings(vec![Mistake::new(change.place, &reason)], cx);
+            add_warnings(vec![Mistake::new(writes.place, &reason)], cx);
         }
         let budget = &cx.out.budget;
         if self.program.has_invariant()

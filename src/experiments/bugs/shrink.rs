@@ -49,7 +49,7 @@ enum Pass {
     DropActions,
     SimplifyRoom,
     /// It drops two actions at once, or trades single favourites for `repick` and back.
-    ChangeTwoActions,
+    DropPairsOrTradeRepick,
     Mutate,
     ShrinkNumbers,
     DropSettings,
@@ -59,7 +59,7 @@ const PASSES: [Pass; 7] = [
     Pass::MergeFaults,
     Pass::DropActions,
     Pass::SimplifyRoom,
-    Pass::ChangeTwoActions,
+    Pass::DropPairsOrTradeRepick,
     Pass::Mutate,
     Pass::ShrinkNumbers,
     Pass::DropSettings,
@@ -121,10 +121,10 @@ pub(super) enum ShrinkResult {
 /// What makes a case large, the most important first.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Size {
-    nodes: NodeIndex,
-    lines: usize,
+    node_count: NodeIndex,
+    line_count: usize,
     intercepted_messages: u64,
-    topology: usize,
+    topology_index: usize,
     /// The sum of its times and other numbers.
     sum_of_numbers: u64,
 }
@@ -132,9 +132,9 @@ struct Size {
 impl Size {
     fn of(case: &Case) -> Self {
         let mut size = Self {
-            nodes: case.node_count + join_count(&case.actions),
-            lines: case.removable_line_count(),
-            topology: case.topology_index,
+            node_count: case.node_count + join_count(&case.actions),
+            line_count: case.removable_line_count(),
+            topology_index: case.topology_index,
             ..Self::default()
         };
         for timed in &case.actions {
@@ -149,8 +149,8 @@ impl Size {
                 }
                 // A penalty: two single favourites are easier to follow.
                 Action::Repick(1..) => {
-                    (size.lines, size.intercepted_messages) =
-                        (size.lines + 1, size.intercepted_messages + 1);
+                    (size.line_count, size.intercepted_messages) =
+                        (size.line_count + 1, size.intercepted_messages + 1);
                 }
                 _ => {}
             }
@@ -330,13 +330,13 @@ impl Shrinker {
     ) -> Vec<Case> {
         let round_ms = self.subject.round_ms;
         match pass {
-            Pass::ChangeTwoActions | Pass::ShrinkNumbers if self.effort.total > EFFORT_MAX => {
+            Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers if self.effort.total > EFFORT_MAX => {
                 Vec::new()
             }
             Pass::MergeFaults => with_merged_faults(case),
             Pass::DropActions => fewer_actions(case),
             Pass::SimplifyRoom => simpler_rooms(case, &self.subject),
-            Pass::ChangeTwoActions => [
+            Pass::DropPairsOrTradeRepick => [
                 without_two_actions(case),
                 with_repick(case, round_ms),
                 with_repick_as_favourites(case, favourite_actions),

@@ -95,7 +95,7 @@ impl Subject {
     /// Returns an empty room.
     pub(super) fn empty_room(&self, seed: Seed) -> Room {
         let simulation = match &self.new_rust_simulation {
-            Some(new_run) => new_run(seed),
+            Some(new_simulation) => new_simulation(seed),
             None => Simulation::new(seed),
         };
         Room { simulation }
@@ -242,11 +242,11 @@ impl Subject {
     fn measure_rounds_to_silence_with_seed(&self, seed: Seed, node_count: u32) -> Option<u64> {
         let mut simulation = self.empty_room(seed).simulation;
         // The search's own limit on peers is the last command, and no part of the protocol.
-        for setting in &self.setup_commands[..self
+        for command in &self.setup_commands[..self
             .peer_limit_command_index
             .unwrap_or(self.setup_commands.len())]
         {
-            simulation.apply(setting).ok()?;
+            simulation.apply(command).ok()?;
         }
         simulation
             .apply(&Command::NewMany {

@@ -33,8 +33,7 @@ pub(super) struct TableSnapshots(Vec<TableSnapshot>);
 
 #[derive(Clone, Debug, Default)]
 struct TableSnapshot {
-    /// The node and its incarnation.
-    incarnation: Option<(NodeId, u32)>,
+    node_and_incarnation: Option<(NodeId, u32)>,
     /// The node's counter of changes. While it stays the same, so does the table.
     revision: u64,
     rows: Vec<News>,
@@ -66,9 +65,9 @@ impl TableSnapshots {
             if std::mem::replace(&mut snapshot.revision, member.revision) == member.revision {
                 continue;
             }
-            let incarnation = Some((node, member.node.incarnation()));
+            let node_and_incarnation = Some((node, member.node.incarnation()));
             let is_same_incarnation =
-                std::mem::replace(&mut snapshot.incarnation, incarnation) == incarnation;
+                std::mem::replace(&mut snapshot.node_and_incarnation, node_and_incarnation) == node_and_incarnation;
             let current_rows = || {
                 member.node.books().iter().map(|(origin, row)| News {
                     origin,

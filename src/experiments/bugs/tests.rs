@@ -287,7 +287,7 @@ fn a_run_that_takes_too_much_work_ends_without_a_verdict() {
 }
 
 #[test]
-fn a_laborious_protocol_is_judged_before_its_work_runs_out() {
+fn a_costly_protocol_is_judged_before_its_work_runs_out() {
     let code = format!(
         "{}\nfn on_message(m, from) {{ this.books[m.port] = m.row; }}",
         costly_script(15)
@@ -341,8 +341,8 @@ fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
         "{}\nconst FLOODS = true;",
         include_str!("../../../tests/scripts/solution.rhai")
     );
-    let late = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
-    assert_eq!(check_scenario(&code, late), Ok(None));
+    let scenario = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
+    assert_eq!(check_scenario(&code, scenario), Ok(None));
 }
 
 #[test]
@@ -380,7 +380,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     let code = include_str!("../../../tests/bugs/last-wins.rhai");
     let search = Search::of_script(code, Faults::parse("none").expect("none"), 1, Seed(1));
     let subject = search.expect("a script").subject;
-    let late = case::MessageFault {
+    let delay_fault = case::MessageFault {
         link: (0, 1),
         first: 1,
         count: 1,
@@ -391,7 +391,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         setting_indices: vec![0],
         topology_index: 0,
         node_count: 2,
-        actions: [Action::Intercept(late), Action::Repick(2_000)]
+        actions: [Action::Intercept(delay_fault), Action::Repick(2_000)]
             .map(|action| TimedAction { at_ms: 0, action })
             .to_vec(),
         end_ms: 12_000,
@@ -423,10 +423,10 @@ fn a_search_uses_only_the_faults_that_were_chosen() {
         let faults = Faults::parse(name).expect(name);
         let search = Search::of_scenario("protocol anti-entropy", faults, 25, Seed(1));
         let tried = search.expect(name).finished().tried;
-        let used: Vec<usize> = (0..Faults::NAMES.len())
+        let used_indices: Vec<usize> = (0..Faults::NAMES.len())
             .filter(|index| tried.faults[*index] > 0)
             .collect();
-        assert_eq!(used, [index], "{name}");
+        assert_eq!(used_indices, [index], "{name}");
     }
 }
 

@@ -32,7 +32,7 @@ const SMALL_ROOM_NODES_MAX: usize = 8;
 /// The work of one slice.
 const WORK_PER_SLICE: u64 = 2_000;
 /// The messages after which any run ends.
-const MESSAGES_MAX: u64 = 5_000_000;
+const RUN_MESSAGES_MAX: u64 = 5_000_000;
 /// The work after which any run ends: some ten seconds of a usual machine.
 const RUN_WORK_MAX: u64 = 60_000_000;
 
@@ -94,8 +94,8 @@ impl Trial {
 
     /// Runs a short slice; returns the verdict once there is one.
     pub(super) fn advance(&mut self) -> Option<Verdict> {
-        let step_result = catch_unwind(AssertUnwindSafe(|| self.run_slice()));
-        let verdict = step_result.unwrap_or_else(|panic| {
+        let slice_result = catch_unwind(AssertUnwindSafe(|| self.run_slice()));
+        let verdict = slice_result.unwrap_or_else(|panic| {
             let symptom = Symptom::Panic(panic_text(&*panic).to_owned());
             Some(Verdict::Failed(symptom.into_failure_at(self.room.now())))
         })?;
@@ -108,8 +108,8 @@ impl Trial {
         {
             return Some(Verdict::Failed(suspected));
         }
-        let is_large = self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
-        let limit_message = self.script_limit_message(&failure).filter(|_| is_large);
+        let is_large_random_room = self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
+        let limit_message = self.script_limit_message(&failure).filter(|_| is_large_random_room);
         Some(limit_message.map_or(Verdict::Failed(failure), Verdict::ReachedScriptLimit))
     }
 
@@ -136,12 +136,12 @@ impl Trial {
             .filter(|at| self.room.now() < *at && *at < self.round_ends_at);
         // There is a deadline only after the last command. Commands of time zero come before any event.
         let stop_at = command_at.or(deadline);
-        let outcome = match stop_at {
+        let slice_end = match stop_at {
             Some(SimTime::ZERO) => SliceEnd::ReachedTarget,
             _ => self.pass_time(stop_at.unwrap_or(self.round_ends_at)),
         };
-        let is_round_over = matches!(outcome, SliceEnd::ReachedTarget) && stop_at.is_none();
-        let state_failure = match outcome {
+        let is_round_over = matches!(slice_end, SliceEnd::ReachedTarget) && stop_at.is_none();
+        let state_failure = match slice_end {
             SliceEnd::Failed(failure) => Some(failure),
             SliceEnd::ReachedTarget if command_at.is_some() => {
                 if self.apply_next_command() {
@@ -157,7 +157,7 @@ impl Trial {
         if let Some(failure) = self.first_failure(state_failure) {
             return Some(Verdict::Failed(failure));
         }
-        if self.messages_sent() > MESSAGES_MAX || self.room.work() > RUN_WORK_MAX {
+        if self.messages_sent() > RUN_MESSAGES_MAX || self.room.work() > RUN_WORK_MAX {
             return Some(Verdict::Unjudged);
         }
         if !is_round_over {

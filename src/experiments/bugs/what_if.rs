@@ -155,7 +155,7 @@ impl<'a> WhatIf<'a> {
         let mut reversals: Vec<Reversal> =
             candidates.into_iter().filter_map(try_reversal).collect();
         sort::sort_by_key(&mut reversals, Reversal::rank);
-        let slow_arrivals: BTreeSet<usize> = self
+        let slow_arrival_steps: BTreeSet<usize> = self
             .replay
             .messages_on_slow_links()
             .filter_map(SentMessage::arrival_step)
@@ -170,7 +170,7 @@ impl<'a> WhatIf<'a> {
                 })
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
-            let reaches_goal = if slow_arrivals.contains(&critical.step) && critical.is_direct() {
+            let reaches_goal = if slow_arrival_steps.contains(&critical.step) && critical.is_direct() {
                 helps_if_reversed_once() || helps_if_always_reversed()
             } else {
                 helps_if_reversed_once() && (critical.is_direct() || helps_if_always_reversed())
@@ -206,9 +206,9 @@ impl<'a> WhatIf<'a> {
                 field: field.to_owned(),
             })))
         };
-        let last_outage = self.replay.last_outage_step();
+        let last_outage_step = self.replay.last_outage_step();
         let changes: Vec<HarmfulChange> = steps
-            .filter(|step| Some(*step) > last_outage)
+            .filter(|step| Some(*step) > last_outage_step)
             .filter_map(changes_in)
             .flatten()
             .take(UNDONE_CHANGES_MAX)
@@ -268,12 +268,12 @@ impl<'a> WhatIf<'a> {
     }
 
     fn effect(&self, critical: &CriticalCondition) -> Effect {
-        let stored_rows = |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
+        let learned_row_count = |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
         let has_other_answer =
             critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
         if self.condition_checks_message_kind(critical.condition) {
             Effect::ConfusesMessageKinds
-        } else if stored_rows(&critical.fork, 0) > stored_rows(self.replay, critical.step)
+        } else if learned_row_count(&critical.fork, 0) > learned_row_count(self.replay, critical.step)
             || has_other_answer
         {
             Effect::ChangesState
@@ -336,8 +336,8 @@ impl<'a> WhatIf<'a> {
             .room
             .script()
             .zip(self.replay.steps[step].call.as_ref());
-        script_and_call.map_or(Vec::new(), |(script, script_and_call)| {
-            script.trace(script_and_call).conditions
+        script_and_call.map_or(Vec::new(), |(script, call)| {
+            script.trace(call).conditions
         })
     }
 

@@ -7,9 +7,9 @@ use super::{Mistake, Script};
 use crate::base::time::SimTime;
 use crate::protocol::{Answer, Context, Question};
 
-/// The cached answer of a node, and what its answers have cost.
+/// The cached answer of a node, its first one, and what its answers have cost.
 #[derive(Clone, Debug, Default)]
-pub(super) struct AnswerCache {
+pub(super) struct AnswerState {
     /// The node's own port, which every answer about the members implies.
     port: u16,
     /// The latest call since the node's last event.
@@ -27,12 +27,12 @@ impl Script {
 
     /// Returns the node's answer; `None` if the script has no question.
     pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
-        let AnswerCache {
+        let AnswerState {
             port,
             latest_call,
             uncounted_work,
             ..
-        } = &self.answer_cache;
+        } = &self.answer_state;
         let mut latest_call = latest_call.borrow_mut();
         // An answer holds until the next event; one that has read the clock holds only for its instant.
         if latest_call
@@ -48,7 +48,7 @@ impl Script {
 
     /// Returns whether the latest answer has read the clock, so that it can change without an event.
     pub(crate) fn answer_depends_on_time(&self) -> bool {
-        self.answer_cache
+        self.answer_state
             .latest_call
             .borrow()
             .as_ref()
@@ -57,19 +57,19 @@ impl Script {
 
     /// Returns the work of its answers since the last call of this function.
     pub(crate) fn take_answer_work(&self) -> u64 {
-        self.answer_cache.uncounted_work.take()
+        self.answer_state.uncounted_work.take()
     }
 
     /// Returns its answer at the start, if the question is whether all give the same.
     pub(crate) fn initial_answer(&self) -> Option<&Answer> {
-        self.answer_cache.initial.as_ref()
+        self.answer_state.initial.as_ref()
     }
 
     /// Prepares the answers of a node that has just started.
     pub(super) fn init_answers(&mut self, cx: &Context<'_>) {
-        self.answer_cache.port = cx.me.id().port().unwrap_or_default();
+        self.answer_state.port = cx.me.id().port().unwrap_or_default();
         if self.program.question() == Some(Question::Same) {
-            self.answer_cache.initial = self.answer(cx.now).and_then(Result::ok);
+            self.answer_state.initial = self.answer(cx.now).and_then(Result::ok);
         }
     }
 
@@ -77,7 +77,7 @@ impl Script {
     pub(super) fn prepare_next_answer(&mut self, cx: &Context<'_>) {
         if self.program.question().is_some() {
             self.update_peers(cx);
-            self.answer_cache.latest_call.take();
+            self.answer_state.latest_call.take();
         }
     }
 }

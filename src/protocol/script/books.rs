@@ -15,7 +15,7 @@ use crate::protocol::{Arrival, Books, Context, KnownBook, Source};
 /// An example of a row, for error messages.
 const ROW_EXAMPLE: &str = "#{ book: \"Dune\", version: 3 }";
 /// The work of comparing a row of `this.books` with the stored table.
-const ROW_WORK: u64 = 200;
+const ROW_COMPARISON_WORK: u64 = 200;
 
 /// The writes to `this.books` that the believed table has not followed yet.
 #[derive(Clone, Debug)]
@@ -80,12 +80,12 @@ pub(super) fn new_row(title: &str, version: u64) -> Dynamic {
 /// cannot be read.
 pub(super) fn update_believed_table(
     state: &Dynamic,
-    change: &PendingBookWrites,
+    writes: &PendingBookWrites,
     latest_arrival: Option<Arrival>,
     cx: &mut Context<'_>,
 ) -> Option<String> {
     let believed = cx.me.believed.take();
-    let keys = change.keys.as_ref().filter(|_| believed.is_some());
+    let keys = writes.keys.as_ref().filter(|_| believed.is_some());
     let mut believed = believed.unwrap_or_else(|| Box::new(cx.me.books().clone()));
     let is_partial_update_enough = keys.and_then(|keys| {
         with_books(state, |books| {
@@ -239,11 +239,11 @@ fn to_believed_row(
             .filter(is_same)
             .filter(is_reusable)
     };
-    if let Some(candidate) = believed.get(origin).filter(is_same).or_else(stored) {
-        return Ok(Some((origin, *candidate)));
+    if let Some(known_row) = believed.get(origin).filter(is_same).or_else(stored) {
+        return Ok(Some((origin, *known_row)));
     }
-    let unknown_book = || format!("nobody in this room knows a book called {}", quoted(&title));
-    let book = directory.find_book(&title).ok_or_else(unknown_book)?;
+    let unknown_book_reason = || format!("nobody in this room knows a book called {}", quoted(&title));
+    let book = directory.find_book(&title).ok_or_else(unknown_book_reason)?;
     Ok(Some((
         origin,
         newly_learned_row(book, version, latest_arrival, cx),
@@ -292,11 +292,11 @@ pub(super) fn unstored_rows(
                 row.is_some() && origin != cx.me.id() && cx.me.books().get(origin).is_none();
             // The stored table does not have the node's own row.
             if books.len() <= cx.me.books().len() + 1 + usize::from(is_new_origin) {
-                cx.out.budget.work += ROW_WORK;
+                cx.out.budget.work += ROW_COMPARISON_WORK;
                 return Vec::from_iter(row.and_then(|row| unstored_row(&key, row, cx)));
             }
         }
-        cx.out.budget.work += ROW_WORK * books.len() as u64;
+        cx.out.budget.work += ROW_COMPARISON_WORK * books.len() as u64;
         books
             .iter()
             .filter_map(|(key, row)| unstored_row(key, row, cx))

@@ -87,7 +87,7 @@ impl Budget {
     }
 
     /// Adds the bytes of a message to those in flight, and fails if they are too many.
-    pub(super) fn add_in_flight(&mut self, bytes: u64) -> Result<(), String> {
+    pub(super) fn add_bytes_in_flight(&mut self, bytes: u64) -> Result<(), String> {
         self.bytes_in_flight += bytes;
         if self.bytes_in_flight <= IN_FLIGHT_BYTES_MAX {
             return Ok(());

@@ -69,7 +69,7 @@ const LIMIT_ERROR_WORK: u64 = 5_000_000;
 /// The extra work of a call that ends with any other error.
 const OTHER_ERROR_WORK: u64 = 100_000;
 /// The number of explained errors that are cached.
-const EXPLANATIONS_MAX: usize = 64;
+const CACHED_EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
 pub const BYTES_MAX: usize = 16_000;
 /// The most bytes of a script with its comments and spaces.
@@ -216,7 +216,7 @@ pub struct Program {
     function_places: Vec<(String, Place)>,
     variables: Rc<ConstantsAndCaptures>,
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
-    explanations: RefCell<Vec<(ExplanationKey, Mistake)>>,
+    explanation_cache: RefCell<Vec<(ExplanationKey, Mistake)>>,
     /// The number of its [reference protocol](reference_protocol).
     reference_protocol: Option<u8>,
     /// The current call. The engine's functions share it.
@@ -368,7 +368,7 @@ impl Program {
             warnings,
             function_places,
             variables,
-            explanations: RefCell::default(),
+            explanation_cache: RefCell::default(),
             reference_protocol,
             turn,
             interned_texts: RefCell::new(vec![ImmutableString::new(); INTERNED_TEXTS_MAX]),
@@ -445,14 +445,14 @@ impl Program {
                 },
             );
         }
-        let kept_field = self
+        let saved_field = self
             .kept_field
             .borrow()
             .clone()
             .map(|name| SavedField::save(name, state));
         let (turn, result) = self.call_metered(function, arguments, state, turn);
-        if let Some(kept_field) = kept_field {
-            kept_field.restore(state);
+        if let Some(saved_field) = saved_field {
+            saved_field.restore(state);
         }
         self.unreported_steps
             .set(self.unreported_steps.get() + turn.work / STEP_WORK);
@@ -546,13 +546,13 @@ impl Program {
 
     /// Returns the mistake for the error of a call that has ended at `end`, from the cache if possible.
     fn explain_error(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
-        let mut explanations = self.explanations.borrow_mut();
+        let mut explanation_cache = self.explanation_cache.borrow_mut();
         let key = ExplanationKey {
             error: error.to_string(),
             end,
             warnings: warnings.to_vec(),
         };
-        if let Some((_, mistake)) = explanations.iter().find(|(cached, _)| *cached == key) {
+        if let Some((_, mistake)) = explanation_cache.iter().find(|(cached, _)| *cached == key) {
             return mistake.clone();
         }
         let built_in_names = self.meter.built_in_names.get_or_init(Rc::default);
@@ -563,10 +563,10 @@ impl Program {
             built_in_names,
             warnings,
         );
-        if explanations.len() == EXPLANATIONS_MAX {
-            explanations.remove(0);
+        if explanation_cache.len() == CACHED_EXPLANATIONS_MAX {
+            explanation_cache.remove(0);
         }
-        explanations.push((key, mistake.clone()));
+        explanation_cache.push((key, mistake.clone()));
         mistake
     }
 

@@ -15,7 +15,7 @@ use crate::scenario::file::SEED;
 /// In a longer case there are too many pairs of actions to leave out.
 const ACTIONS_MAX_FOR_PAIRS: usize = 12;
 /// In a longer case the faults of all links are merged at once, and not link by link.
-const ACTIONS_MAX_FOR_MERGES: usize = 30;
+const ACTIONS_MAX_FOR_LINK_MERGES: usize = 30;
 
 /// Returns a copy of a case with a change.
 fn edited(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
@@ -95,11 +95,11 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
             ..without_last.clone()
         }));
         // Fewer nodes may need the setting that this room does without.
-        let index = subject
+        let peer_limit_index = subject
             .peer_limit_command_index
             .filter(|index| !case.setting_indices.contains(index));
         cases.extend(
-            index.map(|index| edited(&without_last, |case| case.setting_indices.push(index))),
+            peer_limit_index.map(|index| edited(&without_last, |case| case.setting_indices.push(index))),
         );
     }
     // A node that joins may as well be one of the first.
@@ -200,7 +200,7 @@ pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
             groups.iter().for_each(|group| merge(case, group));
         }));
     }
-    if case.actions.len() <= ACTIONS_MAX_FOR_MERGES {
+    if case.actions.len() <= ACTIONS_MAX_FOR_LINK_MERGES {
         let pairs = groups.iter().flat_map(|group| group.windows(2));
         let parts = groups.iter().map(Vec::as_slice).chain(pairs);
         cases.extend(parts.map(|part| edited(case, |case| merge(case, part))));
@@ -229,36 +229,36 @@ pub(super) fn without_two_actions(case: &Case) -> Vec<Case> {
 
 /// Returns cases with two actions that let the favourites change for a while, in place of many single changes.
 pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
-    let is_book = |timed: &&TimedAction| matches!(timed.action, Action::NewFavourite(..));
-    let book_times: Vec<u64> = case
+    let is_new_favourite = |timed: &&TimedAction| matches!(timed.action, Action::NewFavourite(..));
+    let favourite_times_ms: Vec<u64> = case
         .actions
         .iter()
-        .filter(is_book)
+        .filter(is_new_favourite)
         .map(|timed| timed.at_ms)
         .collect();
-    let [first, _, .., last] = book_times[..] else {
+    let [first, _, .., last] = favourite_times_ms[..] else {
         return Vec::new();
     };
-    let book_count = book_times.len() as u64;
+    let favourite_count = favourite_times_ms.len() as u64;
     let periods = [
-        (last - first) / book_count,
+        (last - first) / favourite_count,
         round_ms / 10,
         round_ms / 2,
         round_ms,
     ];
     let periods = periods.map(|period_ms| period_ms.next_multiple_of(100).max(100));
     let periods_and_spans = periods.into_iter().flat_map(|period_ms| {
-        (0..4).map(move |extra| (period_ms, (book_count + extra) * period_ms))
+        (0..4).map(move |extra| (period_ms, (favourite_count + extra) * period_ms))
     });
-    let replaced = |(period_ms, span)| {
+    let replaced = |(period_ms, span_ms)| {
         edited(case, |case| {
-            case.actions.retain(|timed| !is_book(&timed));
+            case.actions.retain(|timed| !is_new_favourite(&timed));
             let repick = |(at_ms, period_ms)| TimedAction {
                 at_ms,
                 action: Action::Repick(period_ms),
             };
             case.actions
-                .extend([(first, period_ms), (first + span, 0)].map(repick));
+                .extend([(first, period_ms), (first + span_ms, 0)].map(repick));
         })
     };
     periods_and_spans.map(replaced).collect()
@@ -415,7 +415,7 @@ pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
                 Command::Protocol(_) | Command::Script { .. }
             )
     };
-    let settings = case
+    let removable_indices = case
         .setting_indices
         .iter()
         .filter(|setting_index| !is_needed(**setting_index));
@@ -425,7 +425,7 @@ pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
                 .retain(|setting_index| setting_index != removed);
         })
     };
-    settings.map(without).collect()
+    removable_indices.map(without).collect()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ struct ChainEntry {
     /// The first message of its chain; 0 if it has not arrived.
     root: u64,
     /// For a root, the number of others that it has caused.
-    descendant_count: u64,
+    caused_count: u64,
 }
 
 impl Chains {
@@ -23,8 +23,8 @@ impl Chains {
     }
 
     /// Returns the number of arrived messages that a root has caused.
-    pub(super) fn descendant_count_of(&self, root: u64) -> u64 {
-        self.by_number[root as usize].descendant_count
+    pub(super) fn caused_count_of(&self, root: u64) -> u64 {
+        self.by_number[root as usize].caused_count
     }
 
     /// Notes that a message has arrived, and returns the root of its chain. A message with several favourites counts once.
@@ -36,7 +36,7 @@ impl Chains {
         if self.by_number[index].root == 0 {
             let root = self.root_of(number, parent);
             self.by_number[index].root = root;
-            self.by_number[root as usize].descendant_count += u64::from(root != number);
+            self.by_number[root as usize].caused_count += u64::from(root != number);
         }
         self.by_number[index].root
     }

@@ -31,9 +31,9 @@ const SILENT_ROUNDS: u64 = 12;
 const ROUNDS_TO_CERTAINTY: u64 = 3_000;
 const ROUNDS_TO_CERTAINTY_PER_PAIR: u64 = 100;
 /// A protocol may be slow because it sends little. One that has sent so many messages, or worked so much, gets fewer rounds.
-const BUSY_MESSAGES: u64 = 15_000;
-const BUSY_WORK: u64 = 10_000_000;
-const ROUNDS_TO_CERTAINTY_IF_BUSY: u64 = 400;
+const CHEAP_WAIT_MESSAGES_MAX: u64 = 15_000;
+const CHEAP_RUN_WORK_MAX: u64 = 10_000_000;
+const ROUNDS_TO_CERTAINTY_IF_COSTLY: u64 = 400;
 /// The same for a failure detector. It is of no use if it forgets a dead member only by chance, after an hour.
 const ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP: u64 = 200;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
@@ -52,12 +52,12 @@ pub(super) struct WaitState {
     best_progress: u64,
     suspicion: Option<Suspicion>,
     /// The end of the latest round in which a message was sent.
-    last_sending_round: Checkpoint,
+    last_sending_round_end: Checkpoint,
     /// The messages of the latest round, and for how many rounds their number has been growing.
     messages_in_round: u64,
     growing_rounds: u32,
-    /// The last message that was sent before the room had settled.
-    last_message_to_await: Option<u64>,
+    /// The number of the last message that was sent before the room had settled.
+    last_awaited_number: Option<u64>,
 }
 
 /// An instant, and the messages sent until then.
@@ -71,7 +71,7 @@ struct Checkpoint {
 struct Suspicion {
     since: SimTime,
     /// Whether the nodes agree, and the suspicion is that they never fall silent.
-    is_agreed: bool,
+    do_nodes_agree: bool,
 }
 
 impl Trial {
@@ -80,7 +80,7 @@ impl Trial {
         self.wait_state = WaitState {
             began_at: self.room.now(),
             last_progress: self.checkpoint(),
-            last_sending_round: self.wait_state.last_sending_round,
+            last_sending_round_end: self.wait_state.last_sending_round_end,
             messages_in_round: self.wait_state.messages_in_round,
             ..WaitState::default()
         };
@@ -96,20 +96,20 @@ impl Trial {
     /// Returns the verdict, if the room has settled or never will.
     pub(super) fn judge_round(&mut self) -> Option<Verdict> {
         let now = self.room.now();
-        let new_messages = self.messages_sent() - self.wait_state.last_sending_round.messages_sent;
-        if new_messages > 0 {
-            self.wait_state.last_sending_round = self.checkpoint();
+        let new_message_count = self.messages_sent() - self.wait_state.last_sending_round_end.messages_sent;
+        if new_message_count > 0 {
+            self.wait_state.last_sending_round_end = self.checkpoint();
         }
         if now < self.plan.last_command_at() {
             self.end_faults_if_crowded();
             return None;
         }
-        self.note_growth(new_messages);
+        self.note_growth(new_message_count);
         if self.wait_state.growing_rounds >= GROWING_ROUNDS_MIN
-            && new_messages > 10 * self.cascade_max()
+            && new_message_count > 10 * self.cascade_max()
         {
             return Some(Verdict::Failed(
-                Symptom::TooManyInRound(new_messages).into_failure_at(now),
+                Symptom::TooManyInRound(new_message_count).into_failure_at(now),
             ));
         }
         if self.room.network().flights_unsorted().any(is_delayed) {
@@ -119,21 +119,21 @@ impl Trial {
         if self.is_random_membership_run() && !all_know_all(&self.room) {
             return Some(Verdict::Unjudged);
         }
-        let is_agreed = self.is_agreement_satisfied();
+        let do_nodes_agree = self.is_agreement_satisfied();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
         let are_all_alive = living_nodes(&self.room).len() == self.room.members().len();
         let rounds_to_silence = self
             .rounds_to_silence()
-            .filter(|_| is_agreed && are_all_alive);
+            .filter(|_| do_nodes_agree && are_all_alive);
         let silent_rounds = SILENT_ROUNDS * self.subject.round_stretch_factor();
         let has_sent_lately =
-            now < self.wait_state.last_sending_round.at + self.span_of_rounds(silent_rounds);
-        if is_agreed && !(rounds_to_silence.is_some() && has_sent_lately) {
+            now < self.wait_state.last_sending_round_end.at + self.span_of_rounds(silent_rounds);
+        if do_nodes_agree && !(rounds_to_silence.is_some() && has_sent_lately) {
             self.wait_state.suspicion = None;
             return self.check_settled().then_some(Verdict::Passed);
         }
         self.judge_unsettled_room(
-            is_agreed,
+            do_nodes_agree,
             rounds_to_silence.map_or(0, |rounds| 2 * rounds + silent_rounds),
         )
     }
@@ -178,16 +178,16 @@ impl Trial {
     ///
     /// Progress begins the wait anew. After some rounds without it the room is suspected, and fails when the patience runs out. A room
     /// whose faults do not end, or whose nodes are not connected, gets no such verdict.
-    fn judge_unsettled_room(&mut self, is_agreed: bool, extra_rounds: u64) -> Option<Verdict> {
+    fn judge_unsettled_room(&mut self, do_nodes_agree: bool, extra_rounds: u64) -> Option<Verdict> {
         // The answers are right, only not for long enough yet.
-        if !is_agreed && self.subject.question.is_some() && self.has_been_right_for(1) {
+        if !do_nodes_agree && self.subject.question.is_some() && self.has_been_right_for(1) {
             return None;
         }
         let progress = self.progress();
         let has_suspicion_changed = self
             .wait_state
             .suspicion
-            .is_some_and(|suspicion| suspicion.is_agreed != is_agreed);
+            .is_some_and(|suspicion| suspicion.do_nodes_agree != do_nodes_agree);
         if progress > self.wait_state.best_progress || has_suspicion_changed {
             self.wait_state.best_progress = progress.max(self.wait_state.best_progress);
             (self.wait_state.last_progress, self.wait_state.suspicion) = (self.checkpoint(), None);
@@ -200,25 +200,25 @@ impl Trial {
         if !self.has_waited(ROUNDS_TO_SUSPICION + extra_rounds) {
             return None;
         }
-        let is_certain = self.is_out_of_patience();
-        if (is_certain || self.wait_state.suspicion.is_none()) && !is_agreement_expected(&self.room)
+        let is_out_of_patience = self.is_out_of_patience();
+        if (is_out_of_patience || self.wait_state.suspicion.is_none()) && !is_agreement_expected(&self.room)
         {
-            return Some(if is_agreed {
+            return Some(if do_nodes_agree {
                 Verdict::Passed
             } else {
                 Verdict::Unjudged
             });
         }
         // An answer that has just become right was wrong at the poll before.
-        let right_since = self.room.agreed_at().filter(|_| !is_agreed);
+        let right_since = self.room.agreed_at().filter(|_| !do_nodes_agree);
         let since = right_since.map_or(self.room.now(), |at| {
             SimTime::from_micros(at.as_micros().saturating_sub(POLL_PERIOD.as_micros()))
         });
         self.wait_state
             .suspicion
-            .get_or_insert(Suspicion { since, is_agreed });
+            .get_or_insert(Suspicion { since, do_nodes_agree });
         self.suspected_failure()
-            .filter(|_| is_certain)
+            .filter(|_| is_out_of_patience)
             .map(Verdict::Failed)
     }
 
@@ -237,12 +237,12 @@ impl Trial {
             self.subject.round_stretch_factor(),
         );
         let (_, pair_count) = self.room.coverage().pairs();
-        let is_busy = self.messages_sent() - last_progress.messages_sent > BUSY_MESSAGES
-            || self.room.work() > BUSY_WORK;
+        let is_costly = self.messages_sent() - last_progress.messages_sent > CHEAP_WAIT_MESSAGES_MAX
+            || self.room.work() > CHEAP_RUN_WORK_MAX;
         let rounds = if self.subject.has_members_question() {
             ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP
-        } else if is_busy {
-            ROUNDS_TO_CERTAINTY_IF_BUSY
+        } else if is_costly {
+            ROUNDS_TO_CERTAINTY_IF_COSTLY
         } else {
             ROUNDS_TO_CERTAINTY + ROUNDS_TO_CERTAINTY_PER_PAIR * pair_count
         };
@@ -255,10 +255,10 @@ impl Trial {
 
     /// Returns the failure that the room is suspected of.
     pub(super) fn suspected_failure(&self) -> Option<Failure> {
-        let Suspicion { since, is_agreed } = self.wait_state.suspicion?;
+        let Suspicion { since, do_nodes_agree } = self.wait_state.suspicion?;
         let waited = self.room.now().since(self.wait_state.last_progress.at);
         let symptom = match self.subject.question {
-            _ if is_agreed => Symptom::NeverSilent(waited),
+            _ if do_nodes_agree => Symptom::NeverSilent(waited),
             Some(_) => Symptom::WrongAnswers(waited),
             None => Symptom::Disagreement(waited),
         };
@@ -269,8 +269,8 @@ impl Trial {
     fn rounds_to_silence(&self) -> Option<u64> {
         // Some protocols fall silent between two nodes, but not once a message comes twice. So the silence of two is
         // expected only after a loss.
-        let tally = self.room.network().tally();
-        let is_pair_with_loss = self.room.members().len() == 2 && tally.lost + tally.dropped > 0;
+        let traffic = self.room.network().tally();
+        let is_pair_with_loss = self.room.members().len() == 2 && traffic.lost + traffic.dropped > 0;
         let RoundsToSilence {
             with_two_nodes,
             with_three_nodes,
@@ -313,7 +313,7 @@ impl Trial {
             return false;
         }
         let sent = self.messages_sent();
-        let last_awaited_number = *self.wait_state.last_message_to_await.get_or_insert(sent);
+        let last_awaited_number = *self.wait_state.last_awaited_number.get_or_insert(sent);
         let is_consequence = |flight: &Flight| {
             self.chains.root_of(flight.number, flight.parent) <= last_awaited_number
                 && !flight.waits()

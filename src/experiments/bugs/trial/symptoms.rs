@@ -8,14 +8,14 @@ use crate::journal::{Entry, EventKind};
 use crate::network::Flight;
 
 impl Trial {
-    /// Returns the earliest failure since the last step; `wrong_state` is one that was seen during the step.
+    /// Returns the earliest failure since the last slice; `state_failure` is one that was seen during the slice.
     pub(super) fn first_failure(&mut self, state_failure: Option<Failure>) -> Option<Failure> {
         let failures = [
             self.process_new_entries(),
             self.broken_invariant_or_claim(),
             state_failure,
-            self.too_many_in_flight(),
-            self.busy_timers(),
+            self.in_flight_limit_failure(),
+            self.busy_timers_failure(),
             self.answer_mistake_or_impossible_answer(),
             self.missed_deadline_failure(),
         ];
@@ -76,7 +76,7 @@ impl Trial {
         Some(Symptom::ImpossibleAnswer(wrong.clone()).into_failure_at(*at))
     }
 
-    fn busy_timers(&self) -> Option<Failure> {
+    fn busy_timers_failure(&self) -> Option<Failure> {
         let node = self.room.budget().busy_node?;
         Some(Symptom::BusyTimers(node).into_failure_at(self.room.now()))
     }
@@ -88,7 +88,7 @@ impl Trial {
     }
 
     /// Finds messages that multiply by way of timers.
-    fn too_many_in_flight(&self) -> Option<Failure> {
+    fn in_flight_limit_failure(&self) -> Option<Failure> {
         let (network, in_flight_max) = (self.room.network(), 20 * self.cascade_max());
         if network.in_flight() as u64 <= in_flight_max {
             return None;
@@ -128,7 +128,7 @@ impl Trial {
             }
             if let Some(transit) = what.arrival() {
                 let root_number = self.chains.record_arrival(transit.number, transit.parent);
-                let caused_count = self.chains.descendant_count_of(root_number);
+                let caused_count = self.chains.caused_count_of(root_number);
                 if caused_count > cascade_max {
                     return Some(
                         Symptom::Cascade {

@@ -18,7 +18,7 @@ const JSON_BYTE_WORK: u64 = 100;
 /// The work of comparing two numbers or short texts while sorting.
 const COMPARISON_WORK: u64 = 25;
 /// The longest list that is sorted by insertion, as in Rust's own sort. Even a random comparison then gives Rhai's order.
-const INSERTION_SORT_MAX: usize = 20;
+const INSERTION_SORT_ITEMS_MAX: usize = 20;
 
 /// The work of adding a character to a text.
 const PAD_CHAR_WORK: u64 = 2;
@@ -115,15 +115,15 @@ fn pad_text(
 ) -> RhaiResult<()> {
     let length = to_length(length);
     meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX)?;
-    let missing = length.saturating_sub(text.chars().count());
-    if missing > 0 && filler.is_empty() {
+    let missing_count = length.saturating_sub(text.chars().count());
+    if missing_count > 0 && filler.is_empty() {
         return Err(
             "the function pad cannot fill a text with \"\"; give it at least one character".into(),
         );
     }
-    meter.charge_allocation(CHAR_BYTES * missing as u64)?;
-    meter.charge_work(PAD_CHAR_WORK * missing as u64)?;
-    text.make_mut().extend(filler.chars().cycle().take(missing));
+    meter.charge_allocation(CHAR_BYTES * missing_count as u64)?;
+    meter.charge_work(PAD_CHAR_WORK * missing_count as u64)?;
+    text.make_mut().extend(filler.chars().cycle().take(missing_count));
     Ok(())
 }
 
@@ -131,9 +131,9 @@ fn pad_text(
 fn pad_list(meter: &Meter, list: &mut Array, length: i64, filler: Dynamic) -> RhaiResult<()> {
     let length = to_length(length);
     meter.check(Limit::ListItems, length <= LIST_ITEMS_MAX)?;
-    let missing = length.saturating_sub(list.len()) as u64;
-    meter.charge_copies(&filler, missing)?;
-    meter.charge_allocation(ITEM_BYTES * missing)?;
+    let missing_count = length.saturating_sub(list.len()) as u64;
+    meter.charge_copies(&filler, missing_count)?;
+    meter.charge_allocation(ITEM_BYTES * missing_count)?;
     list.resize(length.max(list.len()), filler);
     Ok(())
 }
@@ -143,18 +143,18 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
     if text.is_empty() {
         return Ok(());
     }
-    let occurrences = text.matches(old).count() as u64;
+    let occurrence_count = text.matches(old).count() as u64;
     let length =
-        text.len() as u64 - occurrences * old.len() as u64 + occurrences * new.len() as u64;
+        text.len() as u64 - occurrence_count * old.len() as u64 + occurrence_count * new.len() as u64;
     meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX as u64)?;
     meter.charge_allocation(length)?;
-    meter.charge_work(REPLACEMENT_WORK * occurrences)?;
+    meter.charge_work(REPLACEMENT_WORK * occurrence_count)?;
     *text = text.replace(old, new).into();
     Ok(())
 }
 
 /// Calls a script's comparator with two items. As in Rhai, an error in it gives `()`, unless it is about a limit.
-fn compare(
+fn call_comparator(
     meter: &Meter,
     context: &CallContext<'_>,
     comparator: &FnPtr,
@@ -176,7 +176,7 @@ fn sort_by_script(
     comparator: &FnPtr,
 ) -> RhaiResult<()> {
     try_sort_by(list, &|left, right| {
-        let result = compare(meter, context, comparator, [left, right])?;
+        let result = call_comparator(meter, context, comparator, [left, right])?;
         Ok(result.as_int().is_ok_and(|sign| sign < 0) || result.as_bool() == Ok(true))
     })
 }
@@ -235,7 +235,7 @@ fn merge_sort(
     indices: &mut [usize],
     is_less: &dyn Fn(usize, usize) -> RhaiResult<bool>,
 ) -> RhaiResult<()> {
-    if indices.len() <= INSERTION_SORT_MAX {
+    if indices.len() <= INSERTION_SORT_ITEMS_MAX {
         for mut index in 1..indices.len() {
             while index > 0 && is_less(indices[index], indices[index - 1])? {
                 indices.swap(index, index - 1);
@@ -267,7 +267,7 @@ fn dedup(
     let mut status = Ok(());
     list.dedup_by(|item, previous| {
         status.is_ok()
-            && compare(meter, context, comparator, [previous, item])
+            && call_comparator(meter, context, comparator, [previous, item])
                 .map_err(|error| status = Err(error))
                 .is_ok_and(|result| result.as_bool() == Ok(true))
     });
