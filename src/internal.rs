@@ -160,7 +160,7 @@ pub mod display {
 pub mod experiments {
     pub mod bugs {
         pub use crate::experiments::bugs::{
-            BugKind, Faults, PUZZLE, PUZZLE_TASK, PUZZLE_TITLE, RUNS, Search,
+            BugKind, DEFAULT_RUNS, Faults, PUZZLE_SCRIPT, PUZZLE_TASK, PUZZLE_TITLE, Search,
         };
     }
     pub mod job {

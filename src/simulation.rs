@@ -20,7 +20,7 @@ use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness
 use crate::network::{Flight, Network};
 use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::{Budget, Finding, Program};
+use crate::protocol::script::{Budget, Finding, Program, ProtocolStatus};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
@@ -147,6 +147,7 @@ pub struct Simulation {
     script: Option<Rc<Program>>,
     /// What it has used.
     budget: Budget,
+    protocol_status: ProtocolStatus,
     /// All nodes in order of creation, if every node knows all others without being told. Shared between snapshots
     /// until a node comes or goes.
     everybody: Option<Rc<Vec<NodeId>>>,
@@ -243,6 +244,7 @@ impl Simulation {
             custom: None,
             script: None,
             budget: Budget::default(),
+            protocol_status: ProtocolStatus::default(),
             everybody: None,
             topology: Topology::default(),
             directory: Rc::default(),

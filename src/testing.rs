@@ -9,7 +9,7 @@ use std::sync::Once;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::experiments::bugs::{
-    Bug, BugKind, Faults, RUNS, Rule, Search, Subject, Tried, panic_text,
+    Bug, BugKind, Faults, DEFAULT_RUNS, Rule, Search, Subject, Tried, panic_text,
 };
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::scenario::file::SEED;
@@ -79,7 +79,7 @@ impl BugSearch {
             subject,
             lines: Command::Protocol(choice).to_string(),
             faults: Faults::default(),
-            runs: RUNS,
+            runs: DEFAULT_RUNS,
             seed: SEED,
             nodes: None,
             diagram: None,
@@ -153,7 +153,7 @@ impl BugSearch {
         self.finish(|subject| {
             let search =
                 Search::of_subject(subject, &self.lines, self.faults, self.runs, self.seed)?;
-            match (search.note(), self.nodes) {
+            match (search.unused_commands_note(), self.nodes) {
                 (Some(note), _) => Err(format!("it cannot use all of these lines: {note}")),
                 (None, Some(nodes)) => search.with_nodes_max(nodes),
                 (None, None) => Ok(search),
@@ -171,7 +171,7 @@ impl BugSearch {
     /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
-        self.finish(|subject| Search::of_case_with_subject(subject, &self.lines, scenario))
+        self.finish(|subject| Search::checking_with_subject(subject, &self.lines, scenario))
     }
 
     /// Searches, and fails a test if it finds a bug.
@@ -212,7 +212,7 @@ impl BugSearch {
             return Ok(search.tried);
         };
         if let Some(path) = &self.diagram {
-            let diagram = quietly(|| search.diagram(&bug));
+            let diagram = quietly(|| search.diagram_svg(&bug));
             let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
             if let Err(why) = folder.and_then(|()| std::fs::write(path, diagram)) {
                 panic!(

@@ -92,7 +92,7 @@ impl App {
             }
             (Some(lesson), action) => {
                 // Whatever is tried next is compared with the number at the answer.
-                if !self.lesson.setting.is_playing {
+                if !self.lesson.step_context.is_playing {
                     lesson.note_number(&self.lesson.view);
                 }
                 lesson.act(action)
@@ -224,7 +224,7 @@ impl App {
             view.text.clone_from(&self.lesson.view.text);
         }
         self.lesson.view = view;
-        keep_if_equal(&mut self.lesson.setting, lesson.setting());
+        keep_if_equal(&mut self.lesson.step_context, lesson.step_context());
         self.lesson.figure = self.figure();
         let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
         if has_arrived {
@@ -258,7 +258,7 @@ impl App {
         let before = self.lesson.figure.clone().filter(|_| run.events() > 0);
         let mut before = before.unwrap_or_default();
         let mut figure = Figure::of(&subject, &before.plan);
-        if self.lesson.setting.is_playing {
+        if self.lesson.step_context.is_playing {
             figure.keep_keys(&before);
         }
         keep_if_equal(&mut before, figure);
@@ -270,7 +270,7 @@ impl App {
         lesson_toolbar(
             &self.dispatch,
             &self.lesson.view,
-            Some(&self.lesson.setting),
+            Some(&self.lesson.step_context),
         )
     }
 
@@ -281,7 +281,7 @@ impl App {
             <LessonPage
                 {dispatch}
                 view={lesson.view.clone()}
-                step_context={&lesson.setting}
+                step_context={&lesson.step_context}
                 figure={lesson.figure.clone()}
                 animation={self.moving.clone()}
                 file_errors={&lesson.problems}

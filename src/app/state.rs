@@ -25,7 +25,7 @@ use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
 use crate::page::lesson::figure::Figure;
-use crate::page::lesson::{LessonView, OpenLesson, Setting};
+use crate::page::lesson::{LessonView, OpenLesson, StepContext};
 use crate::page::notices::Words;
 
 /// A run with a number of commands.
@@ -213,7 +213,7 @@ pub(super) struct LookState {
 pub(super) struct LessonState {
     pub(super) open: Option<OpenLesson>,
     pub(super) view: LessonView,
-    pub(super) setting: Rc<Setting>,
+    pub(super) step_context: Rc<StepContext>,
     /// The time to play to once the commands before it have been given.
     pub(super) plays_to: Option<SimTime>,
     /// The picture; `None` if the room is too large for it.

@@ -451,8 +451,8 @@ impl App {
         let context = WritingContext {
             report: writing.report(),
             drafts: self.writing.drafts.view(),
-            bug_search: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
-            room_runs_code: script.map(|script| writing.has_code(script.source())),
+            hunt: self.writing.hunt.as_ref().map(|hunt| self.hunt_view(hunt)),
+            room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
         };
         html! {
             <ContextProvider<WritingContext> {context}>

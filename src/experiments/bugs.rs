@@ -53,17 +53,17 @@ mod verdict;
 mod what_if;
 
 /// The number of runs of a search, unless the user gives another.
-pub const RUNS: u64 = 2_000;
+pub const DEFAULT_RUNS: u64 = 2_000;
 /// The runs in which a script that has nothing to be judged by may still show a mistake.
 const RUNS_WITHOUT_CRITERION_MAX: u64 = 120;
 /// The most runs of a search.
 pub(crate) const RUNS_MAX: u64 = 1_000_000_000;
 
 /// The exercise's last step: a script that works in a quiet room and has one bug, its title and the task.
-pub const PUZZLE: &str = include_str!("../../protocols/thrifty.rhai");
-/// See [`PUZZLE`].
+pub const PUZZLE_SCRIPT: &str = include_str!("../../protocols/thrifty.rhai");
+/// See [`PUZZLE_SCRIPT`].
 pub const PUZZLE_TITLE: &str = "Find a bug";
-/// See [`PUZZLE`].
+/// See [`PUZZLE_SCRIPT`].
 pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours, and in a quiet room everyone learns every favourite. \
     But it has a bug. Press Find a bug, read what goes wrong, and change the code until the search finds nothing.";
 
@@ -142,11 +142,11 @@ impl Search {
     /// # Errors
     /// One sentence if it cannot be compiled.
     pub fn of_script(code: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        Self::of_script_with(None, code, faults, runs, seed)
+        Self::of_script_with_settings(None, code, faults, runs, seed)
     }
 
     /// The same with these commands before the script. Without any, a script with a question has the rounds of the challenges.
-    pub(crate) fn of_script_with(
+    pub(crate) fn of_script_with_settings(
         settings: Option<&str>,
         code: &str,
         faults: Faults,
@@ -154,7 +154,7 @@ impl Search {
         seed: Seed,
     ) -> Result<Self, String> {
         // The line of a mistake is that in the script, not that in the scenario.
-        let question = Self::check_script(code)?.question();
+        let question = Self::compile_script(code)?.question();
         let script = Command::Script {
             name: SCRIPT_NAME.to_owned(),
             text: code.trim_end().to_owned(),
@@ -167,7 +167,7 @@ impl Search {
     }
 
     /// Returns a script's program, or its first mistake.
-    pub(crate) fn check_script(code: &str) -> Result<Program, String> {
+    pub(crate) fn compile_script(code: &str) -> Result<Program, String> {
         Program::compile(SCRIPT_NAME, code).map_err(|mistake| mistake.to_string())
     }
 
@@ -215,12 +215,12 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid.
-    pub fn of_case(text: &str) -> Result<Self, String> {
-        Self::of_case_with_subject(Subject::default(), "", text)
+    pub fn checking(text: &str) -> Result<Self, String> {
+        Self::checking_with_subject(Subject::default(), "", text)
     }
 
     /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
-    pub(crate) fn of_case_with_subject(
+    pub(crate) fn checking_with_subject(
         subject: Subject,
         settings: &str,
         text: &str,
@@ -253,7 +253,7 @@ impl Search {
         subject.adopt_scenario(file)?;
         subject.probe_for_silence();
         subject.nodes_max = parameters.nodes.unwrap_or(subject.nodes_max);
-        subject.time_limit = parameters.time_limit_us.map(Span::from_micros);
+        subject.agreement_time_limit = parameters.time_limit_us.map(Span::from_micros);
         parameters.faults = parameters.faults.resolved(subject.question);
         if subject.criterion == Some(Criterion::Missing) {
             parameters.runs.end = parameters.runs.end.min(RUNS_WITHOUT_CRITERION_MAX);
@@ -296,14 +296,14 @@ impl Search {
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub(crate) fn with_time_limit(mut self, time: Span) -> Self {
-        (self.subject.time_limit, self.parameters.time_limit_us) =
+        (self.subject.agreement_time_limit, self.parameters.time_limit_us) =
             (Some(time), Some(time.as_micros()));
         self
     }
 
     /// Returns the name of the protocol.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn protocol(&self) -> &str {
+    pub(crate) fn protocol_name(&self) -> &str {
         &self.subject.protocol_name
     }
 
@@ -315,7 +315,7 @@ impl Search {
 
     /// Returns the number of runs, unless one fails.
     #[must_use]
-    pub fn runs(&self) -> u64 {
+    pub fn run_count(&self) -> u64 {
         self.parameters
             .runs
             .end
@@ -324,7 +324,7 @@ impl Search {
 
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
     #[must_use]
-    pub fn note(&self) -> Option<&'static str> {
+    pub fn unused_commands_note(&self) -> Option<&'static str> {
         let note = if self.subject.has_ignored_gossip_off {
             "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
         } else {
@@ -365,7 +365,7 @@ impl Search {
 
     /// Returns the bug that a checked case shows, if it shows one.
     #[cfg(any(test, not(target_arch = "wasm32")))]
-    fn verdict(self) -> Result<Option<Bug>, String> {
+    fn find_bug(self) -> Result<Option<Bug>, String> {
         let finished = self.finished();
         if finished.bug.is_some() || finished.tried.is_telling() {
             Ok(finished.bug)
@@ -423,7 +423,7 @@ impl JobSpec for Search {
 
     fn needs(&self, number: u64) -> bool {
         match self.parameters.stage {
-            Stage::Searching => self.failed_run.is_none() && number < self.runs(),
+            Stage::Searching => self.failed_run.is_none() && number < self.run_count(),
             Stage::Shrinking(..) | Stage::Checking => number == 0,
         }
     }
@@ -481,7 +481,7 @@ impl JobSpec for Search {
 
 impl Bug {
     /// Returns the text of its scenario with another script.
-    pub(crate) fn scenario_with(&self, code: &str) -> String {
+    pub(crate) fn scenario_with_script(&self, code: &str) -> String {
         let Ok(mut file) = ScenarioFile::parse(&self.scenario) else {
             return self.scenario.clone();
         };
@@ -511,7 +511,7 @@ impl Bug {
         recording: &crate::recording::Recording,
         expectation: Expectation,
     ) -> Result<Option<Self>, String> {
-        Search::of_case(&format!("{}\n{expectation}", recording.to_script()))?.verdict()
+        Search::checking(&format!("{}\n{expectation}", recording.to_script()))?.find_bug()
     }
 }
 

@@ -7,7 +7,7 @@ use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};
 use crate::teaching::lesson::{
-    BuiltIn, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill, time_in_words,
+    BuiltIn, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill, format_run_time,
 };
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -103,7 +103,7 @@ impl PartialEq for Series {
 /// The parts of the page that [`LessonView`] does not describe.
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Setting {
+pub(crate) struct StepContext {
     pub series: Series,
     /// The number of the current stop, from 0, and the number of stops.
     pub progress: (usize, usize),
@@ -454,7 +454,7 @@ impl OpenLesson {
 
     /// Returns what the page shows besides the [view](Self::view).
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-    pub(crate) fn setting(&self) -> Setting {
+    pub(crate) fn step_context(&self) -> StepContext {
         let (lesson, places) = (self.lesson(), self.places());
         let place = self.towards.unwrap_or(self.place);
         let at = places.iter().position(|other| *other == place);
@@ -472,7 +472,7 @@ impl OpenLesson {
             .clone()
             .filter(|_| self.is_done() && place != Place::Recap);
         let is_last = is_paused && self.neighbour(1).is_none() && self.at + 1 == self.count();
-        Setting {
+        StepContext {
             leads_to_playground: used_in.is_some() || is_last,
             series: self.series.clone(),
             progress: (at.unwrap_or_default(), places.len()),
@@ -560,7 +560,7 @@ impl OpenLesson {
             before: self.before.clone().filter(|_| is_trying),
             clock: match self.towards {
                 Some(_) => format!("{:.1} s", run.now().as_micros() as f64 / 1e6),
-                None => time_in_words(run),
+                None => format_run_time(run),
             },
             titles: self.titles(),
             at: self.at,

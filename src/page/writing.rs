@@ -153,7 +153,7 @@ impl Writing {
 
     /// Returns whether a script is the code in the editor.
     pub(crate) fn has_code(&self, script: &str) -> bool {
-        script.trim_end() == Program::source_of(&self.code).trim_end()
+        script.trim_end() == Program::normalized_source(&self.code).trim_end()
     }
 
     /// Puts code into the editor; it is not checked yet.
@@ -245,7 +245,7 @@ impl Writing {
     /// Returns the checks and rooms of the current step.
     fn items_of_step(&self) -> impl Iterator<Item = &GradedItem> {
         let items = self.grading.items().iter();
-        items.filter(|item| item.step == self.step)
+        items.filter(|item| item.step_index == self.step)
     }
 
     /// Returns why a room failed. The rooms of the current step come first, and then those of earlier steps.
@@ -282,7 +282,7 @@ impl Writing {
     /// Returns the task of the search, if that follows this step.
     fn search_task(&self) -> Option<&str> {
         self.exercise
-            .search
+            .bug_search_text
             .as_deref()
             .filter(|_| self.step + 1 == self.exercise.steps.len())
     }
@@ -433,7 +433,7 @@ impl Writing {
             None => self
                 .grading
                 .first_failure()
-                .map(|(_, report)| report.hint.clone()),
+                .map(|(_, report)| report.explanation.clone()),
         };
         let check = |item: &GradedItem| {
             let has_run = item.outcome != Outcome::Waiting;
@@ -443,7 +443,7 @@ impl Writing {
             let report = item.failure_report();
             let result = RoomResult {
                 rooms: item.seeds.as_ref()?.passed + u64::from(report.is_some()),
-                failed: report.map(|report| (failed_seed(report), report.hint.clone())),
+                failed: report.map(|report| (failed_seed(report), report.explanation.clone())),
             };
             Some((item.title.clone(), result))
         };

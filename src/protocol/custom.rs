@@ -27,7 +27,7 @@ impl TimerStreak {
             latest: now,
             since_pause: continued(
                 self.since_pause,
-                now.since(self.latest) < Budget::TIMER_PAUSE,
+                now.since(self.latest) < Budget::TIMER_PAUSE_MIN,
             ),
             at_instant: continued(self.at_instant, now == self.latest),
         };
@@ -84,10 +84,10 @@ impl Protocol for State {
         }
         self.timers.count(cx.now);
         if self.timers.since_pause >= Budget::TIMER_FIRINGS_UNTIL_BUSY {
-            cx.out.budget.busy_node.get_or_insert(cx.me.id());
+            cx.out.protocol_status.busy_node.get_or_insert(cx.me.id());
         }
         if self.timers.at_instant > Budget::TIMERS_PER_INSTANT_MAX {
-            cx.out.budget.latest_dropped_timer = Some((cx.me.id(), cx.now));
+            cx.out.protocol_status.latest_dropped_timer = Some((cx.me.id(), cx.now));
             return;
         }
         self.call(cx, |protocol, node| protocol.timer(nth, node));

@@ -16,10 +16,10 @@ use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
-pub(crate) use budget::Budget;
+pub(crate) use budget::{Budget, ProtocolStatus};
 use budget::InvariantState;
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
-pub(crate) use engine::{CallTrace, Condition, Token, Tokens};
+pub(crate) use engine::{CallTrace, ConditionResult, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{Finding, Findings};
 use memory::{GrowthWatch, SizeGuard, TimerValues};
@@ -181,7 +181,7 @@ impl CustomProtocol for Script {
         self.latest_arrival = node.cx.arrival;
         match packet.rumors.first().filter(|_| is_rumor) {
             Some(rumor) => self.handle_rumor(*rumor, sender, node),
-            None if node.cx.out.budget.is_stopped => {}
+            None if node.cx.out.protocol_status.is_stopped => {}
             None => {
                 node.cx.out.budget.work += MESSAGE_BYTE_WORK * packet.data.len() as u64;
                 let to_send = self.run_hook(
@@ -286,7 +286,7 @@ impl Script {
         peers_draw_key: Option<DrawKey>,
         cx: &mut Context<'_>,
     ) -> PreparedMessages {
-        if !self.program.has(hook) || cx.out.budget.is_stopped {
+        if !self.program.has(hook) || cx.out.protocol_status.is_stopped {
             return Vec::new();
         }
         self.update_peers(cx);
@@ -297,7 +297,7 @@ impl Script {
         let to_send = self.apply_budgeted_effects(&mut turn, &mut mistakes, cx);
         mistakes.extend(result.err());
         let to_send = to_send.unwrap_or_else(|LimitExceeded { reason, place }| {
-            cx.out.budget.is_stopped = true;
+            cx.out.protocol_status.is_stopped = true;
             let place = place.unwrap_or_else(|| self.program.function_place(hook));
             mistakes.push(Mistake::new(
                 place,
@@ -318,7 +318,7 @@ impl Script {
     fn next_turn(&mut self, peers_draw_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
         self.call_count += 1;
         Turn {
-            draws: Some(cx.draws(self.program.reference_protocol().unwrap_or(cx.protocol))),
+            draws: Some(cx.draws(self.program.reference_protocol_number().unwrap_or(cx.protocol))),
             peers_draw_key,
             next_draw_key: Some(DrawKey {
                 nth: self.call_count,
@@ -328,7 +328,7 @@ impl Script {
             id_source: Some(IdSource {
                 seed: cx.around.seed,
                 node: cx.me.id(),
-                next: cx.me.uuids_drawn,
+                next_number: cx.me.uuids_drawn,
             }),
             now: cx.now,
             ..Turn::default()
@@ -347,11 +347,11 @@ impl Script {
                 .measure_if_due(&self.state, &self.program, cx.now),
         );
         add_warnings(std::mem::take(&mut turn.warnings), cx);
-        cx.out.budget.has_dropped_seen_ids |= self.forget_old_ids(cx.around.rules.cache() as usize);
+        cx.out.protocol_status.has_dropped_seen_ids |= self.forget_old_ids(cx.around.rules.cache() as usize);
         // The node skips the IDs that the call has used.
         while turn
             .id_source
-            .is_some_and(|id_source| cx.me.uuids_drawn < id_source.next)
+            .is_some_and(|id_source| cx.me.uuids_drawn < id_source.next_number)
         {
             cx.mint();
         }
@@ -488,10 +488,10 @@ impl Script {
         {
             add_warnings(vec![Mistake::new(writes.place, &reason)], cx);
         }
-        let budget = &cx.out.budget;
+        let status = &cx.out.protocol_status;
         if self.program.has_invariant()
-            && !budget.is_stopped
-            && budget.invariant != InvariantState::Failed
+            && !status.is_stopped
+            && status.invariant != InvariantState::Failed
         {
             self.check_invariant(cx);
         }
@@ -507,8 +507,8 @@ impl Script {
             ..Turn::default()
         };
         let (turn, violation) = self.program.check_invariant(state, turn);
-        let is_first_check = cx.out.budget.invariant == InvariantState::Untried;
-        cx.out.budget.invariant = if violation.is_some() {
+        let is_first_check = cx.out.protocol_status.invariant == InvariantState::Untried;
+        cx.out.protocol_status.invariant = if violation.is_some() {
             InvariantState::Failed
         } else {
             InvariantState::Holds
@@ -583,7 +583,7 @@ impl Script {
         rumor_origin: Option<NodeId>,
         cx: &mut Context<'_>,
     ) -> Vec<(NodeId, KnownBook)> {
-        if cx.out.budget.is_stopped {
+        if cx.out.protocol_status.is_stopped {
             return Vec::new();
         }
         let may_all_differ = std::mem::take(&mut self.may_all_rows_differ);

@@ -68,12 +68,12 @@ impl Room {
             return Err(ScenarioError { line, sentence });
         }
         let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
-        let dropped_before = simulation.budget().latest_dropped_timer;
+        let dropped_before = simulation.protocol_status().latest_dropped_timer;
         let mut run = ScheduledRun::of_file(simulation, script.steps.into());
         let done = run.finish();
         self.simulation = run.simulation;
         let Some((node, at)) = self
-            .budget()
+            .protocol_status()
             .latest_dropped_timer
             .filter(|dropped| Some(*dropped) != dropped_before)
         else {

@@ -9,7 +9,7 @@ use super::{Cause, Simulation, Status};
 use crate::command::{Command, NodeRef, Setting, Statement, parse_recorded};
 use crate::node::Input;
 use crate::protocol::ProtocolConfig;
-use crate::protocol::script::{Budget, Program, Script};
+use crate::protocol::script::{Budget, Program, ProtocolStatus, Script};
 use crate::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
 use crate::settings::{GOSSIP, REPICK, ROUNDS};
 
@@ -111,7 +111,7 @@ impl Simulation {
     }
 
     fn run_script(&self, name: &str, text: &str) -> Checked {
-        let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.in_script())?);
+        let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.text_with_script_place())?);
         let nodes = self.members.len();
         if nodes > SCRIPT_NODES_MAX {
             return Err(format!(
@@ -124,6 +124,7 @@ impl Simulation {
             run.custom = Some(Rc::new(protocol));
             run.script = Some(program);
             run.budget = Budget::default();
+            run.protocol_status = ProtocolStatus::default();
             run.script_warnings.clear();
             run.broken_invariant = None;
             run.answers = Rc::default();

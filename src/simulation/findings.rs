@@ -3,7 +3,7 @@
 use super::Simulation;
 use crate::invariants::Invariant;
 use crate::message::{BookId, NodeId};
-use crate::protocol::script::{Budget, Finding, Findings};
+use crate::protocol::script::{Finding, Findings, ProtocolStatus};
 
 /// The most warnings that are kept. Later ones come up when these are mended.
 const WARNINGS_MAX: usize = 20;
@@ -19,9 +19,9 @@ impl Simulation {
         self.broken_invariant.as_deref()
     }
 
-    /// Returns what the script or the protocol of another crate has used.
-    pub(crate) fn budget(&self) -> &Budget {
-        &self.budget
+    /// Returns the status of the script, or of the protocol of another crate.
+    pub(crate) fn protocol_status(&self) -> &ProtocolStatus {
+        &self.protocol_status
     }
 
     /// Returns whether the nodes' protocol promises that the TTL falls by one and that no message is passed on twice.
@@ -61,7 +61,7 @@ impl Simulation {
         if let Some(value) = findings.request_value {
             self.count_request(node, value);
         }
-        for (origin, before) in findings.changed_rows {
+        for (origin, before) in findings.previous_rows {
             let source = self.members.get(origin).filter(|_| !self.is_recounting);
             let Some((book, version)) =
                 source.map(|member| (member.node.favourite(), member.node.version()))

@@ -88,7 +88,7 @@ impl Simulation {
                 self.answer_mistake().map(|found| {
                     Obstacle::plain(format!(
                         "the script has a mistake: {}",
-                        found.mistake.in_script()
+                        found.mistake.text_with_script_place()
                     ))
                 })
             }

@@ -74,21 +74,23 @@ impl Simulation {
             + draws / DRAWS_PER_UNIT
     }
 
-    /// Tells a node what the room's script has used, before an input.
+    /// Tells a node what the room's script has used, and its status, before an input.
     #[inline(never)]
     pub(super) fn lend_budget(&self, outputs: &mut Outbox) {
+        outputs.protocol_status = self.protocol_status;
         outputs.budget = self.budget;
         outputs.budget.node_count = self.members.len() as u64;
         outputs.budget.bytes_in_flight = self.network.amount_in_flight().bytes;
     }
 
-    /// Adds the cost and the findings of the script after an input to a node.
+    /// Adds the cost and the findings of the script after an input to a node, and takes over its status.
     #[inline(never)]
     pub(super) fn take_budget_back(&mut self, id: NodeId, outputs: &mut Outbox) {
         /// The work of a script that costs one unit.
         const WORK_PER_UNIT: u64 = 200;
         self.work += (outputs.budget.work - self.budget.work) / WORK_PER_UNIT;
         self.budget = outputs.budget;
+        self.protocol_status = outputs.protocol_status;
         if let Some(findings) = outputs.findings.take() {
             self.work += findings.invariant_work / WORK_PER_UNIT;
             self.take_findings(id, *findings);

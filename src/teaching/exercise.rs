@@ -48,7 +48,7 @@ pub struct Exercise {
     /// The question that a solution has to declare with `const QUESTION`; `None` if it spreads favourites.
     pub(crate) question: Option<Question>,
     /// The instructions of an extra last step in the page, which is passed if the search for bugs finds none.
-    pub(crate) search: Option<String>,
+    pub(crate) bug_search_text: Option<String>,
 }
 
 /// A step of an exercise.

@@ -13,7 +13,7 @@ use crate::simulation::Simulation;
 use crate::teaching::comments::{comment_text, split_at_arrow};
 
 pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
-pub(crate) use count::time_in_words;
+pub(crate) use count::format_run_time;
 pub use count::{Count, fill, heard, node};
 pub use link::{LINK, link_of_text, text_of_link};
 

@@ -10,7 +10,7 @@ use crate::base::rng::Seed;
 use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{GRAMMAR, Moment, Variation, variation};
-use crate::experiments::bugs::{Faults, RUNS, RUNS_MAX};
+use crate::experiments::bugs::{Faults, DEFAULT_RUNS, RUNS_MAX};
 
 /// Simulates gossip protocols: run a scenario, or open a room and break it.
 #[derive(Parser)]
@@ -316,7 +316,7 @@ pub(super) struct FindBugArguments {
     #[arg(long, value_name = "TIME", value_parser = span)]
     pub(super) within: Option<Span>,
     /// The most runs
-    #[arg(long, value_name = "NUMBER", default_value_t = RUNS, value_parser = runs)]
+    #[arg(long, value_name = "NUMBER", default_value_t = DEFAULT_RUNS, value_parser = runs)]
     pub(super) runs: u64,
     /// The nodes of the largest room [default: 24, 10 for "members", or as many as the scenario has]
     #[arg(long, value_name = "NUMBER", value_parser = room_size)]

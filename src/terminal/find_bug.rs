@@ -34,10 +34,10 @@ pub(super) fn find_bug(
     if let Some(time) = arguments.within {
         search = search.with_time_limit(time);
     }
-    if let Some(note) = search.note() {
+    if let Some(note) = search.unused_commands_note() {
         say(program, &of_source(note.to_owned()));
     }
-    let runs = arguments.part.shard.of(search.runs());
+    let runs = arguments.part.shard.of(search.run_count());
     if runs.is_empty() {
         return Err("this shard has no runs; give more runs or fewer shards".to_owned());
     }
@@ -54,7 +54,7 @@ pub(super) fn find_bug(
             bug.link
         ));
     } else {
-        let result = match (search.tried.is_telling(), search.protocol()) {
+        let result = match (search.tried.is_telling(), search.protocol_name()) {
             (false, _) => "Cannot tell".to_owned(),
             (true, SCRIPT_NAME) => "No bug found".to_owned(),
             (true, name) => format!("No bug found in {}", printable(name)),
@@ -120,7 +120,7 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
 
 /// Computes the runs of a search up to the first that fails, and shrinks that.
 fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, String> {
-    let (order, runs) = (search.order(), search.runs());
+    let (order, runs) = (search.order(), search.run_count());
     let is_over = &AtomicBool::new(false);
     let worker = || {
         let search_copy = Search::ordered(&order).expect("BUG: a search reads its own order");

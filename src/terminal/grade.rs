@@ -81,7 +81,7 @@ pub(super) fn one(
     } else {
         sheet.details(&grading)
     });
-    if grade.passes && exercise.search.is_some() && !json {
+    if grade.passes && exercise.bug_search_text.is_some() && !json {
         say(
             program,
             &format!(

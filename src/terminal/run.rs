@@ -134,13 +134,13 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
 
 /// Returns the sentence for the latest mistake of a run's script.
 pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
-    let (mistake, at) = (run.latest_mistake()?.in_script(), seconds(run.now()));
+    let (mistake, at) = (run.latest_mistake()?.text_with_script_place(), seconds(run.now()));
     Some(format!("the script has a mistake at {at}: {mistake}"))
 }
 
 /// Returns the sentence for a warning about a script.
 pub(super) fn about_warning(warning: &Mistake) -> String {
-    format!("warning: {}", warning.in_script())
+    format!("warning: {}", warning.text_with_script_place())
 }
 
 /// Returns a sentence for each rule that a run's script has broken: its invariant, and those of its answers.
@@ -151,7 +151,7 @@ pub(super) fn about_broken(run: &Simulation) -> Vec<String> {
             "at {} {} {what}: {}",
             seconds(*at),
             run.directory().label(*node),
-            mistake.in_script()
+            mistake.text_with_script_place()
         ))
     };
     let bug = run

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use watercooler::internal::experiments::bugs::{Faults, RUNS, Search};
+use watercooler::internal::experiments::bugs::{Faults, DEFAULT_RUNS, Search};
 use watercooler::{Bug, BugSearch, CustomPacket, CustomProtocol, Host, NodeId, Seed};
 
 /// A protocol with a bug.
@@ -89,7 +89,7 @@ impl Planted {
     pub(crate) fn search(&self, seed: u64) -> Option<Bug> {
         match self.protocol {
             Code::Script(code) => {
-                let search = Search::of_script(code, Faults::default(), RUNS, Seed(seed));
+                let search = Search::of_script(code, Faults::default(), DEFAULT_RUNS, Seed(seed));
                 search.expect("a script").finished().bug
             }
             Code::Rust(search) => search().seed(seed).run().err().map(|bug| *bug),

@@ -6,7 +6,7 @@ use super::panel::InspectorProps;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, button, log_filter_field, paragraph, send_on_click, table_cell, table_head,
+    BAR_LEVEL_MAX, button, log_filter_field, paragraph, send_on_click, table_cell, table_head,
     toggle_button,
 };
 use crate::display::highlight::{Highlights, Pointed};
@@ -69,10 +69,10 @@ fn message_row(
     dispatch: &Callback<Action>,
 ) -> Html {
     let (arrival, bar_level) = match row.arrives_at {
-        None => (row.rests.to_owned(), BAR_LEVELS),
+        None => (row.rests.to_owned(), BAR_LEVEL_MAX),
         Some(time) => {
             let share = progress(row.sent_at, time, now);
-            (seconds(time), (share * f64::from(BAR_LEVELS)) as u32)
+            (seconds(time), (share * f64::from(BAR_LEVEL_MAX)) as u32)
         }
     };
     let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());

@@ -6,7 +6,7 @@ use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVELS, paragraph, send_on_click, table_cell, table_head, table_row,
+    BAR_LEVEL_MAX, paragraph, send_on_click, table_cell, table_head, table_row,
 };
 use crate::display::snapshot::{
     ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
@@ -166,7 +166,7 @@ fn traffic_over_time_table(traffic: &TrafficView) -> Html {
     let bytes_max = bytes_max.unwrap_or(0).max(1);
     let rows = traffic.spans.iter().zip(0_u64..).map(|(period, index)| {
         let from = SimTime::from_micros(traffic.span.as_micros() * index);
-        let bar_level = (period.bytes * u64::from(BAR_LEVELS)).div_ceil(bytes_max);
+        let bar_level = (period.bytes * u64::from(BAR_LEVEL_MAX)).div_ceil(bytes_max);
         let cells = [period.sent, period.delivered, period.gone].map(|count| table_cell(("", count.to_string().into())));
         html! {
             <tr key={index}>

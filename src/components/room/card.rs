@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::node_actions::{self, send_on_first_click};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{BAR_LEVELS, send_on_click, table_row_with_last_cells};
+use crate::components::widgets::controls::{BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells};
 use crate::components::widgets::handlers::open_menu_at_pointer;
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::lucide::{self, icon};
@@ -291,10 +291,10 @@ fn fault_mark(node: &NodeView, style: FaultStyle) -> Html {
     html! { <span class="ailing" title={fault_names.join(", ")}>{ text }</span> }
 }
 
-/// Returns the share of all favourites that a node knows, from 0 to [`BAR_LEVELS`].
+/// Returns the share of all favourites that a node knows, from 0 to [`BAR_LEVEL_MAX`].
 fn knowledge_level(node: &NodeView) -> String {
-    let level = (node.knows * BAR_LEVELS).checked_div(node.of);
-    level.unwrap_or(0).min(BAR_LEVELS).to_string()
+    let level = (node.knows * BAR_LEVEL_MAX).checked_div(node.of);
+    level.unwrap_or(0).min(BAR_LEVEL_MAX).to_string()
 }
 
 /// The line with a node's favourite book and its version.

@@ -121,7 +121,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     let dispatch = props.dispatch.clone();
     use_effect_with(
         tile_layout
-            .map(|tile_layout| tile_layout.open)
+            .map(|tile_layout| tile_layout.full_card_count)
             .filter(|_| unscaled_width > 0.0),
         move |full_card_count| {
             if let Some(full_card_count) = *full_card_count {
@@ -251,7 +251,7 @@ impl CardBuilder<'_> {
     #[inline(never)]
     fn full_cards(&self, tile_layout: Pane) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let ids = self.context.full_card_nodes.iter().take(tile_layout.open);
+        let ids = self.context.full_card_nodes.iter().take(tile_layout.full_card_count);
         let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul

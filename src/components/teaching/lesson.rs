@@ -19,7 +19,7 @@ use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
 use crate::page::action::{Action, LessonAction, TimeAction};
 use crate::page::lesson::figure::Figure;
-use crate::page::lesson::{LessonView, Setting};
+use crate::page::lesson::{LessonView, StepContext};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::presentation::UsedIn;
@@ -36,7 +36,7 @@ const PLAYGROUND_LABEL: &str = "Open it in the playground";
 pub(crate) fn lesson_toolbar(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
-    step_context: Option<&Setting>,
+    step_context: Option<&StepContext>,
 ) -> Html {
     let lessons = lesson.titles.iter().enumerate().map(|(index, title)| {
         let action = Some(Action::Lesson(LessonAction::Open(index)));
@@ -88,7 +88,7 @@ pub(crate) struct LessonPageProps {
     pub refusal: Option<String>,
     /// What the page knows about the step beyond the public `view`.
     #[prop_or_default]
-    pub step_context: Rc<Setting>,
+    pub step_context: Rc<StepContext>,
     #[prop_or_default]
     pub figure: Option<Rc<Figure>>,
     /// The picture of a room that is too large for a figure.

@@ -58,9 +58,9 @@ pub(crate) struct WritingContext {
     pub(crate) report: Report,
     pub(crate) drafts: DraftsView,
     /// The search for a bug, while it replaces the task.
-    pub(crate) bug_search: Option<HuntView>,
+    pub(crate) hunt: Option<HuntView>,
     /// Whether the room's script is the code in the editor; `None` if it runs a built-in protocol.
-    pub(crate) room_runs_code: Option<bool>,
+    pub(crate) room_runs_editor_code: Option<bool>,
 }
 
 /// The task beside the code editor, with the reference and a node's panel if they are open.
@@ -89,7 +89,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             </button>
         }
     });
-    let room_status = match (&view.traced, context.room_runs_code) {
+    let room_status = match (&view.traced, context.room_runs_editor_code) {
         (Some(trace_text), _) => trace_text,
         (None, Some(true)) => {
             "The room runs this code. Select a node or a message to see its lines."
@@ -110,8 +110,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             <aside class="writing-panel" aria-label="Your protocol">
                 <div class="task-pane">
                     if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
-                    if let Some(bug_search) = &context.bug_search {
-                        { bug_hunt::script_search_pane(dispatch, bug_search, &purpose) }
+                    if let Some(hunt) = &context.hunt {
+                        { bug_hunt::script_search_pane(dispatch, hunt, &purpose) }
                     } else if step_count == 0 {
                         { task::free_writing_pane(dispatch, report) }
                     } else {
@@ -138,7 +138,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         </button>
                         <button
                             type="button"
-                            class={context.bug_search.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                            class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
                             title="Search small rooms with faults for a case in which your protocol fails"
                             onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
                         >
@@ -161,7 +161,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                     // without what was typed.
                     <p class="code-status">
                         <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
-                        if context.room_runs_code == Some(false) {
+                        if context.room_runs_editor_code == Some(false) {
                             { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
                         }
                         { for problem_button }

@@ -7,7 +7,7 @@ use super::handlers::{store_on_click, target_selected_index, target_value};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
 /// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
-pub(crate) const BAR_LEVELS: u32 = 20;
+pub(crate) const BAR_LEVEL_MAX: u32 = 20;
 
 /// Returns the `tabindex` of an element that can take the focus, and that the Tab key stops at or skips.
 pub(crate) fn tab_index(is_tab_stop: bool) -> &'static str {

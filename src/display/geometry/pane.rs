@@ -45,7 +45,7 @@ const OPEN_MAX: usize = 24;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Pane {
     /// The number of full cards.
-    pub open: usize,
+    pub full_card_count: usize,
     pub card_columns: usize,
     pub tile_columns: usize,
     /// The rows of tiles in sight; the others scroll.
@@ -66,7 +66,7 @@ impl Pane {
         let fitting_rows =
             ((height - card_rows as f64 * sizes.card_height) / sizes.tile_height) as usize;
         Self {
-            open: card_rows * card_columns,
+            full_card_count: card_rows * card_columns,
             card_columns,
             tile_columns,
             tile_rows: fitting_rows.min(wanted_rows).max(1),
@@ -119,7 +119,7 @@ mod tests {
     fn cards_take_the_space_that_the_tiles_leave() {
         let pane = |nodes, width, height| {
             let pane = Pane::of(nodes, width, height, Sizes::DESK);
-            (pane.open, pane.tile_rows)
+            (pane.full_card_count, pane.tile_rows)
         };
         assert_eq!(
             [25, 60, 2_000].map(|nodes| pane(nodes, 580.0, 531.0)),

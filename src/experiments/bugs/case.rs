@@ -41,7 +41,7 @@ pub(super) type NodeIndex = u8;
 pub(super) struct Case {
     pub(super) seed: Seed,
     /// The indices of those of the subject's setup commands that it has.
-    pub(super) setting_indices: Vec<usize>,
+    pub(super) setup_command_indices: Vec<usize>,
     /// An index of [`TOPOLOGIES`].
     pub(super) topology_index: usize,
     pub(super) node_count: NodeIndex,
@@ -202,20 +202,20 @@ impl Case {
     }
 
     /// Puts its actions in order of time; those of one instant keep their order.
-    pub(super) fn sort(&mut self) {
+    pub(super) fn sort_actions(&mut self) {
         sort::sort_by_key(&mut self.actions, |timed| timed.at_ms);
     }
 
     /// Returns the number of lines of its scenario that shrinking might remove.
     pub(super) fn removable_line_count(&self) -> usize {
         let setup = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
-        setup + self.setting_indices.len() + self.actions.len()
+        setup + self.setup_command_indices.len() + self.actions.len()
     }
 
     /// Returns its commands. The last ones are those of its actions.
     pub(super) fn plan(&self, subject: &Subject) -> Plan {
         let settings = self
-            .setting_indices
+            .setup_command_indices
             .iter()
             .map(|index| subject.setup_commands[*index].clone());
         let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology_index]));

@@ -28,7 +28,7 @@ impl Bug {
 
 impl Search {
     /// Returns the space-time diagram of a bug with its explanation, as SVG.
-    pub(crate) fn diagram(&self, bug: &Bug) -> String {
+    pub(crate) fn diagram_svg(&self, bug: &Bug) -> String {
         let file = ScenarioFile::parse(&bug.scenario).map_err(|e| e.to_string());
         let plan = file.and_then(|file| Plan::from_file(&file));
         let plan = plan.expect("BUG: the scenario of a bug can be read");

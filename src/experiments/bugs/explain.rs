@@ -67,7 +67,7 @@ impl Slot {
 
 impl SentencePosition {
     fn of_sending(message: &SentMessage) -> Self {
-        Slot::Sending(message.flight.number).in_step(message.step)
+        Slot::Sending(message.flight.number).in_step(message.sending_step)
     }
 }
 
@@ -164,7 +164,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
             Some(plan.seed),
             &commands_text(plan, &replay.room),
             Expectation {
-                time_limit: subject.time_limit,
+                time_limit: subject.agreement_time_limit,
             },
         ),
         link: page_link(&replay.room, at, port, until),
@@ -195,7 +195,7 @@ fn has_reached_symptom(
         Symptom::BrokenRustRule(_) => subject.broken_rule(room).is_some(),
         Symptom::BrokenFloodingRule(rule) => room.invariants().standing(*rule).violation.is_some(),
         Symptom::BrokenScriptInvariant => room.broken_invariant().is_some(),
-        Symptom::BusyTimers(_) => room.budget().busy_node.is_some(),
+        Symptom::BusyTimers(_) => room.protocol_status().busy_node.is_some(),
         Symptom::ImpossibleAnswer(_) => matches!(room.judge(), Some(Judgement::Bug(_))),
         Symptom::AnswerMistake => matches!(room.judge(), Some(Judgement::Mistake(_))),
         _ => false,

@@ -125,9 +125,9 @@ pub(super) fn random_case(
     node_count: NodeIndex,
     draws: &mut Draws,
 ) -> Case {
-    let mut setting_indices: Vec<usize> = (0..subject.setup_commands.len()).collect();
+    let mut setup_command_indices: Vec<usize> = (0..subject.setup_commands.len()).collect();
     if draws.one_in(8) && node_count <= COMPLETE_NODES_MAX {
-        setting_indices.retain(|index| Some(*index) != subject.peer_limit_command_index);
+        setup_command_indices.retain(|index| Some(*index) != subject.peer_limit_command_index);
     }
     // Long runs are cheap in the smallest rooms.
     let rounds = if node_count <= 5 && draws.one_in(if node_count == 2 { 3 } else { 6 }) {
@@ -138,7 +138,7 @@ pub(super) fn random_case(
     let rounds = rounds.min(NODE_ROUNDS_MAX / u64::from(node_count));
     let mut case = Case {
         seed: draws.room_seed(),
-        setting_indices,
+        setup_command_indices,
         topology_index: draws.topology_index(subject, node_count),
         node_count,
         actions: Vec::new(),
@@ -204,7 +204,7 @@ impl<'a> CaseBuilder<'a> {
     }
 
     pub(super) fn finish(mut self) -> Case {
-        self.case.sort();
+        self.case.sort_actions();
         self.case
     }
 

@@ -60,7 +60,7 @@ pub(super) struct AnswerChange<'a> {
 pub(super) struct SentMessage {
     pub(super) flight: Flight,
     pub(super) from: NodeId,
-    pub(super) step: usize,
+    pub(super) sending_step: usize,
     /// Its number on its link; 0 for a duplicate.
     number_on_link: u64,
     /// `None` while it is in flight.
@@ -107,8 +107,8 @@ impl Step {
 
     /// Returns the fields of `this` that its call changes, given the trace of that call.
     pub(super) fn changed_fields<'a>(&self, trace: &'a CallTrace) -> impl Iterator<Item = &'a str> {
-        let before = |field: &str| self.call.as_ref()?.field(field);
-        let after = trace.state.as_object().into_iter().flatten();
+        let before = |field: &str| self.call.as_ref()?.field_before(field);
+        let after = trace.state_after.as_object().into_iter().flatten();
         after
             .filter(move |(field, value)| before(field).as_ref() != Some(value))
             .map(|(field, _)| field.as_str())
@@ -271,12 +271,12 @@ impl Replay {
         }
         let journal = self.room.journal();
         let entry = |number| Some((number, journal.get(number)?.clone()));
-        let TableDiff { changes, forgotten } = self.tables.update(&self.room);
+        let TableDiff { changes, forgotten_rows } = self.tables.update(&self.room);
         let mut step = Step {
             at: self.room.now(),
             command: command.cloned(),
             row_changes: changes,
-            forgotten_rows: forgotten,
+            forgotten_rows,
             entries: (first_entry_number..journal.length()).filter_map(entry).collect(),
             call: calls
                 .into_iter()
@@ -310,7 +310,7 @@ impl Replay {
             let message = SentMessage {
                 flight: flight.clone(),
                 from,
-                step: self.steps.len(),
+                sending_step: self.steps.len(),
                 number_on_link: 0,
                 delivery: None,
                 delay: None,
@@ -545,7 +545,7 @@ impl Replay {
     pub(super) fn last_fault_step(&self) -> usize {
         let last_blocked = self.messages.values().rfind(|message| message.is_blocked());
         self.last_intervention_step()
-            .max(last_blocked.map_or(0, |message| message.step))
+            .max(last_blocked.map_or(0, |message| message.sending_step))
     }
 
     /// Returns the last step with a command or an intercepted message.
@@ -565,7 +565,7 @@ impl Replay {
         self.messages
             .values()
             .rfind(is_intercepted)
-            .map_or(0, |message| message.step)
+            .map_or(0, |message| message.sending_step)
     }
 
     /// Returns whether a message contains that news: by its form, or because its receiver has learned it.

@@ -36,7 +36,7 @@ const PARTS_MIN: usize = 4;
 /// The effort of all random changes together.
 const MUTATION_EFFORT_MAX: u64 = 10_000_000;
 /// After this effort it skips the costly passes: pairs of actions, random changes and numbers.
-const EFFORT_MAX: u64 = 15_000_000;
+const COSTLY_PASSES_EFFORT_MAX: u64 = 15_000_000;
 /// How much longer runs wait for agreement after a small case has turned out to be only slow.
 const PATIENCE_GROWTH: u64 = 4;
 /// With this factor a run waits as long as with full patience, so there is no use in beginning again.
@@ -284,7 +284,7 @@ impl Shrinker {
     fn next_candidate(&mut self) -> Option<Case> {
         loop {
             while let Some(mut case) = self.candidates.pop() {
-                case.sort();
+                case.sort_actions();
                 let is_fair = !self.subject.has_members_question()
                     || case.has_only_brief_message_faults(self.subject.round_ms);
                 if is_fair && self.tried_cases.insert(case.clone()) {
@@ -313,7 +313,7 @@ impl Shrinker {
     fn may_mutate(&self, best: &Case) -> bool {
         let parts =
             (best.removable_line_count() + usize::from(best.node_count)).saturating_sub(PARTS_MIN);
-        self.effort.total <= EFFORT_MAX
+        self.effort.total <= COSTLY_PASSES_EFFORT_MAX
             && self.effort.on_mutations < MUTATION_EFFORT_MAX
             && self.effort.on_mutations_since_success
                 < MUTATION_EFFORT_PER_PART * parts.min(MUTATION_PARTS_MAX) as u64
@@ -330,7 +330,7 @@ impl Shrinker {
     ) -> Vec<Case> {
         let round_ms = self.subject.round_ms;
         match pass {
-            Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers if self.effort.total > EFFORT_MAX => {
+            Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers if self.effort.total > COSTLY_PASSES_EFFORT_MAX => {
                 Vec::new()
             }
             Pass::MergeFaults => with_merged_faults(case),

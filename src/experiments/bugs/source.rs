@@ -156,7 +156,7 @@ impl<'a> ScriptSource<'a> {
                     .all(|token| token.text != "else")
         };
         let mut lines = trace
-            .lines
+            .executed_lines
             .iter()
             .copied()
             .filter(|line| self.can_change(*line, field) && !is_skipped(*line));

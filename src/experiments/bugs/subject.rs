@@ -59,7 +59,7 @@ pub(crate) struct Subject {
     /// Whether the nodes need not agree.
     pub(crate) may_disagree: bool,
     /// The time after the last fault or request in which all nodes have to be right.
-    pub(super) time_limit: Option<Span>,
+    pub(super) agreement_time_limit: Option<Span>,
     /// What the runs are judged by, if the protocol is a script.
     pub(super) criterion: Option<Criterion>,
     /// The script's question.
@@ -260,7 +260,7 @@ impl Subject {
             let work_left = FAULTLESS_ROOM_WORK_MAX.saturating_sub(simulation.work());
             if simulation.run_until(simulation.now() + stretched_round, work_left) == Ran::OutOfWork
                 || last_sending_round > STRETCHED_ROUNDS_TO_SILENCE_MAX
-                || simulation.budget().busy_node.is_some()
+                || simulation.protocol_status().busy_node.is_some()
             {
                 return None;
             }

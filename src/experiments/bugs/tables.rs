@@ -24,7 +24,7 @@ pub(super) struct RowChange {
 /// The new rows of all tables, and the rows that are gone.
 pub(super) struct TableDiff {
     pub(super) changes: Vec<RowChange>,
-    pub(super) forgotten: Vec<News>,
+    pub(super) forgotten_rows: Vec<News>,
 }
 
 /// The tables at the last update, in order of the nodes' creation.
@@ -58,7 +58,7 @@ impl RowChange {
 impl TableSnapshots {
     /// Takes new snapshots, and returns what has changed since the last ones. What a node has when it starts or restarts is no change.
     pub(super) fn update(&mut self, simulation: &Simulation) -> TableDiff {
-        let (mut changes, mut forgotten) = (Vec::new(), Vec::new());
+        let (mut changes, mut forgotten_rows) = (Vec::new(), Vec::new());
         self.0
             .resize_with(simulation.members().len(), TableSnapshot::default);
         for ((node, member), snapshot) in simulation.members().iter().zip(&mut self.0) {
@@ -93,8 +93,8 @@ impl TableSnapshots {
             let is_gone = |old: &News| {
                 is_same_incarnation && snapshot.rows.iter().all(|row| row.origin != old.origin)
             };
-            forgotten.extend(old_rows.into_iter().filter(is_gone));
+            forgotten_rows.extend(old_rows.into_iter().filter(is_gone));
         }
-        TableDiff { changes, forgotten }
+        TableDiff { changes, forgotten_rows }
     }
 }

@@ -9,7 +9,7 @@ use crate::worker::job_runner;
 mod questions;
 
 const LINE_OF_THREE: &str = "set peers 0; set topology line; new 3";
-/// The lines of [`PUZZLE`] that have its bug.
+/// The lines of [`PUZZLE_SCRIPT`] that have its bug.
 const PUZZLE_BUG: &str = "if known != () && m.version <= known.version { return; }
     this.books[m.port] = #{ book: m.payload, version: m.version };";
 
@@ -48,7 +48,7 @@ fn on_message(m, from) {
 
 /// Returns the verdict on a scenario with a script.
 pub(super) fn check_scenario(code: &str, scenario: &str) -> Result<Option<Bug>, String> {
-    Search::of_case(&format!("script mine\n```\n{code}\n```\n{scenario}"))?.verdict()
+    Search::checking(&format!("script mine\n```\n{code}\n```\n{scenario}"))?.find_bug()
 }
 
 pub(super) fn bug_in(code: &str, scenario: &str) -> Bug {
@@ -58,21 +58,21 @@ pub(super) fn bug_in(code: &str, scenario: &str) -> Bug {
 }
 
 fn mended_puzzle() -> String {
-    assert!(PUZZLE.contains(PUZZLE_BUG), "the puzzle has changed");
+    assert!(PUZZLE_SCRIPT.contains(PUZZLE_BUG), "the puzzle has changed");
     let fix = "if known == () || m.version > known.version {
         this.books[m.port] = #{ book: m.payload, version: m.version };
     }";
-    PUZZLE.replace(PUZZLE_BUG, fix)
+    PUZZLE_SCRIPT.replace(PUZZLE_BUG, fix)
 }
 
 #[test]
 fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(
-        check_scenario(PUZZLE, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
+        check_scenario(PUZZLE_SCRIPT, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
         Ok(None)
     );
     let bug = bug_in(
-        PUZZLE,
+        PUZZLE_SCRIPT,
         "set peers 0; set topology star; new 3; message 1 of 8001 -> 8003 drop; run 70s",
     );
     let explanation = [
@@ -92,8 +92,8 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
     assert_eq!(link.selected, Some(8001));
 
-    let recheck = Search::of_case(&bug.scenario_with(&mended_puzzle()));
-    assert_eq!(recheck.and_then(Search::verdict), Ok(None));
+    let recheck = Search::checking(&bug.scenario_with_script(&mended_puzzle()));
+    assert_eq!(recheck.and_then(Search::find_bug), Ok(None));
 }
 
 #[test]
@@ -169,8 +169,8 @@ fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
 /// Runs a scenario with a script as if it had been drawn.
 fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
     let text = format!("script mine\n```\n{code}\n```\n{scenario}");
-    let Search { subject, plan, .. } = Search::of_case(&text).expect("a case");
-    let mut plan = plan.expect("a plan");
+    let Search { subject, plan_to_check, .. } = Search::checking(&text).expect("a case");
+    let mut plan = plan_to_check.expect("a plan");
     plan.is_random = true;
     let mut trial = Trial::new(&subject, plan, Patience::Short(1));
     let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
@@ -238,7 +238,7 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
     let mut room = crate::scenario::room::Room::new(1);
     room.tell(&format!("script mine\n```\n{slower}\n```\nnew 1; run 13s"))
         .expect("a run");
-    assert_eq!(room.budget().busy_node, None);
+    assert_eq!(room.protocol_status().busy_node, None);
 }
 
 #[test]
@@ -388,7 +388,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     };
     let case = Case {
         seed: Seed(1),
-        setting_indices: vec![0],
+        setup_command_indices: vec![0],
         topology_index: 0,
         node_count: 2,
         actions: [Action::Intercept(delay_fault), Action::Repick(2_000)]
@@ -501,10 +501,10 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
         (search.subject.round_ms, search.subject.nodes_max),
         (1_000, 40)
     );
-    assert!(search.note().is_some());
+    assert!(search.unused_commands_note().is_some());
     let search_without_gossip =
         Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
-    let note = search_without_gossip.expect("a scenario").note();
+    let note = search_without_gossip.expect("a scenario").unused_commands_note();
     assert!(note.is_some_and(|note| note.contains("not set gossip off")));
 
     let refused = Search::of_scenario("protocol push-sum", Faults::default(), 1, Seed(1));

@@ -121,7 +121,7 @@ impl Trial {
         let EventKind::Noted { text, place } = &self.room.journal().get(entry_number)?.what else {
             return None;
         };
-        let place = place.filter(|_| self.room.budget().is_stopped)?;
+        let place = place.filter(|_| self.room.protocol_status().is_stopped)?;
         Some(format!("line {}: {text}", place.line))
     }
 

@@ -13,7 +13,7 @@ use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::message::NodeId;
-use crate::protocol::script::Condition;
+use crate::protocol::script::ConditionResult;
 use crate::scenario::room::Room;
 
 /// The rounds after the faults for which a fork runs.
@@ -30,7 +30,7 @@ const REVERSALS_PER_CONDITION: u32 = 3;
 /// A condition whose other result would have led to a goal.
 pub(super) struct CriticalCondition {
     pub(super) step: usize,
-    pub(super) condition: Condition,
+    pub(super) condition: ConditionResult,
     /// The fork, whose only step is the one with the other result.
     pub(super) fork: Replay,
     effect: Effect,
@@ -77,7 +77,7 @@ enum Effect {
 /// A condition in a step.
 struct Candidate {
     step: usize,
-    condition: Condition,
+    condition: ConditionResult,
     /// Whether it still has that result in the last rounds of the run, and so keeps the run as it is.
     is_lasting: bool,
 }
@@ -285,7 +285,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the condition that keeps a step from sending a node any message.
-    pub(super) fn silencing_condition(&self, step: usize, to: NodeId) -> Option<Condition> {
+    pub(super) fn silencing_condition(&self, step: usize, to: NodeId) -> Option<ConditionResult> {
         let (script, call) = (
             self.replay.room.script()?,
             self.replay.steps[step].call.as_ref()?,
@@ -297,7 +297,7 @@ impl<'a> WhatIf<'a> {
                 .iter()
                 .any(|send| send.port == to.port())
         };
-        let silences = |condition: &Condition| {
+        let silences = |condition: &ConditionResult| {
             !self.condition_checks_message_kind(*condition)
                 && script.with_reversed_condition(*condition, sends)
         };
@@ -309,7 +309,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns those of these steps without whose message the run would reach a goal, at an instant or some rounds later.
-    pub(super) fn harmful_arrivals(
+    pub(super) fn harmful_arrival_steps(
         &self,
         steps: impl Iterator<Item = usize>,
         goal_at: Option<SimTime>,
@@ -330,7 +330,7 @@ impl<'a> WhatIf<'a> {
             .collect()
     }
 
-    fn conditions(&self, step: usize) -> Vec<Condition> {
+    fn conditions(&self, step: usize) -> Vec<ConditionResult> {
         let script_and_call = self
             .replay
             .room
@@ -342,7 +342,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns whether the other result of a condition would take a message for one of another kind.
-    fn condition_checks_message_kind(&self, condition: Condition) -> bool {
+    fn condition_checks_message_kind(&self, condition: ConditionResult) -> bool {
         let source = self
             .replay
             .room
@@ -363,7 +363,7 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.
-    fn reversed_fork(&self, fork_before: &Replay, condition: Condition) -> Option<Replay> {
+    fn reversed_fork(&self, fork_before: &Replay, condition: ConditionResult) -> Option<Replay> {
         let (script, mut fork) = (fork_before.room.script()?, fork_before.fork());
         script.with_reversed_condition(condition, || fork.advance());
         (fork.room.mistakes() == 0 && !fork.steps.is_empty()).then_some(fork)

@@ -263,7 +263,7 @@ fn the_last_lesson_ends_with_the_ideas_of_all() {
     let mut class = class("detector");
     let last = class.page_down().pop().expect("a screen");
     assert_eq!((last.place, &*last.view.next), (Place::Recap, EXPLORE));
-    let recap = class.open.setting().recap;
+    let recap = class.open.step_context().recap;
     assert_eq!((recap.len(), &*recap[4].1), (8, "flooding, tree"));
 }
 

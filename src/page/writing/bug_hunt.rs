@@ -7,7 +7,7 @@ use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
 use crate::display::lanes::Lanes;
-use crate::experiments::bugs::{Bug, Faults, RUNS, Search};
+use crate::experiments::bugs::{Bug, Faults, DEFAULT_RUNS, Search};
 use crate::experiments::job::Job;
 use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;
@@ -168,9 +168,9 @@ impl BugHunt {
         let seed = Seed(self.searches);
         let search = match &subject {
             Subject::Script(code) => {
-                Search::of_script_with(self.settings.as_deref(), code, self.faults, RUNS, seed)
+                Search::of_script_with_settings(self.settings.as_deref(), code, self.faults, DEFAULT_RUNS, seed)
             }
-            Subject::Scenario(text) => Search::of_scenario(text, self.faults, RUNS, seed),
+            Subject::Scenario(text) => Search::of_scenario(text, self.faults, DEFAULT_RUNS, seed),
         };
         if let Ok(search) = &search {
             (self.question, self.case) = (search.question(), None);
@@ -181,9 +181,9 @@ impl BugHunt {
     /// Runs the case again with other code.
     pub(crate) fn again(&mut self, code: &str) {
         let Some(case) = &self.case else { return };
-        let text = case.bug.scenario_with(code);
+        let text = case.bug.scenario_with_script(code);
         // The line of a mistake is that in the editor, not that in the scenario.
-        let search = Search::check_script(code).and_then(|_| Search::of_case(&text));
+        let search = Search::compile_script(code).and_then(|_| Search::checking(&text));
         self.begin(search, Subject::Script(code.to_owned()), Some(text));
     }
 
@@ -299,7 +299,7 @@ impl BugHunt {
 
     fn progress(&self) -> Option<Progress> {
         let search = &self.job.as_ref()?.work;
-        let (done, planned) = (search.tried.runs, search.runs());
+        let (done, planned) = (search.tried.runs, search.run_count());
         let (count, runs) = (counted(done, "run"), Some(Runs { done, planned }));
         let (activity, runs) = match &self.replayed {
             Some(_) => ("Running the case again…".to_owned(), None),

@@ -9,7 +9,7 @@ use super::Writing;
 use super::assignment::{Assignment, beginning};
 use crate::base::sort;
 use crate::base::text::joined;
-use crate::experiments::bugs::PUZZLE;
+use crate::experiments::bugs::PUZZLE_SCRIPT;
 use crate::protocol::script::{EXAMPLES, Program};
 use crate::scenario::storage::backend::{Refusal, Storage};
 
@@ -245,7 +245,7 @@ impl Drafts {
     pub(crate) fn open_puzzle(&mut self, opens: bool) -> Writing {
         let draft = if opens {
             self.before_puzzle = Some(self.open.draft.clone());
-            self.open.draft.beside(PUZZLE_NAME, PUZZLE)
+            self.open.draft.beside(PUZZLE_NAME, PUZZLE_SCRIPT)
         } else {
             self.before_puzzle
                 .take()
@@ -259,9 +259,9 @@ impl Drafts {
         if self.open_count == 0 {
             self.open_last();
         }
-        let source = Program::source_of(code);
+        let source = Program::normalized_source(code);
         let is_same =
-            |draft: &&Draft| Program::source_of(&draft.code).trim_end() == source.trim_end();
+            |draft: &&Draft| Program::normalized_source(&draft.code).trim_end() == source.trim_end();
         let (open, written) = (self.open.draft.clone(), self.written());
         if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
             return self.open(same.clone());
@@ -436,7 +436,7 @@ impl Drafts {
         };
         // There may be room for the others now.
         self.flush();
-        let mut originals = EXAMPLES.iter().chain(&[(PUZZLE_NAME, PUZZLE)]);
+        let mut originals = EXAMPLES.iter().chain(&[(PUZZLE_NAME, PUZZLE_SCRIPT)]);
         let writing = self.open(match originals.find(|(original, _)| original == name) {
             Some((name, code)) => held.draft.beside(name, code),
             None => Draft::main(held.draft.exercise.clone()),

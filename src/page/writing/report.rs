@@ -1,7 +1,7 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
 use crate::base::time::Span;
-use crate::teaching::exercise::grading::{Cost, GradedItem, Grading, Outcome};
+use crate::teaching::exercise::grading::{RequestCost, GradedItem, Grading, Outcome};
 
 /// The results in detail, and the requests to the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,16 +27,16 @@ pub(crate) struct CostChart {
     pub(crate) messages: u64,
     pub(crate) deadline: Span,
     /// `None` until the room has run, and if a request never reached everyone.
-    pub(crate) cost: Option<Cost>,
+    pub(crate) cost: Option<RequestCost>,
 }
 
 impl CostChart {
     /// Returns the ends of the axes, for messages and for time, in multiples of the goal: two, or as many as the result needs.
     pub(crate) fn reach(&self) -> [u64; 2] {
-        let needed = |cost: Cost| {
+        let needed = |cost: RequestCost| {
             [
-                cost.messages / self.messages.max(1),
-                cost.slowest.as_micros() / self.deadline.as_micros().max(1),
+                cost.messages_per_request / self.messages.max(1),
+                cost.longest_delay.as_micros() / self.deadline.as_micros().max(1),
             ]
         };
         self.cost
@@ -46,7 +46,7 @@ impl CostChart {
 
     pub(crate) fn is_met(&self) -> bool {
         self.cost
-            .is_some_and(|cost| cost.messages < self.messages && cost.slowest <= self.deadline)
+            .is_some_and(|cost| cost.messages_per_request < self.messages && cost.longest_delay <= self.deadline)
     }
 }
 
@@ -82,7 +82,7 @@ pub(crate) struct Row {
 
 /// Returns the rooms of a step, and then those of earlier steps.
 pub(super) fn rooms(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedItem> {
-    let (earlier, current) = items.split_at(items.partition_point(|item| item.step < step));
+    let (earlier, current) = items.split_at(items.partition_point(|item| item.step_index < step));
     let all = current.iter().chain(earlier);
     all.filter(|item| item.seeds.is_some())
 }
@@ -108,7 +108,7 @@ pub(super) fn rows(grading: &Grading, step: usize) -> Vec<Row> {
 }
 
 fn of_step(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedItem> {
-    items.iter().filter(move |item| item.step == step)
+    items.iter().filter(move |item| item.step_index == step)
 }
 
 /// Returns one row for code that fails everything with the same mistake, which happens at almost every key.
@@ -135,7 +135,7 @@ fn common_failure(grading: &Grading) -> Option<Row> {
     Some(Row {
         title: title.to_owned(),
         passes: Some(false),
-        hint: Some(report.hint.clone()),
+        hint: Some(report.explanation.clone()),
         ..Row::default()
     })
 }
@@ -170,14 +170,14 @@ fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
         .seeds
         .filter(|seeds| seeds.passed > 0 && seeds.total > 1);
     Row {
-        title: if item.step == step {
+        title: if item.step_index == step {
             item.title.clone()
         } else {
-            format!("Step {}: {}", item.step + 1, item.title)
+            format!("Step {}: {}", item.step_index + 1, item.title)
         },
         passes: (item.outcome != Outcome::Waiting).then(|| item.passes()),
         progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.total)),
-        hint: report.map(|report| report.hint.clone()),
+        hint: report.map(|report| report.explanation.clone()),
         room: rooms(items, step)
             .position(|room| std::ptr::eq(room, item))
             .filter(|_| has_run),

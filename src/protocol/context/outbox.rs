@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::Output;
 use crate::message::{Kind, Message, NodeId, Packet};
-use crate::protocol::script::{Budget, Findings};
+use crate::protocol::script::{Budget, Findings, ProtocolStatus};
 
 /// A list of outputs in which the first rumor that goes to several nodes is a single [`Output::Send`].
 #[derive(Clone, Debug, Default)]
@@ -15,6 +15,8 @@ pub(crate) struct Outbox {
     receivers: Vec<NodeId>,
     /// What the room's script has used. The run lends it to the node for each input.
     pub(crate) budget: Budget,
+    /// The status of the room's protocol, which is lent with the budget.
+    pub(crate) protocol_status: ProtocolStatus,
     /// What the script has to tell beside the log.
     pub(crate) findings: Option<Box<Findings>>,
 }

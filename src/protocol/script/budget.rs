@@ -20,7 +20,7 @@ const ROOM_STATE_BYTES_MAX: u64 = 160_000_000;
 /// The largest share of a node.
 const NODE_STATE_BYTES_MAX: u64 = 4_000_000;
 
-/// What the script of a room has used, and its status in the whole room. Each check returns the sentence for the limit that is exceeded.
+/// What the script of a room has used. Each check returns the sentence for the limit that is exceeded.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Budget {
     /// The work so far.
@@ -33,6 +33,11 @@ pub(crate) struct Budget {
     covered_work: u64,
     /// The time up to which the allowance is included in that.
     covered_until: SimTime,
+}
+
+/// The status of a script, or of another crate's protocol, in the whole room.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ProtocolStatus {
     /// Whether the script has exceeded a limit, so that no node calls it any more.
     pub(crate) is_stopped: bool,
     pub(super) invariant: InvariantState,
@@ -57,10 +62,10 @@ pub(super) enum InvariantState {
 }
 
 impl Budget {
-    /// A node is busy after this many timers without a [pause](Self::TIMER_PAUSE).
+    /// A node is busy after this many timers without a [pause](Self::TIMER_PAUSE_MIN).
     pub(crate) const TIMER_FIRINGS_UNTIL_BUSY: u32 = 6_000;
     /// The shortest time between two timers that counts as a pause.
-    pub(crate) const TIMER_PAUSE: Span = Span::from_millis(2);
+    pub(crate) const TIMER_PAUSE_MIN: Span = Span::from_millis(2);
     /// The most timers of a node at one instant. Further ones are dropped, so that time can pass.
     pub(crate) const TIMERS_PER_INSTANT_MAX: u32 = 100_000;
 

@@ -26,7 +26,7 @@ use variables::ConstantsAndCaptures;
 
 pub(super) use question::{AnswerCall, ON_REQUEST};
 pub(crate) use tokens::{Token, Tokens};
-pub(crate) use trace::{CallTrace, Condition};
+pub(crate) use trace::{CallTrace, ConditionResult};
 
 mod bounded;
 mod foreign_idioms;
@@ -101,7 +101,7 @@ pub struct Mistake {
 
 impl Mistake {
     /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.
-    pub(crate) fn in_script(&self) -> String {
+    pub(crate) fn text_with_script_place(&self) -> String {
         let Place { line, column } = self.place;
         format!(
             "{} (line {line}, column {column} of the script)",
@@ -145,7 +145,7 @@ pub(super) struct IdSource {
     pub(super) seed: Seed,
     pub(super) node: NodeId,
     /// The number of the next ID.
-    pub(super) next: u64,
+    pub(super) next_number: u64,
 }
 
 /// The environment of one call of a script (random draws, peers, time), and the effects that the call has requested.
@@ -181,9 +181,9 @@ pub struct Turn {
     /// The numbers of the lines that ran, if the call is [traced](trace).
     pub(super) executed_lines: BTreeSet<usize>,
     /// The conditions that were evaluated, if the call is traced.
-    pub(super) conditions: Vec<Condition>,
+    pub(super) conditions: Vec<ConditionResult>,
     /// The condition that gets the opposite result.
-    pub(super) reversed_condition: Option<Condition>,
+    pub(super) reversed_condition: Option<ConditionResult>,
     /// The work that it took; see [`meter`].
     pub(super) work: u64,
 }
@@ -218,7 +218,7 @@ pub struct Program {
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
     explanation_cache: RefCell<Vec<(ExplanationKey, Mistake)>>,
     /// The number of its [reference protocol](reference_protocol).
-    reference_protocol: Option<u8>,
+    reference_protocol_number: Option<u8>,
     /// The current call. The engine's functions share it.
     turn: Rc<RefCell<Turn>>,
     /// The interned texts of recent messages. Each node remembers hundreds of IDs, and searches them for every message.
@@ -231,7 +231,7 @@ pub struct Program {
     /// The copy that reports what happens in a call. It is built on demand, and is `None` if that fails.
     traced_copy: OnceCell<Option<Box<Self>>>,
     /// The condition that gets the opposite result in every call, while the explainer of bugs tries what would happen then.
-    reversed_condition: Cell<Option<Condition>>,
+    reversed_condition: Cell<Option<ConditionResult>>,
     /// The field of `this` that calls leave as it was, for the same purpose.
     kept_field: RefCell<Option<rhai::Identifier>>,
 }
@@ -282,7 +282,7 @@ impl Program {
     /// # Errors
     /// Returns the first mistake.
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
-        let source = &*Self::source_of(source);
+        let source = &*Self::normalized_source(source);
         if source.len() > SOURCE_BYTES_MAX
             || source.len() > BYTES_MAX && Tokens::new(source).total_bytes() > BYTES_MAX
         {
@@ -297,11 +297,11 @@ impl Program {
                 format!("the word {PROBE_PREFIX} belongs to the language; choose another name");
             return Err(Mistake::new(Place::of(source, offset), &sentence));
         }
-        Self::compile_any_length(name, source)
+        Self::compile_without_prechecks(name, source)
     }
 
     /// Returns the [source](Self::source) that a text compiles as: without the odd spaces that come with code from a web page or a PDF.
-    pub(crate) fn source_of(text: &str) -> Cow<'_, str> {
+    pub(crate) fn normalized_source(text: &str) -> Cow<'_, str> {
         if text.is_ascii() || text.len() > 2 * SOURCE_BYTES_MAX {
             Cow::Borrowed(text)
         } else {
@@ -310,7 +310,7 @@ impl Program {
     }
 
     /// Compiles a script without checking its length or its names.
-    fn compile_any_length(name: &str, source: &str) -> Result<Self, Mistake> {
+    fn compile_without_prechecks(name: &str, source: &str) -> Result<Self, Mistake> {
         let tokens = Tokens::new(source);
         let turn = Rc::new(RefCell::new(Turn::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
@@ -345,7 +345,7 @@ impl Program {
         warnings.extend(warnings::static_warnings(&tokens));
         // What the top level has sent or printed belongs to no call.
         turn.take();
-        let reference_protocol =
+        let reference_protocol_number =
             reference_protocol::resolve(name, &variables, &tokens, &mut warnings);
         let question = question::read_and_check(&variables, &tokens, &signatures, &mut warnings)?;
         if let Some(question) = question {
@@ -369,7 +369,7 @@ impl Program {
             function_places,
             variables,
             explanation_cache: RefCell::default(),
-            reference_protocol,
+            reference_protocol_number,
             turn,
             interned_texts: RefCell::new(vec![ImmutableString::new(); INTERNED_TEXTS_MAX]),
             unreported_steps: Cell::new(work / STEP_WORK),
@@ -394,18 +394,18 @@ impl Program {
     }
 
     /// Returns the number of its [reference protocol](reference_protocol), whose random draws it shares.
-    pub(super) fn reference_protocol(&self) -> Option<u8> {
-        self.reference_protocol
+    pub(super) fn reference_protocol_number(&self) -> Option<u8> {
+        self.reference_protocol_number
     }
 
     /// Returns whether its nodes add the origins of rumors to their peers. Of the built-in protocols only flooding does.
     pub(super) fn learns_peers(&self) -> bool {
-        self.reference_protocol.is_none() || self.has_flooding_reference()
+        self.reference_protocol_number.is_none() || self.has_flooding_reference()
     }
 
     /// Returns whether its reference protocol floods.
     fn has_flooding_reference(&self) -> bool {
-        self.reference_protocol
+        self.reference_protocol_number
             .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
     }
 
@@ -472,7 +472,7 @@ impl Program {
         let MeterReading {
             work,
             growth_bytes,
-            exceeded_limit,
+            limit_mistake,
             end_position,
             pending_book_writes,
             warnings,
@@ -493,7 +493,7 @@ impl Program {
         } else {
             to_place(end_position)
         };
-        let result = match (exceeded_limit, result) {
+        let result = match (limit_mistake, result) {
             (Some(mistake), _) => Err(mistake),
             (None, Err(error)) => Err(self.explain_error(&error, end, &turn.warnings)),
             (None, Ok(value)) => {
@@ -717,7 +717,7 @@ fn run_top_level(
     let result = engine.run_ast_with_scope(&mut Scope::new(), ast);
     let reading = meter.finish();
     variables.finish();
-    if let Some(mistake) = reading.exceeded_limit {
+    if let Some(mistake) = reading.limit_mistake {
         return Err(mistake);
     }
     if let Err(error) = result {

@@ -24,18 +24,18 @@ pub(crate) struct Findings {
     /// The work of the invariant, which is no part of the room's budget.
     pub(crate) invariant_work: u64,
     /// The origins whose rows have changed in the believed table, and their rows before.
-    pub(crate) changed_rows: Vec<(NodeId, Option<KnownBook>)>,
+    pub(crate) previous_rows: Vec<(NodeId, Option<KnownBook>)>,
 }
 
 impl Findings {
     /// Notes that the row of `origin` has changed. Only its first `previous` value in an input is kept.
     pub(crate) fn note_row_change(&mut self, origin: NodeId, previous: Option<KnownBook>) {
         if self
-            .changed_rows
+            .previous_rows
             .iter()
             .all(|(changed_origin, _)| *changed_origin != origin)
         {
-            self.changed_rows.push((origin, previous));
+            self.previous_rows.push((origin, previous));
         }
     }
 }

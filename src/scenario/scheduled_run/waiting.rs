@@ -79,7 +79,7 @@ pub(super) fn stuck_at(run: &Simulation, since: SimTime) -> Option<SimTime> {
 pub(super) fn who_is_wrong(run: &Simulation) -> String {
     match run.judge() {
         Some(Judgement::Wrong(wrong) | Judgement::Bug(wrong)) => describe(run, &wrong),
-        Some(Judgement::Mistake(found)) => found.mistake.in_script(),
+        Some(Judgement::Mistake(found)) => found.mistake.text_with_script_place(),
         Some(Judgement::AllRight) | None => "a request is still to come".to_owned(),
     }
 }

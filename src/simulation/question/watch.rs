@@ -154,7 +154,7 @@ impl Simulation {
         }
         while self.watch.next_at <= self.now()
             && self.watch.idle_polls_left > 0
-            && !self.budget.is_stopped
+            && !self.protocol_status.is_stopped
         {
             let at = self.watch.next_at;
             self.note_poll(&self.poll_script(question, at), at);

@@ -7,7 +7,7 @@ use crate::base::english::whole;
 use crate::protocol::script::{Mistake, Program, Turn, Unmet};
 
 /// The most operations of the interpreter for all checks of a step. The page waits for them after each keystroke.
-const CHECK_OPERATIONS_MAX: u64 = 20_000_000;
+const ALL_CHECKS_OPERATIONS_MAX: u64 = 20_000_000;
 /// The cost of compiling the script with one check, in operations.
 const COMPILE_COST_OPERATIONS: u64 = 200_000;
 /// The most lines that the checks of a step print.
@@ -33,7 +33,7 @@ pub(super) fn run_all<'a>(
 ) -> impl Iterator<Item = CheckResult> + 'a {
     // All checks have the same helpers.
     let helpers = checks.first().map_or("", |check| &check.helpers);
-    let code = without_name_clashes(Program::source_of(code).trim_end(), helpers);
+    let code = without_name_clashes(Program::normalized_source(code).trim_end(), helpers);
     // The learner's lines come first and keep their numbers.
     let learner_line_count = code.lines().count();
     let compile =
@@ -45,10 +45,10 @@ pub(super) fn run_all<'a>(
         .flatten();
     let (mut operations_used, mut printed_count) = (0, 0);
     checks.iter().enumerate().map(move |(index, check)| {
-        if operations_used >= CHECK_OPERATIONS_MAX {
+        if operations_used >= ALL_CHECKS_OPERATIONS_MAX {
             return failed_result(failure_with_hint(format!(
                 "The checks of this step need more than {} million steps. Use fewer or shorter ones.",
-                CHECK_OPERATIONS_MAX / 1_000_000
+                ALL_CHECKS_OPERATIONS_MAX / 1_000_000
             )));
         }
         let program_of_check;

@@ -1,6 +1,6 @@
 //! Grades a protocol: runs every check and room of an exercise, and collects the results as they come in.
 
-pub(crate) use super::room::Cost;
+pub(crate) use super::room::RequestCost;
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
 use super::{Check, Exercise, Failure, NAME, TestRoom, checks};
 use crate::base::english::whole;
@@ -25,7 +25,7 @@ pub(crate) enum Scope {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct GradedItem {
     /// The index of its step.
-    pub(crate) step: usize,
+    pub(crate) step_index: usize,
     pub(crate) title: String,
     /// The seeds of a room; `None` for a check.
     pub(crate) seeds: Option<SeedProgress>,
@@ -33,7 +33,7 @@ pub(crate) struct GradedItem {
     pub(crate) printed: Vec<String>,
     pub(crate) outcome: Outcome,
     /// What the requests of a room have cost with its latest seed.
-    pub(crate) cost: Option<Cost>,
+    pub(crate) cost: Option<RequestCost>,
 }
 
 /// The number of seeds with which a room has passed, and with which it has to.
@@ -56,7 +56,7 @@ pub(crate) enum Outcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FailureReport {
     /// What went wrong and what to try, in whole sentences.
-    pub(crate) hint: String,
+    pub(crate) explanation: String,
     /// The mistake or the warning that is the cause, if there is one.
     pub(crate) mistake: Option<Mistake>,
     /// The run of a room; `None` for a check, and if the room could not start.
@@ -150,7 +150,7 @@ impl Grading {
     /// Returns the item of a check or a room that has not run. It has failed already if nothing can run.
     fn new_item(&self, step_index: usize, title: &str) -> GradedItem {
         GradedItem {
-            step: step_index,
+            step_index,
             title: title.to_owned(),
             seeds: None,
             printed: Vec::new(),
@@ -263,7 +263,7 @@ impl Grading {
         let mut items = self
             .items
             .iter()
-            .filter(|item| item.step == step_index)
+            .filter(|item| item.step_index == step_index)
             .peekable();
         items.peek().is_some() && items.all(GradedItem::passes)
     }
@@ -325,7 +325,7 @@ impl FailureReport {
     fn from_description(description: String, warnings: &[Mistake]) -> Self {
         let mistake = warnings.first().cloned();
         Self {
-            hint: match &mistake {
+            explanation: match &mistake {
                 Some(warning) => format!("{} {description}", whole(&warning.to_string())),
                 None => description,
             },
@@ -336,7 +336,7 @@ impl FailureReport {
 
     fn from_mistake(mistake: Mistake) -> Self {
         Self {
-            hint: whole(&mistake.to_string()),
+            explanation: whole(&mistake.to_string()),
             mistake: Some(mistake),
             run: None,
         }
@@ -359,7 +359,7 @@ impl FailureReport {
                 whole(&failure.sentence)
             }
         };
-        let explanation = match failure.kind {
+        let cause_or_hint = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::from_mistake(mistake),
             FailureKind::MissingFavourite {
                 cause: Some(cause), ..
@@ -375,7 +375,7 @@ impl FailureReport {
             | FailureKind::BrokenRule => String::new(),
         };
         Self::from_description(
-            format!("{description} {explanation}").trim_end().to_owned(),
+            format!("{description} {cause_or_hint}").trim_end().to_owned(),
             warnings,
         )
     }

@@ -242,7 +242,7 @@ struct Reader {
     steps: Vec<Task>,
     helpers: String,
     question: Option<Question>,
-    search: Option<String>,
+    bug_search_text: Option<String>,
     block: CodeBlock,
     /// The indentation of the block's first line of code.
     code_indent: Option<usize>,
@@ -378,7 +378,7 @@ impl Reader {
             Key::Question => self.question = Some(parse_question(value)?),
             Key::MessagesPerRequest => self.apply_messages_per_request(value)?,
             Key::Deadline => self.apply_deadline(value)?,
-            Key::BugSearch => append_words(self.search.get_or_insert_default(), value),
+            Key::BugSearch => append_words(self.bug_search_text.get_or_insert_default(), value),
         }
         Ok(())
     }
@@ -569,7 +569,7 @@ impl Reader {
         Ok(Exercise {
             steps: self.steps,
             question: self.question,
-            search: self.search,
+            bug_search_text: self.bug_search_text,
             ..Exercise::default()
         })
     }

@@ -14,7 +14,7 @@ use crate::protocol::script::Mistake;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
-pub(crate) use judge::Cost;
+pub(crate) use judge::RequestCost;
 use judge::Judge;
 
 mod judge;
@@ -142,7 +142,7 @@ impl RoomAttempt {
     }
 
     /// Returns what the requests have cost, if the room counts their messages, once every node is right.
-    pub(super) fn cost(&self) -> Option<Cost> {
+    pub(super) fn cost(&self) -> Option<RequestCost> {
         self.judge.as_ref()?.cost
     }
 

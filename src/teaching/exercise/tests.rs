@@ -51,7 +51,7 @@ fn grade_fully(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
 /// Returns the step of the first fault, from 1, and its hint.
 fn first_failing_step_and_hint(grading: &Grading) -> Option<(usize, &str)> {
     let (item, report) = grading.first_failure()?;
-    Some((item.step + 1, &report.hint))
+    Some((item.step_index + 1, &report.explanation))
 }
 
 fn failures_of_rooms(grading: &Grading) -> Vec<Option<&FailureReport>> {
@@ -572,9 +572,9 @@ fn the_rooms_find_what_the_checks_cannot_see() {
         let grading = grade_fully(&exercise, &code, Scope::All);
         let (item, report) = grading.first_failure().expect(hint);
         assert!(
-            item.seeds.is_some() && report.hint.contains(hint),
+            item.seeds.is_some() && report.explanation.contains(hint),
             "{to}: {}",
-            report.hint
+            report.explanation
         );
     }
 }
@@ -634,10 +634,10 @@ fn time_slices_change_no_result_and_the_link_of_a_failure_stops_at_its_moment() 
     );
     assert!(
         report
-            .hint
+            .explanation
             .starts_with(&format!("At {at}, {name} passed on")),
         "{}",
-        report.hint
+        report.explanation
     );
     assert_eq!(link.selected, node.port());
     let mut flights = run.network().flights_unsorted();
@@ -669,7 +669,7 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
     let code = changed_solution(&[("version: version", "version: 1")]);
     let grading = Grading::new(&exercise, &code, Scope::UpTo(3));
     assert!(grading.is_over() && grading.passes(3) && !grading.passes(0));
-    assert_eq!(grading.items().last().map(|item| item.step), Some(3));
+    assert_eq!(grading.items().last().map(|item| item.step_index), Some(3));
     let mut stubs = String::new();
     for (step, task) in exercise.steps.iter().enumerate() {
         stubs += &task.begin;

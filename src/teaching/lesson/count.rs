@@ -241,11 +241,11 @@ pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
         let missing = others.saturating_sub(Count::Heard.number(run, about));
         filled = filled.replace("{missing}", &grouped(missing));
     }
-    filled.replace("{time}", &time_in_words(run))
+    filled.replace("{time}", &format_run_time(run))
 }
 
 /// Returns the time of a run in seconds, with a decimal if it needs one.
-pub(crate) fn time_in_words(run: &Simulation) -> String {
+pub(crate) fn format_run_time(run: &Simulation) -> String {
     let seconds = format!("{:.1}", run.now().as_micros() as f64 / 1e6);
     format!("{} s", seconds.trim_end_matches(".0"))
 }

@@ -134,7 +134,7 @@ impl<'a> Sheet<'a> {
             Ok(None) => (
                 Status::Graded,
                 first
-                    .map(|(_, report)| report.hint.clone())
+                    .map(|(_, report)| report.explanation.clone())
                     .unwrap_or_default(),
             ),
             Ok(Some(mistake)) => (Status::DoesNotCompile, does_not_compile(mistake)),
@@ -185,14 +185,17 @@ impl<'a> Sheet<'a> {
             })
         });
         json!({
-            "step": item.step + 1,
+            "step": item.step_index + 1,
             "check": item.title,
             "is_room": item.seeds.is_some(),
             "passes": item.passes(),
-            "why": report.map(|report| &report.hint),
+            "why": report.map(|report| &report.explanation),
             "line": mistake.map(|mistake| mistake.place.line),
             "run": run,
-            "cost": item.cost.map(|cost| json!({ "messages_per_request": cost.messages, "slowest_s": cost.slowest.as_secs_f64() })),
+            "cost": item.cost.map(|cost| json!({
+                "messages_per_request": cost.messages_per_request,
+                "slowest_s": cost.longest_delay.as_secs_f64(),
+            })),
         })
     }
 
@@ -209,32 +212,32 @@ impl<'a> Sheet<'a> {
         let mut text = String::new();
         let (mut step, mut above): (_, Option<&FailureReport>) = (None, None);
         for item in grading.items() {
-            if !self.is_by_rooms && step.replace(item.step) != Some(item.step) {
+            if !self.is_by_rooms && step.replace(item.step_index) != Some(item.step_index) {
                 let gap = if text.is_empty() { "" } else { "\n" };
-                let title = printable(self.parts[item.step]);
-                let _ = writeln!(text, "{gap}Step {}: {title}", item.step + 1);
+                let title = printable(self.parts[item.step_index]);
+                let _ = writeln!(text, "{gap}Step {}: {title}", item.step_index + 1);
             }
             let title = printable(&item.title);
             let Some(report) = item.failure_report() else {
                 let cost = item.cost.map(|cost| {
                     format!(
                         " ({} messages for each request, {} at most)",
-                        cost.messages,
-                        span(cost.slowest)
+                        cost.messages_per_request,
+                        span(cost.longest_delay)
                     )
                 });
                 let _ = writeln!(text, "works    {title}{}", cost.unwrap_or_default());
                 continue;
             };
-            let hint = match above.replace(report) {
-                Some(above) if above.hint == report.hint => "As above.".into(),
-                _ => printable(&report.hint),
+            let explanation = match above.replace(report) {
+                Some(above) if above.explanation == report.explanation => "As above.".into(),
+                _ => printable(&report.explanation),
             };
             let seed = report
                 .run
                 .as_ref()
                 .map(|run| format!(" (seed {})", run.seed));
-            let _ = writeln!(text, "not yet  {title}{}: {hint}", seed.unwrap_or_default());
+            let _ = writeln!(text, "not yet  {title}{}: {explanation}", seed.unwrap_or_default());
         }
         text.push('\n');
         for warning in grading.warnings() {

@@ -20,7 +20,7 @@ fn planted(name: &str) -> &'static Planted {
 fn shown(planted: &Planted, seed: &str, protocol: &str, lines: &str) -> Option<Bug> {
     let scenario = format!("{seed}\n{protocol}{lines}");
     match planted.protocol {
-        Code::Script(_) => Search::of_case(&scenario).ok()?.finished().bug,
+        Code::Script(_) => Search::checking(&scenario).ok()?.finished().bug,
         Code::Rust(search) => {
             let run = std::panic::catch_unwind(|| search().run_scenario(&scenario).err());
             run.ok()?.map(|bug| *bug)

@@ -23,8 +23,8 @@ const NUMBERS_HEIGHT_PX: f64 = 34.0;
 const AXIS_HEIGHT_PX: f64 = 22.0;
 const AXIS_BASELINE_PX: f64 = 15.0;
 /// The smallest and the largest height of a lane, in CSS pixels.
-const LANE_MIN_PX: f64 = 24.0;
-const LANE_MAX_PX: f64 = 140.0;
+const LANE_HEIGHT_MIN_PX: f64 = 24.0;
+const LANE_HEIGHT_MAX_PX: f64 = 140.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CaseDiagramProps {
@@ -74,7 +74,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
         width: (width - NUMBER_SPACING_PX).max(1.0),
-        lane: lane_height.floor().clamp(LANE_MIN_PX, LANE_MAX_PX),
+        lane: lane_height.floor().clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
     };
     let bottom = geometry.height(lanes);
     let x_of = |time| (lanes.x(time) * geometry.across()).clamp(0.0, geometry.width);

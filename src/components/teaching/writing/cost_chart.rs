@@ -23,7 +23,7 @@ pub(super) fn cost_chart(chart: &CostChart) -> Html {
     let y_of = |seconds: f64| PLOT_BOTTOM - (PLOT_BOTTOM - PLOT_TOP) * seconds / seconds_max;
     let solution_cost = chart
         .cost
-        .map(|cost| (cost.messages as f64, cost.slowest.as_secs_f64()));
+        .map(|cost| (cost.messages_per_request as f64, cost.longest_delay.as_secs_f64()));
     let dot_label = solution_cost.map_or(String::new(), |(messages, seconds)| {
         format!("yours: {messages}, {seconds:.1} s")
     });

@@ -263,7 +263,7 @@ impl Explainer<'_> {
             .values()
             .find(|message| message.is_undelivered());
         let first_step_after_loss =
-            undelivered.map_or(first_step, |message| first_step.max(message.step + 1));
+            undelivered.map_or(first_step, |message| first_step.max(message.sending_step + 1));
         if let Some(change) = self
             .what_if
             .harmful_change(first_step_after_loss..replay.steps.len(), &is_all_right)

@@ -80,7 +80,7 @@ impl Explainer<'_> {
 
     /// Returns whether there is nothing to say between the sending of a message and the step in which it arrives.
     fn arrives_uneventfully(&self, message: &SentMessage, arrival_step: usize) -> bool {
-        let steps_in_flight = &self.replay.steps[message.step + 1..=arrival_step];
+        let steps_in_flight = &self.replay.steps[message.sending_step + 1..=arrival_step];
         self.fault_clause(message, 0).is_none()
             && message.duplicate_of.is_none()
             && steps_in_flight.iter().all(|step| step.command.is_none())
@@ -169,7 +169,7 @@ impl Explainer<'_> {
         let Some(node) = step.node else { return };
         let value = self
             .trace(step)
-            .and_then(|trace| trace.state.get(field).cloned());
+            .and_then(|trace| trace.state_after.get(field).cloned());
         let change_phrase =
             match value.filter(|value| value.to_string().len() <= VALUE_JSON_BYTES_MAX) {
                 Some(value) => format!("becomes {}", brief(&value, VALUE_RHAI_CHARS_MAX)),
@@ -199,7 +199,7 @@ impl Explainer<'_> {
                 .filter(|(_, step)| step.node == Some(node));
             steps_of_node.filter_map(|(step_index, step)| Some((step_index, step.call.as_ref()?)))
         };
-        let state_after = self.trace(&steps[critical.step])?.state;
+        let state_after = self.trace(&steps[critical.step])?.state_after;
         let source = self.source.as_ref()?;
         let (field, value) = source
             .custom_fields_in_condition(critical.condition.line)
@@ -209,17 +209,17 @@ impl Explainer<'_> {
                 let mut later_calls =
                     calls().filter(|(step_index, _)| *step_index >= critical.step);
                 let is_stuck =
-                    later_calls.all(|(_, call)| call.field(field).as_ref() == Some(value));
+                    later_calls.all(|(_, call)| call.field_before(field).as_ref() == Some(value));
                 (is_stuck && value.to_string().len() <= VALUE_JSON_BYTES_MAX)
                     .then_some((field, value))
             })?;
         let value_text = brief(value, VALUE_RHAI_CHARS_MAX);
         let had_other_value = |(step_index, call): &(usize, &Call)| {
-            *step_index < critical.step && call.field(field).as_ref() != Some(value)
+            *step_index < critical.step && call.field_before(field).as_ref() != Some(value)
         };
         if let Some((step_index, call)) = calls().rfind(had_other_value)
             && call.function != "on_start"
-            && self.trace(&steps[step_index])?.state.get(field) == Some(value)
+            && self.trace(&steps[step_index])?.state_after.get(field) == Some(value)
         {
             let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
             let citation = self.blame_line(self.changing_line(&steps[step_index], field), ", at");

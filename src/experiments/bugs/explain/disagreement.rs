@@ -183,7 +183,7 @@ impl<'a> Explainer<'a> {
         // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
         let first_step_after_loss = undelivered
             .map_or(replay.last_interception_step(), |message| {
-                first_step.max(message.step + 1)
+                first_step.max(message.sending_step + 1)
             });
         let candidate_steps = (first_step_after_loss..steps.len())
             .filter(|index| missing.concerns(&steps[*index], replay));
@@ -369,7 +369,7 @@ impl<'a> Explainer<'a> {
                 .call
                 .as_ref()
                 .filter(|_| step.node == Some(news.origin))?;
-            Some((index, call.field("books")?[&row_key]["version"].as_u64()?))
+            Some((index, call.field_before("books")?[&row_key]["version"].as_u64()?))
         };
         // A call has the state before its step, so the guilty step is the last one that still has the news.
         let versions: Vec<(usize, u64)> = steps
@@ -402,9 +402,9 @@ impl<'a> Explainer<'a> {
     /// Narrates a message with the news that does not arrive, and its retries that a partition or a crash stops.
     fn narrate_undelivered(&mut self, undelivered: &SentMessage, news: News) {
         self.narrate_message(undelivered.flight.number, 0);
-        self.decisive_step = undelivered.step;
+        self.decisive_step = undelivered.sending_step;
         let is_retry = |message: &&SentMessage| {
-            message.step > undelivered.step && message.has_same_link_and_kind(undelivered)
+            message.sending_step > undelivered.sending_step && message.has_same_link_and_kind(undelivered)
         };
         let retries: Vec<&SentMessage> = self
             .messages_with_news(news, undelivered.flight.to)
@@ -439,14 +439,14 @@ impl<'a> Explainer<'a> {
                 && message.arrival_step() > Some(learning_step)
                 && replay
                     .message_replied_to(message)
-                    .is_some_and(|earlier| earlier.step < learning_step)
+                    .is_some_and(|earlier| earlier.sending_step < learning_step)
         };
         let stale = replay
             .messages
             .values()
             .filter(is_stale)
             .take(CHAIN_MESSAGES_MAX);
-        let harmful_steps = self.what_if.harmful_arrivals(
+        let harmful_steps = self.what_if.harmful_arrival_steps(
             stale.filter_map(SentMessage::arrival_step),
             None,
             &|simulation| gap.is_closed(simulation),

@@ -50,7 +50,7 @@ impl<'a> Explainer<'a> {
             let sentence = format!("{prefix}{}{fault}.", self.sending_clause(message));
             self.sentences
                 .insert(SentencePosition::of_sending(message), sentence);
-            self.decisive_step = message.step;
+            self.decisive_step = message.sending_step;
         }
         let line = chain
             .last()
@@ -89,7 +89,7 @@ impl<'a> Explainer<'a> {
         let example = cycles.find_map(|cycle| cycle).or_else(last_without_cause);
         if let Some((last, length @ 1..)) = example {
             self.narrate_chain(last.flight.number, length);
-            self.decisive_step = last.step;
+            self.decisive_step = last.sending_step;
         }
         let line = example.and_then(|(last, _)| self.sending_line_of(last));
         let (citation, count) = (self.blame_line(line, ", by"), counted(count, "message"));
@@ -114,11 +114,11 @@ impl<'a> Explainer<'a> {
             .values()
             .filter(|message| message.has_same_link_and_kind(last));
         let first = repeats
-            .find(|message| message.step > first_calm_step)
+            .find(|message| message.sending_step > first_calm_step)
             .unwrap_or(last);
         let (from, to) = (self.node_name(first.from), self.node_name(first.flight.to));
         self.narrate_message(first.flight.number, 0);
-        self.decisive_step = first.step;
+        self.decisive_step = first.sending_step;
         let citation = self.blame_line(self.sending_line_of(first), ", by");
         match (replay.reply_to(first), first.arrival_step()) {
             (Some(reply), _) => self.narrate_message(reply.flight.number, 0),
@@ -145,11 +145,11 @@ impl<'a> Explainer<'a> {
             .replay
             .steps
             .last()
-            .and_then(|step| self.trace(step)?.timer_line);
+            .and_then(|step| self.trace(step)?.last_timer_line);
         let (citation, name) = (self.blame_line(line, ", by"), self.node_name(node));
         let (firing_count, pause) = (
             grouped(Budget::TIMER_FIRINGS_UNTIL_BUSY.into()),
-            Budget::TIMER_PAUSE,
+            Budget::TIMER_PAUSE_MIN,
         );
         format!(
             "{name} keeps setting timers{citation}: {firing_count} fire in a row, less than {pause} apart."
@@ -158,7 +158,7 @@ impl<'a> Explainer<'a> {
 
     /// Returns the line that has sent a message.
     pub(super) fn sending_line_of(&self, message: &SentMessage) -> Option<usize> {
-        self.first_sending_line(&self.replay.steps[message.step], message.flight.to)
+        self.first_sending_line(&self.replay.steps[message.sending_step], message.flight.to)
     }
 
     /// Returns whether any message of this kind gets a reply. Those that are replies themselves count apart from the others.

@@ -89,7 +89,7 @@ impl Explainer<'_> {
             |room: &Room| room.broken_invariant().is_none() && subject.broken_rule(room).is_none();
         let cause_steps = self
             .what_if
-            .harmful_arrivals(steps, Some(at), &all_rules_hold);
+            .harmful_arrival_steps(steps, Some(at), &all_rules_hold);
         for number in cause_steps
             .iter()
             .rev()
@@ -119,7 +119,7 @@ impl Explainer<'_> {
             |message: &SentMessage| message.flight.packet.rumor().map(|rumor| rumor.uuid);
         let is_earlier_forward = |other: &&SentMessage| {
             other.from == node
-                && other.step < forwarded.step
+                && other.sending_step < forwarded.sending_step
                 && rumor_uuid(other) == rumor_uuid(forwarded)
         };
         let manner = match replay.messages.values().find(is_earlier_forward) {

@@ -125,7 +125,7 @@ impl<'a> Explainer<'a> {
         let (replay, (from, to)) = (self.replay, opener_and_partner(gap, kind));
         let repeats: Vec<&SentMessage> = self
             .opening_messages(from, kind)
-            .filter(|message| message.step > after_step && message.flight.to == to)
+            .filter(|message| message.sending_step > after_step && message.flight.to == to)
             .take(REPEATS_MIN)
             .collect();
         if repeats.len() < REPEATS_MIN {
@@ -162,7 +162,7 @@ impl<'a> Explainer<'a> {
             .arrival_step()
             .filter(|_| replay.reply_to(last).is_none() && self.is_kind_ever_replied_to(last));
         let reason = unanswered_step.map(|step| self.blame_silence(step, last.from));
-        self.decisive_step = unanswered_step.unwrap_or(last.step);
+        self.decisive_step = unanswered_step.unwrap_or(last.sending_step);
         let ending = match reason {
             // Silence after a reply is normal, unless a condition is seen to cause it.
             Some(reason) if exchange.len() == 1 || !reason.is_empty() => {
@@ -189,7 +189,7 @@ impl<'a> Explainer<'a> {
         let (replay, (from, to)) = (self.replay, opener_and_partner(gap, kind));
         let is_relevant = |message: &&SentMessage| {
             if kind.is_pull {
-                message.step > after_step
+                message.sending_step > after_step
             } else {
                 replay.carries_or_teaches(message, gap.news)
             }
@@ -220,7 +220,7 @@ impl<'a> Explainer<'a> {
             format!("{from} sends {description} to {receivers}{citation}, but never to {to}.");
         self.sentences
             .insert(SentencePosition::of_sending(first), sentence);
-        self.decisive_step = first.step;
+        self.decisive_step = first.sending_step;
         true
     }
 
@@ -242,10 +242,10 @@ impl<'a> Explainer<'a> {
                 .last()
         });
         let (opener, partner) = (self.node_name(from), self.node_name(to));
-        let after_step = after_step.max(last_opening.map_or(0, |message| message.step));
+        let after_step = after_step.max(last_opening.map_or(0, |message| message.sending_step));
         let silence = match last_opening {
             _ if on_link().next().is_none() => format!("{opener} never sends {partner} anything"),
-            _ if on_link().all(|message| message.step <= after_step) => {
+            _ if on_link().all(|message| message.sending_step <= after_step) => {
                 format!("From then on {opener} sends {partner} nothing")
             }
             Some(last_opening) if last_opening.flight.packet.rumor().is_none() => {
@@ -288,10 +288,10 @@ impl<'a> Explainer<'a> {
                     .as_ref()
                     .is_some_and(|call| call.function == "on_wake")
         };
-        self.replay.steps.iter().rposition(is_wake) == Some(message.step)
+        self.replay.steps.iter().rposition(is_wake) == Some(message.sending_step)
             && self
-                .trace(&self.replay.steps[message.step])
-                .is_some_and(|trace| trace.timer_line.is_none())
+                .trace(&self.replay.steps[message.sending_step])
+                .is_some_and(|trace| trace.last_timer_line.is_none())
     }
 
     /// Says that a node gets the news and does not store it, or stores something else.
@@ -300,7 +300,7 @@ impl<'a> Explainer<'a> {
             return;
         };
         let step = &self.replay.steps[arrival_step];
-        self.narrate_path_of_news(message.from, news, message.step);
+        self.narrate_path_of_news(message.from, news, message.sending_step);
         let (lead_up_clause, name) = (
             self.narrate_lead_up(arrival_step, lacking, 1),
             self.node_name(lacking),

@@ -266,7 +266,7 @@ fn a_ttl_that_is_too_short_is_told() {
     let expected = "does not pass it on to Sembene, because the condition in line 17 ";
     assert_explains(code, &[], &format!("{line_topology}; new 6"), &[expected]);
     let short_ttl_verdict =
-        Search::of_case(&format!("set ttl 1; {line_topology}; new 3")).and_then(Search::verdict);
+        Search::checking(&format!("set ttl 1; {line_topology}; new 3")).and_then(Search::find_bug);
     let explanation = short_ttl_verdict
         .expect("a verdict")
         .expect("a bug")

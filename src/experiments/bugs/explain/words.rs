@@ -8,7 +8,7 @@ use crate::command::Command;
 use crate::experiments::bugs::replay::{DeliveryOutcome, SentMessage, Step};
 use crate::experiments::bugs::tables::News;
 use crate::message::{NodeId, Packet};
-use crate::protocol::script::Condition;
+use crate::protocol::script::ConditionResult;
 use crate::protocol::script::values::brief;
 use crate::topology::Topology;
 
@@ -74,7 +74,7 @@ impl Explainer<'_> {
     /// Notes the line of a condition in a step, and returns `the condition in line 13 is true`.
     pub(super) fn blame_condition(
         &mut self,
-        Condition { line, is_true, .. }: Condition,
+        ConditionResult { line, is_true, .. }: ConditionResult,
         step: usize,
     ) -> String {
         self.blamed_line = Some(line);
@@ -305,7 +305,7 @@ impl Explainer<'_> {
             _ => None,
         };
         let delivery_step = message.delivery?.step;
-        let (before, after) = self.replay.steps[..delivery_step].split_at(message.step);
+        let (before, after) = self.replay.steps[..delivery_step].split_at(message.sending_step);
         let was_whole = before
             .iter()
             .rfind(changes_links)

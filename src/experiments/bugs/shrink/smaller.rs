@@ -97,9 +97,9 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         // Fewer nodes may need the setting that this room does without.
         let peer_limit_index = subject
             .peer_limit_command_index
-            .filter(|index| !case.setting_indices.contains(index));
+            .filter(|index| !case.setup_command_indices.contains(index));
         cases.extend(
-            peer_limit_index.map(|index| edited(&without_last, |case| case.setting_indices.push(index))),
+            peer_limit_index.map(|index| edited(&without_last, |case| case.setup_command_indices.push(index))),
         );
     }
     // A node that joins may as well be one of the first.
@@ -122,12 +122,12 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
         cases.push(edited(case, |case| case.seed = SEED));
     }
     if case
-        .setting_indices
+        .setup_command_indices
         .iter()
         .any(|setting_index| Some(*setting_index) == subject.peer_limit_command_index)
     {
         cases.push(edited(case, |case| {
-            case.setting_indices
+            case.setup_command_indices
                 .retain(|setting_index| Some(*setting_index) != subject.peer_limit_command_index);
         }));
     }
@@ -416,12 +416,12 @@ pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
             )
     };
     let removable_indices = case
-        .setting_indices
+        .setup_command_indices
         .iter()
         .filter(|setting_index| !is_needed(**setting_index));
     let without = |removed: &usize| {
         edited(case, |case| {
-            case.setting_indices
+            case.setup_command_indices
                 .retain(|setting_index| setting_index != removed);
         })
     };
@@ -445,7 +445,7 @@ mod tests {
         };
         let case = Case {
             seed: SEED,
-            setting_indices: Vec::new(),
+            setup_command_indices: Vec::new(),
             topology_index: 0,
             node_count: 2,
             actions: vec![

@@ -136,8 +136,8 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
         "{explanation}"
     );
     assert_eq!(
-        Search::of_case(&bug.scenario)
-            .and_then(Search::verdict)
+        Search::checking(&bug.scenario)
+            .and_then(Search::find_bug)
             .map(|rechecked_bug| rechecked_bug.map(|bug| bug.kind)),
         Ok(Some(bug.kind))
     );

@@ -10,14 +10,14 @@ impl Trial {
     pub(super) fn agreement_deadline(&self) -> Option<SimTime> {
         let time_limit = self
             .subject
-            .time_limit
+            .agreement_time_limit
             .filter(|_| self.command_acceptances.len() == self.plan.commands.len())?;
         Some(self.last_disturbance_at + time_limit)
     }
 
     /// Notes that a fault lasts until the messages that it has delayed arrive.
     pub(super) fn extend_disturbance_by_delays(&mut self) {
-        if self.subject.time_limit.is_some() {
+        if self.subject.agreement_time_limit.is_some() {
             let delayed = self
                 .room
                 .network()

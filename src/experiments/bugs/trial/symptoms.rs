@@ -77,7 +77,7 @@ impl Trial {
     }
 
     fn busy_timers_failure(&self) -> Option<Failure> {
-        let node = self.room.budget().busy_node?;
+        let node = self.room.protocol_status().busy_node?;
         Some(Symptom::BusyTimers(node).into_failure_at(self.room.now()))
     }
 

@@ -277,12 +277,12 @@ fn the_optional_step_leaves_the_draft_of_the_others_alone() {
     tab.write("// mine");
     let before = tab.writing.view().checks;
     tab.writing = tab.drafts.open_puzzle(true);
-    assert_eq!(tab.writing.code(), PUZZLE);
+    assert_eq!(tab.writing.code(), PUZZLE_SCRIPT);
     tab.write("// mended");
     tab.reload();
     assert!(tab.drafts.view().is_puzzle);
     tab.writing = tab.drafts.delete();
-    assert_eq!(tab.writing.code(), PUZZLE);
+    assert_eq!(tab.writing.code(), PUZZLE_SCRIPT);
     tab.writing = tab.drafts.open_puzzle(false);
     assert_eq!(tab.shown(), "My protocol: // mine");
     assert_eq!(tab.writing.view().checks, before);

@@ -134,7 +134,7 @@ pub(super) struct MeterReading {
     /// The most bytes by which it can have made `this` grow.
     pub(super) growth_bytes: u64,
     /// The limit that it has exceeded.
-    pub(super) exceeded_limit: Option<Mistake>,
+    pub(super) limit_mistake: Option<Mistake>,
     /// The position at which it has ended.
     pub(super) end_position: Position,
     pub(super) pending_book_writes: Option<PendingBookWrites>,
@@ -186,7 +186,7 @@ impl Meter {
                 .allocated_bytes
                 .take()
                 .saturating_add(STEP_GROWTH_BYTES_MAX * self.steps.take()),
-            exceeded_limit: self.exceeded_limit.take().map(to_mistake),
+            limit_mistake: self.exceeded_limit.take().map(to_mistake),
             end_position: self.stop_position.take().unwrap_or(self.position.take()),
             pending_book_writes: self.pending_book_writes.take(),
             warnings: self.warnings.take(),

@@ -14,7 +14,7 @@ pub(super) const REPORT_CONDITION_FUNCTION: &str = "__if";
 
 /// The condition of an `if`, with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Condition {
+pub(crate) struct ConditionResult {
     /// Its number among the conditions of the script, from 1.
     number: i64,
     pub(crate) line: usize,
@@ -24,15 +24,15 @@ pub(crate) struct Condition {
 /// What happens in a call.
 #[derive(Debug, Default)]
 pub(crate) struct CallTrace {
-    pub(crate) lines: BTreeSet<usize>,
+    pub(crate) executed_lines: BTreeSet<usize>,
     /// Each condition with each of its results, the latest first.
-    pub(crate) conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<ConditionResult>,
     /// The messages that it sends, in order.
     pub(crate) sends: Vec<TracedSend>,
     /// The line of the last timer that it sets.
-    pub(crate) timer_line: Option<usize>,
+    pub(crate) last_timer_line: Option<usize>,
     /// `this` afterwards.
-    pub(crate) state: Value,
+    pub(crate) state_after: Value,
 }
 
 /// A call of `send`.
@@ -52,7 +52,7 @@ impl Turn {
         is_true: bool,
     ) -> bool {
         let line = usize::try_from(line).unwrap_or_default();
-        let condition = Condition {
+        let condition = ConditionResult {
             number,
             line,
             is_true,
@@ -65,7 +65,7 @@ impl Turn {
 
 impl Call {
     /// Returns a field of `this`, before the call.
-    pub(crate) fn field(&self, name: &str) -> Option<Value> {
+    pub(crate) fn field_before(&self, name: &str) -> Option<Value> {
         Some(to_json(self.state.as_map_ref().ok()?.get(name)?))
     }
 }
@@ -74,7 +74,7 @@ impl Program {
     /// Returns the copy of the script that reports its lines and conditions; `None` if the rewritten text does not compile.
     pub(super) fn traced_copy(&self) -> Option<&Self> {
         let build = |source: &str| {
-            Self::compile_any_length(&self.name, &with_line_reports(source))
+            Self::compile_without_prechecks(&self.name, &with_line_reports(source))
                 .ok()
                 .map(Box::new)
         };
@@ -87,14 +87,14 @@ impl Program {
     /// Repeats a call, and returns the numbers of the lines that run in it.
     #[must_use]
     pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
-        self.trace(call).lines
+        self.trace(call).executed_lines
     }
 
     /// Repeats a call, and returns what happens in it.
     pub(crate) fn trace(&self, call: &Call) -> CallTrace {
         let Some(traced) = self.traced_copy() else {
             return CallTrace {
-                lines: BTreeSet::from([self.function_place(&call.function).line]),
+                executed_lines: BTreeSet::from([self.function_place(&call.function).line]),
                 ..CallTrace::default()
             };
         };
@@ -109,17 +109,17 @@ impl Program {
                     line: outgoing.place.line,
                 })
                 .collect(),
-            lines: turn.executed_lines,
+            executed_lines: turn.executed_lines,
             conditions: turn.conditions,
-            timer_line: turn.timers.last().map(|timer| timer.place.line),
-            state: to_json(&call.state),
+            last_timer_line: turn.timers.last().map(|timer| timer.place.line),
+            state_after: to_json(&call.state),
         }
     }
 
     /// Runs `action`. In its calls, `condition` gets the opposite result whenever it would have the given one.
     pub(crate) fn with_reversed_condition<T>(
         &self,
-        condition: Condition,
+        condition: ConditionResult,
         action: impl FnOnce() -> T,
     ) -> T {
         self.reversed_condition.set(Some(condition));
@@ -235,7 +235,7 @@ mod tests {
             (1, 4, true),
         ];
         assert_eq!(conditions.collect::<Vec<_>>(), expected);
-        assert_eq!((trace.sends, &trace.state["sum"]), (vec![], &31.into()));
+        assert_eq!((trace.sends, &trace.state_after["sum"]), (vec![], &31.into()));
     }
 
     #[test]
@@ -243,7 +243,7 @@ mod tests {
         let program = Program::compile("mine", SOURCE).expect("a script");
         let (number, line, is_true) = (1, 4, true);
         let (reversed_sum, _) = program.with_reversed_condition(
-            Condition {
+            ConditionResult {
                 number,
                 line,
                 is_true,

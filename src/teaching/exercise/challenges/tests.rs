@@ -48,7 +48,7 @@ fn assert_all_pass(name: &str, solutions: [&str; 3]) {
         let grading = grade_fully(&shortened_challenge(name), code);
         let report = grading
             .first_failure()
-            .map(|(item, report)| (&item.title, &report.hint));
+            .map(|(item, report)| (&item.title, &report.explanation));
         assert_eq!((report, grading.warnings()), (None, &[][..]), "{code}");
     }
 }
@@ -79,7 +79,7 @@ fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
             let grading = grade_fully(&exercise, &base_code.replacen(original, replacement, 1));
             let hint = grading
                 .first_failure()
-                .map_or("it passes", |(_, report)| &report.hint);
+                .map_or("it passes", |(_, report)| &report.explanation);
             (!hint_parts.iter().all(|part| hint.contains(part)))
                 .then(|| format!("{replacement}: {hint}"))
         },
@@ -95,7 +95,7 @@ fn the_starter_code_of_each_challenge_compiles_and_fails_step_one() {
             (exercise.question, &*exercise.title),
             (Some(challenge.question), challenge.title())
         );
-        assert!(exercise.search.is_some() && exercise.steps[0].begin.contains("}\n\nfn "));
+        assert!(exercise.bug_search_text.is_some() && exercise.steps[0].begin.contains("}\n\nfn "));
         exercise.steps.truncate(1);
         let grading = grade_fully(&exercise, &exercise.steps[0].begin);
         assert!(
@@ -111,7 +111,7 @@ fn a_script_for_another_question_does_not_run() {
     let reason_nothing_runs_in = |exercise: &Exercise| {
         grade_fully(exercise, COUNTER_SOLUTIONS[0])
             .reason_nothing_runs()
-            .map(|report| (report.hint.clone(), report.mistake.is_some()))
+            .map(|report| (report.explanation.clone(), report.mistake.is_some()))
     };
     assert_eq!(
         reason_nothing_runs_in(&shortened_challenge("alive")),
@@ -333,7 +333,7 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
         .zip(report.run.as_ref())
         .expect("a cost and a run");
     assert!(
-        cost.messages < 20 && cost.slowest > Span::from_secs(3),
+        cost.messages_per_request < 20 && cost.longest_delay > Span::from_secs(3),
         "{cost:?}"
     );
     assert!(

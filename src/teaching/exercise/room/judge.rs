@@ -19,11 +19,11 @@ const POLL_PERIOD: Span = Span::from_millis(100);
 
 /// What the requests of a room have cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Cost {
+pub(crate) struct RequestCost {
     /// The messages until every node was right, for each request, rounded down.
-    pub(crate) messages: u64,
+    pub(crate) messages_per_request: u64,
     /// The longest time for which an answer was seen to be wrong.
-    pub(crate) slowest: Span,
+    pub(crate) longest_delay: Span,
 }
 
 /// Polls the answers of a running room, and holds them to the room's goals.
@@ -39,7 +39,7 @@ pub(super) struct Judge {
     longest_delay: Span,
     /// The first missed deadline, in a room that goes on to count its messages.
     deadline_failure: Option<RoomFailure>,
-    pub(super) cost: Option<Cost>,
+    pub(super) cost: Option<RequestCost>,
 }
 
 impl Judge {
@@ -181,9 +181,9 @@ impl Judge {
             .checked_div(run.requests().taken().len() as u64);
         self.cost = messages_per_request
             .filter(|_| self.messages_per_request_limit.is_some())
-            .map(|messages_per_request| Cost {
-                messages: messages_per_request,
-                slowest: self.longest_delay,
+            .map(|messages_per_request| RequestCost {
+                messages_per_request,
+                longest_delay: self.longest_delay,
             });
         if let Some(deadline_failure) = self.deadline_failure.take() {
             return Err(deadline_failure);
