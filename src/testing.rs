@@ -9,7 +9,7 @@ use std::sync::Once;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::experiments::bugs::{
-    Bug, BugKind, Faults, DEFAULT_RUNS, Rule, Search, Subject, Tried, panic_text,
+    Bug, BugKind, DEFAULT_RUNS, Faults, Rule, Search, Subject, Tried, panic_text,
 };
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::scenario::file::SEED;

@@ -296,8 +296,10 @@ impl Search {
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub(crate) fn with_time_limit(mut self, time: Span) -> Self {
-        (self.subject.agreement_time_limit, self.parameters.time_limit_us) =
-            (Some(time), Some(time.as_micros()));
+        (
+            self.subject.agreement_time_limit,
+            self.parameters.time_limit_us,
+        ) = (Some(time), Some(time.as_micros()));
         self
     }
 

@@ -16,8 +16,8 @@ use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
-pub(crate) use budget::{Budget, ProtocolStatus};
 use budget::InvariantState;
+pub(crate) use budget::{Budget, ProtocolStatus};
 pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
 pub(crate) use engine::{CallTrace, ConditionResult, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
@@ -318,7 +318,13 @@ impl Script {
     fn next_turn(&mut self, peers_draw_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
         self.call_count += 1;
         Turn {
-            draws: Some(cx.draws(self.program.reference_protocol_number().unwrap_or(cx.protocol))),
+            draws: Some(
+                cx.draws(
+                    self.program
+                        .reference_protocol_number()
+                        .unwrap_or(cx.protocol),
+                ),
+            ),
             peers_draw_key,
             next_draw_key: Some(DrawKey {
                 nth: self.call_count,
@@ -347,7 +353,8 @@ impl Script {
                 .measure_if_due(&self.state, &self.program, cx.now),
         );
         add_warnings(std::mem::take(&mut turn.warnings), cx);
-        cx.out.protocol_status.has_dropped_seen_ids |= self.forget_old_ids(cx.around.rules.cache() as usize);
+        cx.out.protocol_status.has_dropped_seen_ids |=
+            self.forget_old_ids(cx.around.rules.cache() as usize);
         // The node skips the IDs that the call has used.
         while turn
             .id_source
@@ -445,7 +452,10 @@ impl Script {
                 .map_err(exceeded_here)?;
             match message {
                 Ok(message) => {
-                    cx.out.budget.add_bytes_in_flight(bytes).map_err(exceeded_here)?;
+                    cx.out
+                        .budget
+                        .add_bytes_in_flight(bytes)
+                        .map_err(exceeded_here)?;
                     prepared.push(message);
                 }
                 Err(mistake) => mistakes.push(mistake),

@@ -111,7 +111,9 @@ impl Simulation {
     }
 
     fn run_script(&self, name: &str, text: &str) -> Checked {
-        let program = Rc::new(Program::compile(name, text).map_err(|mistake| mistake.text_with_script_place())?);
+        let program = Rc::new(
+            Program::compile(name, text).map_err(|mistake| mistake.text_with_script_place())?,
+        );
         let nodes = self.members.len();
         if nodes > SCRIPT_NODES_MAX {
             return Err(format!(

@@ -10,7 +10,7 @@ use crate::base::rng::Seed;
 use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{GRAMMAR, Moment, Variation, variation};
-use crate::experiments::bugs::{Faults, DEFAULT_RUNS, RUNS_MAX};
+use crate::experiments::bugs::{DEFAULT_RUNS, Faults, RUNS_MAX};
 
 /// Simulates gossip protocols: run a scenario, or open a room and break it.
 #[derive(Parser)]

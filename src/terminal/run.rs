@@ -134,7 +134,10 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
 
 /// Returns the sentence for the latest mistake of a run's script.
 pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
-    let (mistake, at) = (run.latest_mistake()?.text_with_script_place(), seconds(run.now()));
+    let (mistake, at) = (
+        run.latest_mistake()?.text_with_script_place(),
+        seconds(run.now()),
+    );
     Some(format!("the script has a mistake at {at}: {mistake}"))
 }
 

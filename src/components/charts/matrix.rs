@@ -221,7 +221,11 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
                 { tools_toggle_button(&are_tools_unfolded) }
                 { save_picture_buttons(dispatch, Figure::Matrix) }
             </Toolbar>
-            if matrix.rows.len() <= table_nodes_max { <MatrixTable ..props.clone() /> } else { <MatrixDrawing ..props.clone() /> }
+            if matrix.rows.len() <= table_nodes_max {
+                <MatrixTable ..props.clone() />
+            } else {
+                <MatrixDrawing ..props.clone() />
+            }
         </div>
     }
 }

@@ -32,7 +32,8 @@ fn example_action(example: &Example) -> Action {
 pub(super) fn examples_menu(dispatch: &Callback<Action>, restore_action: Option<Action>) -> Html {
     let buttons =
         examples().map(|example| button(dispatch, "", example.title, example_action(example)));
-    let restore_button = restore_action.map(|action| button(dispatch, "", "Back to your own", action));
+    let restore_button =
+        restore_action.map(|action| button(dispatch, "", "Back to your own", action));
     html! {
         <Popover class="quiet at-end" title="Replace the configuration with an example" face={html! { "Examples" }}>
             { for buttons.chain(restore_button) }

@@ -126,11 +126,14 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
-    let (chosen_sender_index, chosen_recipient_index) = (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
+    let (chosen_sender_index, chosen_recipient_index) =
+        (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
     let nodes = &props.nodes;
     let clamp_index = |index: usize| index.min(nodes.len().saturating_sub(1));
-    let (sender_index, recipient_index) =
-        (clamp_index(*chosen_sender_index), clamp_index(*chosen_recipient_index));
+    let (sender_index, recipient_index) = (
+        clamp_index(*chosen_sender_index),
+        clamp_index(*chosen_recipient_index),
+    );
     let port = |index: usize| nodes.get(index).map_or(0, |node| node.port);
     let has_several_nodes = nodes.len() >= 2;
     let scope = if has_several_nodes {
@@ -342,7 +345,9 @@ fn LossFields(props: &LinkFieldProps) -> Html {
         })
     };
     let burst_length = burst_length_in(&props.value);
-    let is_listed = BURST_LENGTHS.iter().any(|(value, _)| *value == burst_length);
+    let is_listed = BURST_LENGTHS
+        .iter()
+        .any(|(value, _)| *value == burst_length);
     let options = BURST_LENGTHS.map(|(value, label)| {
         html! { <option key={value} {value} selected={value == burst_length}>{ label }</option> }
     });

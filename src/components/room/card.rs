@@ -7,7 +7,9 @@ use yew::prelude::*;
 use super::node_actions::{self, send_on_first_click};
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::{BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells};
+use crate::components::widgets::controls::{
+    BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells,
+};
 use crate::components::widgets::handlers::open_menu_at_pointer;
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::lucide::{self, icon};

@@ -114,7 +114,8 @@ pub fn Cards(props: &CardsProps) -> Html {
     let tile_row_height = sizes.tile_height * props.text;
     let onscroll = tile_layout.map(|_| {
         state_setter(&top_row).reform(move |event: Event| {
-            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / tile_row_height) as usize
+            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / tile_row_height)
+                as usize
         })
     });
     // The app chooses which nodes get full cards, so it has to know how many fit.
@@ -251,7 +252,11 @@ impl CardBuilder<'_> {
     #[inline(never)]
     fn full_cards(&self, tile_layout: Pane) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let ids = self.context.full_card_nodes.iter().take(tile_layout.full_card_count);
+        let ids = self
+            .context
+            .full_card_nodes
+            .iter()
+            .take(tile_layout.full_card_count);
         let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul

@@ -191,11 +191,7 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         changed
     });
     let has_word_choice = option.words.len() > 1;
-    let words = option
-        .words
-        .iter()
-        .map(|word| (*word).into())
-        .collect();
+    let words = option.words.iter().map(|word| (*word).into()).collect();
     html! {
         <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>
             if has_word_choice {

@@ -271,13 +271,18 @@ impl Replay {
         }
         let journal = self.room.journal();
         let entry = |number| Some((number, journal.get(number)?.clone()));
-        let TableDiff { changes, forgotten_rows } = self.tables.update(&self.room);
+        let TableDiff {
+            changes,
+            forgotten_rows,
+        } = self.tables.update(&self.room);
         let mut step = Step {
             at: self.room.now(),
             command: command.cloned(),
             row_changes: changes,
             forgotten_rows,
-            entries: (first_entry_number..journal.length()).filter_map(entry).collect(),
+            entries: (first_entry_number..journal.length())
+                .filter_map(entry)
+                .collect(),
             call: calls
                 .into_iter()
                 .find(|call| call.function.starts_with("on_")),

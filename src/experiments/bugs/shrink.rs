@@ -330,7 +330,9 @@ impl Shrinker {
     ) -> Vec<Case> {
         let round_ms = self.subject.round_ms;
         match pass {
-            Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers if self.effort.total > COSTLY_PASSES_EFFORT_MAX => {
+            Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers
+                if self.effort.total > COSTLY_PASSES_EFFORT_MAX =>
+            {
                 Vec::new()
             }
             Pass::MergeFaults => with_merged_faults(case),

@@ -67,7 +67,8 @@ impl TableSnapshots {
             }
             let node_and_incarnation = Some((node, member.node.incarnation()));
             let is_same_incarnation =
-                std::mem::replace(&mut snapshot.node_and_incarnation, node_and_incarnation) == node_and_incarnation;
+                std::mem::replace(&mut snapshot.node_and_incarnation, node_and_incarnation)
+                    == node_and_incarnation;
             let current_rows = || {
                 member.node.books().iter().map(|(origin, row)| News {
                     origin,
@@ -95,6 +96,9 @@ impl TableSnapshots {
             };
             forgotten_rows.extend(old_rows.into_iter().filter(is_gone));
         }
-        TableDiff { changes, forgotten_rows }
+        TableDiff {
+            changes,
+            forgotten_rows,
+        }
     }
 }

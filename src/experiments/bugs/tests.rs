@@ -68,7 +68,10 @@ fn mended_puzzle() -> String {
 #[test]
 fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(
-        check_scenario(PUZZLE_SCRIPT, "set peers 0; new 12; at 3s book 8001 \"Emma\""),
+        check_scenario(
+            PUZZLE_SCRIPT,
+            "set peers 0; new 12; at 3s book 8001 \"Emma\""
+        ),
         Ok(None)
     );
     let bug = bug_in(
@@ -169,7 +172,11 @@ fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
 /// Runs a scenario with a script as if it had been drawn.
 fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
     let text = format!("script mine\n```\n{code}\n```\n{scenario}");
-    let Search { subject, plan_to_check, .. } = Search::checking(&text).expect("a case");
+    let Search {
+        subject,
+        plan_to_check,
+        ..
+    } = Search::checking(&text).expect("a case");
     let mut plan = plan_to_check.expect("a plan");
     plan.is_random = true;
     let mut trial = Trial::new(&subject, plan, Patience::Short(1));
@@ -504,7 +511,9 @@ fn a_scenario_gives_its_protocol_and_its_first_settings() {
     assert!(search.unused_commands_note().is_some());
     let search_without_gossip =
         Search::of_scenario("set gossip off", Faults::default(), 1, Seed(1));
-    let note = search_without_gossip.expect("a scenario").unused_commands_note();
+    let note = search_without_gossip
+        .expect("a scenario")
+        .unused_commands_note();
     assert!(note.is_some_and(|note| note.contains("not set gossip off")));
 
     let refused = Search::of_scenario("protocol push-sum", Faults::default(), 1, Seed(1));

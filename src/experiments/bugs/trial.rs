@@ -108,8 +108,11 @@ impl Trial {
         {
             return Some(Verdict::Failed(suspected));
         }
-        let is_large_random_room = self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
-        let limit_message = self.script_limit_message(&failure).filter(|_| is_large_random_room);
+        let is_large_random_room =
+            self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
+        let limit_message = self
+            .script_limit_message(&failure)
+            .filter(|_| is_large_random_room);
         Some(limit_message.map_or(Verdict::Failed(failure), Verdict::ReachedScriptLimit))
     }
 

@@ -170,11 +170,12 @@ impl<'a> WhatIf<'a> {
                 })
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
-            let reaches_goal = if slow_arrival_steps.contains(&critical.step) && critical.is_direct() {
-                helps_if_reversed_once() || helps_if_always_reversed()
-            } else {
-                helps_if_reversed_once() && (critical.is_direct() || helps_if_always_reversed())
-            };
+            let reaches_goal =
+                if slow_arrival_steps.contains(&critical.step) && critical.is_direct() {
+                    helps_if_reversed_once() || helps_if_always_reversed()
+                } else {
+                    helps_if_reversed_once() && (critical.is_direct() || helps_if_always_reversed())
+                };
             reaches_goal
                 && self
                     .unchanged_fork_misses_goal(&forks_before_step[&critical.step], is_goal_reached)
@@ -268,12 +269,14 @@ impl<'a> WhatIf<'a> {
     }
 
     fn effect(&self, critical: &CriticalCondition) -> Effect {
-        let learned_row_count = |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
+        let learned_row_count =
+            |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
         let has_other_answer =
             critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
         if self.condition_checks_message_kind(critical.condition) {
             Effect::ConfusesMessageKinds
-        } else if learned_row_count(&critical.fork, 0) > learned_row_count(self.replay, critical.step)
+        } else if learned_row_count(&critical.fork, 0)
+            > learned_row_count(self.replay, critical.step)
             || has_other_answer
         {
             Effect::ChangesState
@@ -336,9 +339,7 @@ impl<'a> WhatIf<'a> {
             .room
             .script()
             .zip(self.replay.steps[step].call.as_ref());
-        script_and_call.map_or(Vec::new(), |(script, call)| {
-            script.trace(call).conditions
-        })
+        script_and_call.map_or(Vec::new(), |(script, call)| script.trace(call).conditions)
     }
 
     /// Returns whether the other result of a condition would take a message for one of another kind.

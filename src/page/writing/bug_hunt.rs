@@ -7,7 +7,7 @@ use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
 use crate::display::lanes::Lanes;
-use crate::experiments::bugs::{Bug, Faults, DEFAULT_RUNS, Search};
+use crate::experiments::bugs::{Bug, DEFAULT_RUNS, Faults, Search};
 use crate::experiments::job::Job;
 use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;
@@ -167,9 +167,13 @@ impl BugHunt {
         self.searches = if is_continued { self.searches + 1 } else { 1 };
         let seed = Seed(self.searches);
         let search = match &subject {
-            Subject::Script(code) => {
-                Search::of_script_with_settings(self.settings.as_deref(), code, self.faults, DEFAULT_RUNS, seed)
-            }
+            Subject::Script(code) => Search::of_script_with_settings(
+                self.settings.as_deref(),
+                code,
+                self.faults,
+                DEFAULT_RUNS,
+                seed,
+            ),
             Subject::Scenario(text) => Search::of_scenario(text, self.faults, DEFAULT_RUNS, seed),
         };
         if let Ok(search) = &search {

@@ -260,8 +260,9 @@ impl Drafts {
             self.open_last();
         }
         let source = Program::normalized_source(code);
-        let is_same =
-            |draft: &&Draft| Program::normalized_source(&draft.code).trim_end() == source.trim_end();
+        let is_same = |draft: &&Draft| {
+            Program::normalized_source(&draft.code).trim_end() == source.trim_end()
+        };
         let (open, written) = (self.open.draft.clone(), self.written());
         if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
             return self.open(same.clone());

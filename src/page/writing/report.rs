@@ -1,7 +1,7 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
 use crate::base::time::Span;
-use crate::teaching::exercise::grading::{RequestCost, GradedItem, Grading, Outcome};
+use crate::teaching::exercise::grading::{GradedItem, Grading, Outcome, RequestCost};
 
 /// The results in detail, and the requests to the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,8 +45,9 @@ impl CostChart {
     }
 
     pub(crate) fn is_met(&self) -> bool {
-        self.cost
-            .is_some_and(|cost| cost.messages_per_request < self.messages && cost.longest_delay <= self.deadline)
+        self.cost.is_some_and(|cost| {
+            cost.messages_per_request < self.messages && cost.longest_delay <= self.deadline
+        })
     }
 }
 

@@ -242,8 +242,11 @@ fn to_believed_row(
     if let Some(known_row) = believed.get(origin).filter(is_same).or_else(stored) {
         return Ok(Some((origin, *known_row)));
     }
-    let unknown_book_reason = || format!("nobody in this room knows a book called {}", quoted(&title));
-    let book = directory.find_book(&title).ok_or_else(unknown_book_reason)?;
+    let unknown_book_reason =
+        || format!("nobody in this room knows a book called {}", quoted(&title));
+    let book = directory
+        .find_book(&title)
+        .ok_or_else(unknown_book_reason)?;
     Ok(Some((
         origin,
         newly_learned_row(book, version, latest_arrival, cx),

@@ -144,7 +144,9 @@ impl Simulation {
         let whose = u64::from(id.0) << 32 | u64::from(member.node.begun());
         let what = [whose, message.origin.0.into(), message.version, high, low];
         let is_new = self.floods.pass_on(what);
-        if !is_new && (member.node.seen().forgotten() > 0 || self.protocol_status.has_dropped_seen_ids) {
+        if !is_new
+            && (member.node.seen().forgotten() > 0 || self.protocol_status.has_dropped_seen_ids)
+        {
             let because = format!("{} has forgotten messages that it had seen", self.name(id));
             return self.invariants.excuse(Invariant::Floods, now, || because);
         }
@@ -171,7 +173,9 @@ impl Simulation {
         let holds = self.floods.is_explained(all, nodes as u64);
         let forgets = |member: &NodeEntry| member.node.seen().forgotten() > 0;
         let now = self.now();
-        if !holds && (self.protocol_status.has_dropped_seen_ids || self.members.values().any(forgets)) {
+        if !holds
+            && (self.protocol_status.has_dropped_seen_ids || self.members.values().any(forgets))
+        {
             let because = "nodes have forgotten messages that they had seen".to_owned();
             return self.invariants.excuse(Invariant::Floods, now, || because);
         }

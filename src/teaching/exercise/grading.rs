@@ -375,7 +375,9 @@ impl FailureReport {
             | FailureKind::BrokenRule => String::new(),
         };
         Self::from_description(
-            format!("{description} {cause_or_hint}").trim_end().to_owned(),
+            format!("{description} {cause_or_hint}")
+                .trim_end()
+                .to_owned(),
             warnings,
         )
     }

@@ -14,8 +14,8 @@ use crate::protocol::script::Mistake;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
-pub(crate) use judge::RequestCost;
 use judge::Judge;
+pub(crate) use judge::RequestCost;
 
 mod judge;
 
@@ -158,7 +158,8 @@ impl RoomAttempt {
         let progress = self.scheduled_run.finish_within(self.time_limit, 1);
         // A mistake of the script explains more than the error of the scenario that it may cause.
         self.check_mistakes()?;
-        let is_time_up = progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
+        let is_time_up =
+            progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
         self.check_rules()?;
         self.check_budget()?;
         if let Some(judge) = &mut self.judge {

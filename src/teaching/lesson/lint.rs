@@ -379,7 +379,11 @@ fn early_result_problem(
 }
 
 /// Returns a problem for each name in `# about:` or on a card that none of the `runs` has. It suggests a name from `run_at_end`.
-fn unknown_name_problems(text: &str, runs: &[&Simulation], run_at_end: &Simulation) -> Vec<Problem> {
+fn unknown_name_problems(
+    text: &str,
+    runs: &[&Simulation],
+    run_at_end: &Simulation,
+) -> Vec<Problem> {
     let about_names = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
     let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
         let (options, _) = PictureOptions::parse(value);

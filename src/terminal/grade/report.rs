@@ -237,7 +237,11 @@ impl<'a> Sheet<'a> {
                 .run
                 .as_ref()
                 .map(|run| format!(" (seed {})", run.seed));
-            let _ = writeln!(text, "not yet  {title}{}: {explanation}", seed.unwrap_or_default());
+            let _ = writeln!(
+                text,
+                "not yet  {title}{}: {explanation}",
+                seed.unwrap_or_default()
+            );
         }
         text.push('\n');
         for warning in grading.warnings() {

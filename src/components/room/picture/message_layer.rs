@@ -52,7 +52,10 @@ struct Rasteriser {
 
 impl Rasteriser {
     fn new(palette: &Palette, size: Size, pixel_ratio: f64) -> Option<Self> {
-        let colours = palette.node_colours.iter().chain([&palette.neutral_message]);
+        let colours = palette
+            .node_colours
+            .iter()
+            .chain([&palette.neutral_message]);
         Some(Self {
             colours: colours
                 .map(|css| raster::colour(css))

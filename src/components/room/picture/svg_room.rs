@@ -237,7 +237,8 @@ struct LinksProps {
 #[component]
 fn Links(props: &LinksProps) -> Html {
     let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
-    let (selected_index, node_ids, highlights) = (props.selected_index, &props.node_ids, &props.highlights);
+    let (selected_index, node_ids, highlights) =
+        (props.selected_index, &props.node_ids, &props.highlights);
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
     let lines = links.iter().enumerate().filter_map(|(index, &(a, b, is_mutual))| {
@@ -554,8 +555,8 @@ fn snowflake_path(radius: f64) -> String {
     let spoke = |index: u8| {
         let turn = f64::from(index) / 6.0;
         let branch_point = on_circle(turn, radius * 0.55);
-        let branches =
-            [-0.06, 0.06].map(|spread| segment(branch_point, on_circle(turn + spread, radius * 0.9)));
+        let branches = [-0.06, 0.06]
+            .map(|spread| segment(branch_point, on_circle(turn + spread, radius * 0.9)));
         segment((0.0, 0.0), on_circle(turn, radius)) + &branches.concat()
     };
     (0..6).map(spoke).collect()

@@ -152,7 +152,9 @@ impl<'a> TitleTags<'a> {
                 && (other_centre.y - centre.y).abs() * 2.0 < other_height + height
         };
         let covers_person = |index| self.placing.touches(index, centre, size);
-        if self.occupied_boxes.iter().any(overlaps) || (0..self.placing.sizes.len()).any(covers_person) {
+        if self.occupied_boxes.iter().any(overlaps)
+            || (0..self.placing.sizes.len()).any(covers_person)
+        {
             return;
         }
         let class = if dot.mark == PacketMark::News {
@@ -214,7 +216,8 @@ impl Track {
         } else {
             dot.progress
         };
-        let unhindered_progress = start_progress + (end_progress - start_progress) * flight_progress;
+        let unhindered_progress =
+            start_progress + (end_progress - start_progress) * flight_progress;
         let wall_progress = placing
             .seating
             .wall_between(curve.from, curve.to)
@@ -241,7 +244,8 @@ impl Track {
     /// Returns the point this far behind the message, but not behind its sender's edge.
     fn point_behind(&self, distance_px: f64) -> Spot {
         self.curve
-            .at((self.progress - distance_px / self.length).max(self.start_progress.min(self.progress)))
+            .at((self.progress - distance_px / self.length)
+                .max(self.start_progress.min(self.progress)))
     }
 }
 

@@ -74,7 +74,9 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
         width: (width - NUMBER_SPACING_PX).max(1.0),
-        lane: lane_height.floor().clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
+        lane: lane_height
+            .floor()
+            .clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
     };
     let bottom = geometry.height(lanes);
     let x_of = |time| (lanes.x(time) * geometry.across()).clamp(0.0, geometry.width);

@@ -21,9 +21,12 @@ pub(super) fn cost_chart(chart: &CostChart) -> Html {
     let (messages_max, seconds_max) = (messages_factor * goal_messages, time_factor * goal_seconds);
     let x_of = |messages: f64| PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * messages / messages_max;
     let y_of = |seconds: f64| PLOT_BOTTOM - (PLOT_BOTTOM - PLOT_TOP) * seconds / seconds_max;
-    let solution_cost = chart
-        .cost
-        .map(|cost| (cost.messages_per_request as f64, cost.longest_delay.as_secs_f64()));
+    let solution_cost = chart.cost.map(|cost| {
+        (
+            cost.messages_per_request as f64,
+            cost.longest_delay.as_secs_f64(),
+        )
+    });
     let dot_label = solution_cost.map_or(String::new(), |(messages, seconds)| {
         format!("yours: {messages}, {seconds:.1} s")
     });

@@ -175,7 +175,8 @@ impl Explainer<'_> {
             entry.node == wrong.node
                 && matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == member)
         };
-        let taken_for_dead_steps: Vec<usize> = (replay.last_intervention_step()..replay.steps.len())
+        let taken_for_dead_steps: Vec<usize> = (replay.last_intervention_step()
+            ..replay.steps.len())
             .filter(|index| {
                 replay.steps[*index]
                     .entries
@@ -262,8 +263,9 @@ impl Explainer<'_> {
             .messages
             .values()
             .find(|message| message.is_undelivered());
-        let first_step_after_loss =
-            undelivered.map_or(first_step, |message| first_step.max(message.sending_step + 1));
+        let first_step_after_loss = undelivered.map_or(first_step, |message| {
+            first_step.max(message.sending_step + 1)
+        });
         if let Some(change) = self
             .what_if
             .harmful_change(first_step_after_loss..replay.steps.len(), &is_all_right)

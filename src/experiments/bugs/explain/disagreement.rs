@@ -116,7 +116,10 @@ fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
     });
     let other_favourite_count = missing_favourite_count.checked_sub(1)?;
     let gaps = gap_groups.swap_remove(0);
-    (!gaps.is_empty()).then_some(MissingNews { gaps, other_favourite_count })
+    (!gaps.is_empty()).then_some(MissingNews {
+        gaps,
+        other_favourite_count,
+    })
 }
 
 impl<'a> Explainer<'a> {
@@ -149,7 +152,12 @@ impl<'a> Explainer<'a> {
                     .unwrap_or_default(),
             );
         }
-        self.missing_news_sentence(gap, learning_step.is_some(), waited, missing.other_favourite_count)
+        self.missing_news_sentence(
+            gap,
+            learning_step.is_some(),
+            waited,
+            missing.other_favourite_count,
+        )
     }
 
     /// Narrates how far the news comes, and looks for the reason from a step on.
@@ -296,7 +304,11 @@ impl<'a> Explainer<'a> {
             0 => String::new(),
             _ => format!(
                 "; {} missing somewhere too",
-                plural(other_favourite_count, "other favourite is", "other favourites are")
+                plural(
+                    other_favourite_count,
+                    "other favourite is",
+                    "other favourites are"
+                )
             ),
         };
         format!(
@@ -369,7 +381,10 @@ impl<'a> Explainer<'a> {
                 .call
                 .as_ref()
                 .filter(|_| step.node == Some(news.origin))?;
-            Some((index, call.field_before("books")?[&row_key]["version"].as_u64()?))
+            Some((
+                index,
+                call.field_before("books")?[&row_key]["version"].as_u64()?,
+            ))
         };
         // A call has the state before its step, so the guilty step is the last one that still has the news.
         let versions: Vec<(usize, u64)> = steps
@@ -404,7 +419,8 @@ impl<'a> Explainer<'a> {
         self.narrate_message(undelivered.flight.number, 0);
         self.decisive_step = undelivered.sending_step;
         let is_retry = |message: &&SentMessage| {
-            message.sending_step > undelivered.sending_step && message.has_same_link_and_kind(undelivered)
+            message.sending_step > undelivered.sending_step
+                && message.has_same_link_and_kind(undelivered)
         };
         let retries: Vec<&SentMessage> = self
             .messages_with_news(news, undelivered.flight.to)

@@ -50,7 +50,8 @@ impl<'a> Explainer<'a> {
             gap.holder != gap.news.origin
                 && (!has_holder_sent_it || message.arrival_step() > Some(first_calm_step))
         });
-        if example_to_holder.is_some_and(|message| self.try_narrate_faulty_forwarding(message, gap)) {
+        if example_to_holder.is_some_and(|message| self.try_narrate_faulty_forwarding(message, gap))
+        {
             return;
         }
         let last_narrated_step = self

@@ -94,7 +94,12 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
 fn a_favourite_that_two_nodes_lack_is_one_favourite() {
     let only_first_versions = [("version > (m.have[key] ?? 0)", "version == 1")];
     let one = "new 3; at 3s book 8001 \"Emma\"";
-    assert_explains(PULL_SCRIPT, &only_first_versions, one, &["without a fault."]);
+    assert_explains(
+        PULL_SCRIPT,
+        &only_first_versions,
+        one,
+        &["without a fault."],
+    );
     let two = format!("{one}; at 3s book 8002 \"Dune\"");
     assert_explains(
         PULL_SCRIPT,

@@ -219,7 +219,8 @@ impl Explainer<'_> {
         });
         let description = match packet {
             Packet::Custom(_, custom)
-                if self.source.is_none() && (1..=SHOWN_RAW_BYTES_MAX).contains(&custom.data.len()) =>
+                if self.source.is_none()
+                    && (1..=SHOWN_RAW_BYTES_MAX).contains(&custom.data.len()) =>
             {
                 let bytes: Vec<String> = custom.data.iter().map(u8::to_string).collect();
                 format!(

@@ -99,7 +99,8 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
             .peer_limit_command_index
             .filter(|index| !case.setup_command_indices.contains(index));
         cases.extend(
-            peer_limit_index.map(|index| edited(&without_last, |case| case.setup_command_indices.push(index))),
+            peer_limit_index
+                .map(|index| edited(&without_last, |case| case.setup_command_indices.push(index))),
         );
     }
     // A node that joins may as well be one of the first.

@@ -96,7 +96,8 @@ impl Trial {
     /// Returns the verdict, if the room has settled or never will.
     pub(super) fn judge_round(&mut self) -> Option<Verdict> {
         let now = self.room.now();
-        let new_message_count = self.messages_sent() - self.wait_state.last_sending_round_end.messages_sent;
+        let new_message_count =
+            self.messages_sent() - self.wait_state.last_sending_round_end.messages_sent;
         if new_message_count > 0 {
             self.wait_state.last_sending_round_end = self.checkpoint();
         }
@@ -201,7 +202,8 @@ impl Trial {
             return None;
         }
         let is_out_of_patience = self.is_out_of_patience();
-        if (is_out_of_patience || self.wait_state.suspicion.is_none()) && !is_agreement_expected(&self.room)
+        if (is_out_of_patience || self.wait_state.suspicion.is_none())
+            && !is_agreement_expected(&self.room)
         {
             return Some(if do_nodes_agree {
                 Verdict::Passed
@@ -214,9 +216,10 @@ impl Trial {
         let since = right_since.map_or(self.room.now(), |at| {
             SimTime::from_micros(at.as_micros().saturating_sub(POLL_PERIOD.as_micros()))
         });
-        self.wait_state
-            .suspicion
-            .get_or_insert(Suspicion { since, do_nodes_agree });
+        self.wait_state.suspicion.get_or_insert(Suspicion {
+            since,
+            do_nodes_agree,
+        });
         self.suspected_failure()
             .filter(|_| is_out_of_patience)
             .map(Verdict::Failed)
@@ -237,7 +240,8 @@ impl Trial {
             self.subject.round_stretch_factor(),
         );
         let (_, pair_count) = self.room.coverage().pairs();
-        let is_costly = self.messages_sent() - last_progress.messages_sent > CHEAP_WAIT_MESSAGES_MAX
+        let is_costly = self.messages_sent() - last_progress.messages_sent
+            > CHEAP_WAIT_MESSAGES_MAX
             || self.room.work() > CHEAP_RUN_WORK_MAX;
         let rounds = if self.subject.has_members_question() {
             ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP
@@ -255,7 +259,10 @@ impl Trial {
 
     /// Returns the failure that the room is suspected of.
     pub(super) fn suspected_failure(&self) -> Option<Failure> {
-        let Suspicion { since, do_nodes_agree } = self.wait_state.suspicion?;
+        let Suspicion {
+            since,
+            do_nodes_agree,
+        } = self.wait_state.suspicion?;
         let waited = self.room.now().since(self.wait_state.last_progress.at);
         let symptom = match self.subject.question {
             _ if do_nodes_agree => Symptom::NeverSilent(waited),
@@ -270,7 +277,8 @@ impl Trial {
         // Some protocols fall silent between two nodes, but not once a message comes twice. So the silence of two is
         // expected only after a loss.
         let traffic = self.room.network().tally();
-        let is_pair_with_loss = self.room.members().len() == 2 && traffic.lost + traffic.dropped > 0;
+        let is_pair_with_loss =
+            self.room.members().len() == 2 && traffic.lost + traffic.dropped > 0;
         let RoundsToSilence {
             with_two_nodes,
             with_three_nodes,

@@ -123,7 +123,8 @@ fn pad_text(
     }
     meter.charge_allocation(CHAR_BYTES * missing_count as u64)?;
     meter.charge_work(PAD_CHAR_WORK * missing_count as u64)?;
-    text.make_mut().extend(filler.chars().cycle().take(missing_count));
+    text.make_mut()
+        .extend(filler.chars().cycle().take(missing_count));
     Ok(())
 }
 
@@ -144,8 +145,8 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
         return Ok(());
     }
     let occurrence_count = text.matches(old).count() as u64;
-    let length =
-        text.len() as u64 - occurrence_count * old.len() as u64 + occurrence_count * new.len() as u64;
+    let length = text.len() as u64 - occurrence_count * old.len() as u64
+        + occurrence_count * new.len() as u64;
     meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX as u64)?;
     meter.charge_allocation(length)?;
     meter.charge_work(REPLACEMENT_WORK * occurrence_count)?;

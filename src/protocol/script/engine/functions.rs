@@ -167,7 +167,11 @@ fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("new_id", move || {
         meter.charge_work(ID_WORK)?;
         let mut turn = turn.borrow_mut();
-        let IdSource { seed, node, next_number } = turn.id_source.get_or_insert(IdSource {
+        let IdSource {
+            seed,
+            node,
+            next_number,
+        } = turn.id_source.get_or_insert(IdSource {
             seed: Seed(0),
             node: NodeId(0),
             next_number: 0,

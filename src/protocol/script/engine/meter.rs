@@ -322,7 +322,10 @@ impl Meter {
         run: impl FnOnce() -> RhaiResult<T>,
     ) -> RhaiResult<T> {
         let outer_levels = self.stack_levels.get();
-        self.check(Limit::StackLevels, outer_levels + levels <= STACK_LEVELS_MAX)?;
+        self.check(
+            Limit::StackLevels,
+            outer_levels + levels <= STACK_LEVELS_MAX,
+        )?;
         self.stack_levels.set(outer_levels + levels);
         let result = run();
         self.stack_levels.set(outer_levels);

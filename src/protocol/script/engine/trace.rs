@@ -235,7 +235,10 @@ mod tests {
             (1, 4, true),
         ];
         assert_eq!(conditions.collect::<Vec<_>>(), expected);
-        assert_eq!((trace.sends, &trace.state_after["sum"]), (vec![], &31.into()));
+        assert_eq!(
+            (trace.sends, &trace.state_after["sum"]),
+            (vec![], &31.into())
+        );
     }
 
     #[test]

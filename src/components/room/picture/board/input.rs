@@ -470,8 +470,9 @@ impl InteractivePicture {
     pub(super) fn partition_painted(&mut self, ctx: &Context<Self>) -> bool {
         let snapshot = &ctx.props().picture_props.snapshot;
         let nodes = snapshot.nodes.iter();
-        let painted_by_index: Vec<bool> =
-            nodes.map(|node| self.painted_nodes.contains(&node.id)).collect();
+        let painted_by_index: Vec<bool> = nodes
+            .map(|node| self.painted_nodes.contains(&node.id))
+            .collect();
         let command = self.with_drawing_area(snapshot, |area| area.partition(&painted_by_index));
         if command.is_ok() {
             self.painted_nodes.clear();

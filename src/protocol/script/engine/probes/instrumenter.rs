@@ -208,7 +208,12 @@ impl Instrumenter<'_> {
     // -- probes --
 
     /// Returns a new probe, and the expression that runs it.
-    fn new_probe(&mut self, action: Action, overhead_steps: u64, position: Position) -> (ProbeId, Expr) {
+    fn new_probe(
+        &mut self,
+        action: Action,
+        overhead_steps: u64,
+        position: Position,
+    ) -> (ProbeId, Expr) {
         let id = self.probes.len();
         self.probes.push(Probe {
             action,
@@ -285,7 +290,9 @@ impl Instrumenter<'_> {
 
     /// Returns whether the script defines a function of that name.
     fn is_script_function(&self, function: &str) -> bool {
-        self.script_function_names.iter().any(|name| name == function)
+        self.script_function_names
+            .iter()
+            .any(|name| name == function)
     }
 
     /// Returns whether a name can only mean a function of the script.

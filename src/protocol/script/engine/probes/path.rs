@@ -179,14 +179,14 @@ impl Path {
 
     /// Returns the stack that Rhai needs to follow it, in levels of nesting.
     pub(super) fn stack_levels(&self) -> u64 {
-        let levels_by_key = self
-            .keys
-            .iter()
-            .zip(CHAIN_STACK_LEVELS..)
-            .map(|(key, levels)| match key {
-                PathKey::Path(path) => levels + path.stack_levels(),
-                PathKey::Field(_) | PathKey::Literal(_) => levels,
-            });
+        let levels_by_key =
+            self.keys
+                .iter()
+                .zip(CHAIN_STACK_LEVELS..)
+                .map(|(key, levels)| match key {
+                    PathKey::Path(path) => levels + path.stack_levels(),
+                    PathKey::Field(_) | PathKey::Literal(_) => levels,
+                });
         levels_by_key.max().unwrap_or_default()
     }
 
