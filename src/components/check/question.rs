@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::examples;
-use super::reading::Mark;
+use super::reading::LineMark;
 use crate::base::ratio::Ratio;
 use crate::base::text::quoted;
 use crate::base::time::Span;
@@ -28,7 +28,7 @@ pub(super) struct QuestionFormProps {
     pub(super) detection_goal: Option<Span>,
     /// The system that the text was read as.
     pub(super) detected_system: Option<&'static str>,
-    pub(super) marks: Vec<Mark>,
+    pub(super) marks: Vec<LineMark>,
 }
 
 impl QuestionFormProps {
@@ -78,11 +78,12 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         Some(name) => format!("{name} (detected)"),
         None => "Detect".to_owned(),
     };
-    let names = SYSTEMS.iter().map(|system| AttrValue::from(system.name));
-    let names = std::iter::once(detect_label.into()).chain(names).collect();
+    let system_names = SYSTEMS.iter().map(|system| AttrValue::from(system.name));
+    let option_labels = std::iter::once(detect_label.into()).chain(system_names).collect();
     let system_index = SYSTEMS
         .iter()
         .position(|system| Some(system.name) == chosen_name);
+    let selected_option = system_index.map_or(0, |index| index + 1);
     let on_system = props.edit_callback(|form, option: usize| {
         // The first option is to detect the system.
         let system = option.checked_sub(1).and_then(|index| SYSTEMS.get(index));
@@ -95,7 +96,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         <section class="check-card check-question" aria-label="Question">
             <div class="check-head">
                 <h3><label for="configuration">{ "Configuration" }</label></h3>
-                { labelled_select("check-system", "check-field", "System", names, system_index.map_or(0, |index| index + 1), on_system) }
+                { labelled_select("check-system", "check-field", "System", option_labels, selected_option, on_system) }
                 { examples::examples_menu(&props.dispatch, restore_action) }
             </div>
             { editor(editor_ref, text, &props.marks, oninput) }
@@ -198,7 +199,7 @@ fn condition_fields(props: &QuestionFormProps) -> Html {
 }
 
 /// A text area with line numbers and marks. An invisible copy of the text gives it its size, so that everything scrolls together.
-fn editor(editor_ref: NodeRef, text: &str, marks: &[Mark], oninput: Callback<InputEvent>) -> Html {
+fn editor(editor_ref: NodeRef, text: &str, marks: &[LineMark], oninput: Callback<InputEvent>) -> Html {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut numbers = String::new();
     for number in 1..=lines.len() {

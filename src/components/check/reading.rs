@@ -11,7 +11,7 @@ const MENTIONS_MAX: usize = 200;
 
 /// A note at the end of a line.
 #[derive(Clone, PartialEq)]
-pub(super) struct Mark {
+pub(super) struct LineMark {
     /// The line, from 1.
     pub(super) line: usize,
     /// The setting on the line was understood.
@@ -20,16 +20,16 @@ pub(super) struct Mark {
     pub(super) note: String,
 }
 
-impl Mark {
+impl LineMark {
     /// Returns its CSS class.
     pub(super) fn class(&self) -> &'static str {
         if self.is_understood { "read" } else { "unread" }
     }
 }
 
-/// A mention of a setting.
-pub(super) struct Mention {
-    mark: Mark,
+/// A mention of a setting, as a row of the table and a mark at its line.
+pub(super) struct MentionRow {
+    mark: LineMark,
     name: String,
     /// The value as it was understood, or why it was not.
     value: String,
@@ -38,7 +38,7 @@ pub(super) struct Mention {
 }
 
 /// Returns every mention of a setting, and the settings that only resemble one, in the order of the text.
-pub(super) fn mentions(configuration: &Configuration) -> Vec<Mention> {
+pub(super) fn mentions(configuration: &Configuration) -> Vec<MentionRow> {
     let mut mentions = Vec::new();
     for pool in configuration.pools() {
         mentions.extend(pool.mentions().map(|mention| {
@@ -50,8 +50,8 @@ pub(super) fn mentions(configuration: &Configuration) -> Vec<Mention> {
                 let note = format!("not read: {interpretation}");
                 (note.clone(), note)
             };
-            Mention {
-                mark: Mark {
+            MentionRow {
+                mark: LineMark {
                     line: mention.line,
                     is_understood,
                     note,
@@ -68,9 +68,9 @@ pub(super) fn mentions(configuration: &Configuration) -> Vec<Mention> {
             .near
             .map(|suggestion| format!("; did you mean {suggestion}?"));
         let note = format!("unknown{}", suggestion.unwrap_or_default());
-        Mention {
+        MentionRow {
             value: note.clone(),
-            mark: Mark {
+            mark: LineMark {
                 line: unknown.line,
                 is_understood: false,
                 note,
@@ -85,7 +85,7 @@ pub(super) fn mentions(configuration: &Configuration) -> Vec<Mention> {
 }
 
 /// Returns one mark for each line that has one of the first [`MENTIONS_MAX`] mentions.
-pub(super) fn marks(mentions: &[Mention]) -> Vec<Mark> {
+pub(super) fn marks(mentions: &[MentionRow]) -> Vec<LineMark> {
     let lines =
         mentions[..mentions.len().min(MENTIONS_MAX)].chunk_by(|a, b| a.mark.line == b.mark.line);
     let marks = lines.map(|mentions| {
@@ -93,7 +93,7 @@ pub(super) fn marks(mentions: &[Mention]) -> Vec<Mark> {
             .iter()
             .map(|mention| mention.mark.note.as_str())
             .collect();
-        Mark {
+        LineMark {
             line: mentions[0].mark.line,
             is_understood: mentions.iter().all(|mention| mention.mark.is_understood),
             note: notes.join(", "),
@@ -115,7 +115,7 @@ fn line_button(line: usize) -> Html {
 }
 
 /// The table of the first [`MENTIONS_MAX`] mentions, with their defaults and meanings.
-pub(super) fn mentions_table(configuration: &Configuration, mentions: &[Mention]) -> Html {
+pub(super) fn mentions_table(configuration: &Configuration, mentions: &[MentionRow]) -> Html {
     let table_rows = mentions.iter().take(MENTIONS_MAX).map(|mention| {
         html! {
             <tr class={mention.mark.class()}>

@@ -33,15 +33,15 @@ pub(super) fn is_agreement_expected(simulation: &Simulation) -> bool {
     are_faults_over(simulation) && has_something_to_agree_on && nodes.iter().all(reaches_all)
 }
 
-/// Returns whether each running node is a peer of each other.
+/// Returns whether each living node is a peer of each other.
 pub(super) fn all_know_all(simulation: &Simulation) -> bool {
     let nodes = living_nodes(simulation);
-    let knows_all = |from: &NodeId| {
+    let can_tell_all = |from: &NodeId| {
         nodes
             .iter()
             .all(|to| from == to || simulation.can_tell(*from, *to))
     };
-    nodes.iter().all(knows_all)
+    nodes.iter().all(can_tell_all)
 }
 
 /// Returns whether a command is fair to a membership protocol whose nodes join through the first: that node crashes only when all

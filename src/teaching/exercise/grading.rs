@@ -133,11 +133,11 @@ impl Grading {
             Scope::UpTo(last_step) => last_step.saturating_add(1),
             Scope::All | Scope::Rooms => usize::MAX,
         };
-        for (step_index, task) in exercise.steps.iter().enumerate().take(step_limit) {
+        for (step_index, step) in exercise.steps.iter().enumerate().take(step_limit) {
             if scope != Scope::Rooms {
-                grading.run_checks(step_index, &task.checks, &static_warnings);
+                grading.run_checks(step_index, &step.checks, &static_warnings);
             }
-            for room in task.rooms.iter().filter(|room| scope.includes(room)) {
+            for room in step.rooms.iter().filter(|room| scope.includes(room)) {
                 grading.add_room(step_index, room.clone(), scope);
             }
         }
