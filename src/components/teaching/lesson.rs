@@ -171,7 +171,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                     </div>
                 </div>
             }
-            { for step_context.used_in.iter().map(|used_in| used_in_line(dispatch, used_in)) }
+            { for step_context.used_in.iter().map(|used_in| usage_line(dispatch, used_in)) }
             { button_bar(props, hands_button) }
         </>
     }
@@ -301,7 +301,7 @@ fn recap_page(dispatch: &Callback<Action>, ideas: &[(String, String)]) -> Html {
 }
 
 /// The line that says where the idea is used, with a button that opens it in the playground: a protocol in its own scenario.
-fn used_in_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
+fn usage_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
     let (dispatch, commands) = (dispatch.clone(), used_in.commands.clone());
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
         // The commands choose a protocol that has a scenario of its own.

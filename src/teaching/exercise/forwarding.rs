@@ -40,7 +40,7 @@ pub(super) struct ForwardingChecker {
     /// The rumors that have been sent and have not arrived, by their numbers.
     rumors_in_flight: BTreeMap<u64, Message>,
     /// The IDs that each node has received, each with the flight number of the copy that it passed on, if it did.
-    received: BTreeMap<(NodeId, Uuid), Option<u64>>,
+    received_ids: BTreeMap<(NodeId, Uuid), Option<u64>>,
     /// The flight number of the latest message that was checked.
     last_checked_flight_number: u64,
     /// The number of messages that had been sent at the last check.
@@ -62,8 +62,8 @@ impl ForwardingChecker {
                 self.record_and_check_send(flight, run)?;
             }
         }
-        let length = run.journal().length();
-        let new_entry_numbers = std::mem::replace(&mut self.checked_entry_count, length)..length;
+        let entry_count = run.journal().length();
+        let new_entry_numbers = std::mem::replace(&mut self.checked_entry_count, entry_count)..entry_count;
         for entry in new_entry_numbers.filter_map(|number| run.journal().get(number)) {
             if let EventKind::Heard {
                 transit,
@@ -104,7 +104,7 @@ impl ForwardingChecker {
         // a parent of the same ID, the node has started the message, or repeats one.
         let incoming = self.rumors_in_flight.get(&flight.parent);
         let Some(incoming) = incoming.filter(|incoming| incoming.uuid == message.uuid) else {
-            return if self.received.contains_key(&key) && node != message.origin {
+            return if self.received_ids.contains_key(&key) && node != message.origin {
                 violation(
                     "that it had received earlier. Pass each ID on only once, when it arrives",
                 )
@@ -112,7 +112,7 @@ impl ForwardingChecker {
                 Ok(())
             };
         };
-        let forwarded_flight_number = self.received.entry(key).or_default();
+        let forwarded_flight_number = self.received_ids.entry(key).or_default();
         if *forwarded_flight_number.get_or_insert(flight.parent) != flight.parent {
             return violation("a second time. Pass each ID on only once, and remember every ID");
         }
@@ -151,8 +151,8 @@ impl ForwardingChecker {
         };
         let key = (node, message.uuid);
         // The first copy has to be forwarded, and a node that forwards to anyone has to forward to all.
-        let must_reach_all_peers = !receivers.is_empty() || !self.received.contains_key(&key);
-        self.received.entry(key).or_default();
+        let must_reach_all_peers = !receivers.is_empty() || !self.received_ids.contains_key(&key);
+        self.received_ids.entry(key).or_default();
         let name_of = |id| run.directory().label(id);
         let violation = |verb: &str, receiver: NodeId, rule: &str| {
             let (origin, receiver) = (name_of(message.origin), name_of(receiver));

@@ -30,18 +30,18 @@ pub(super) struct TitlePill<'a> {
 impl<'a> TitlePill<'a> {
     pub(super) fn new(title: &'a str, centre: Spot, scale: f64) -> Self {
         // An estimate is enough, because wider letters are squeezed.
-        let letter_width = |letter: char| match letter {
+        let letter_width_em = |letter: char| match letter {
             'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' => 0.36,
             // From U+2000 on come wide scripts and emoji.
             'm' | 'w' | 'M' | 'W' | '\u{2000}'.. => 0.95,
             _ => 0.64,
         };
-        let text_width: f64 = title.chars().map(letter_width).sum();
+        let text_width_em: f64 = title.chars().map(letter_width_em).sum();
         Self {
             title,
             centre,
             scale,
-            width: (text_width * FONT_SIZE_PX + PILL_HEIGHT_PX * 0.7).max(PILL_HEIGHT_PX) * scale,
+            width: (text_width_em * FONT_SIZE_PX + PILL_HEIGHT_PX * 0.7).max(PILL_HEIGHT_PX) * scale,
         }
     }
 
@@ -63,7 +63,7 @@ impl<'a> TitlePill<'a> {
     }
 
     /// Draws it in a colour, with letters in the colour of the background.
-    pub(super) fn draw(&self, context: &Context, colour: &str, background: &str, font: &str) {
+    pub(super) fn draw(&self, context: &Context, colour: &str, background: &str, font_family: &str) {
         let (Spot { x, y }, height) = (self.centre, PILL_HEIGHT_PX * self.scale);
         let half_axis_length = (self.width - height) / 2.0;
         context.save();
@@ -73,7 +73,7 @@ impl<'a> TitlePill<'a> {
         context.move_to(x - half_axis_length, y);
         context.line_to(x + half_axis_length, y);
         context.stroke();
-        context.set_font(&format!("600 {}px {font}", px(FONT_SIZE_PX * self.scale)));
+        context.set_font(&format!("600 {}px {font_family}", px(FONT_SIZE_PX * self.scale)));
         context.set_text_align("center");
         context.set_text_baseline("middle");
         context.set_fill_style_str(background);

@@ -75,14 +75,14 @@ impl Explainer<'_> {
     pub(super) fn blame_condition(
         &mut self,
         ConditionResult { line, is_true, .. }: ConditionResult,
-        step: usize,
+        step_index: usize,
     ) -> String {
         self.blamed_line = Some(line);
         let Some(source) = &self.source else {
             return String::new();
         };
-        let arrived = self.replay.arrived_in(&self.replay.steps[step]);
-        let rumor = arrived.and_then(|message| message.flight.packet.rumor());
+        let arrived_message = self.replay.arrived_in(&self.replay.steps[step_index]);
+        let rumor = arrived_message.and_then(|message| message.flight.packet.rumor());
         let ttl_phrase = rumor
             .filter(|_| source.condition_reads_ttl(line))
             .map(|rumor| format!(" for TTL {}", rumor.ttl));

@@ -37,7 +37,7 @@ const ROUNDS_TO_CERTAINTY_IF_COSTLY: u64 = 400;
 /// The same for a failure detector. It is of no use if it forgets a dead member only by chance, after an hour.
 const ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP: u64 = 200;
 /// In any case a room gets so many times as long as its progress since the latest fault has taken.
-const WAIT_PER_TIME_OF_PROGRESS: u64 = 20;
+const WAIT_TO_PROGRESS_RATIO_MIN: u64 = 20;
 /// The rounds after the last command in which random faults have to end.
 const FAULT_ROUNDS_MAX: u64 = 20_000;
 
@@ -50,14 +50,14 @@ pub(super) struct WaitState {
     last_progress: Checkpoint,
     /// The highest value of [`Trial::progress`] so far.
     best_progress: u64,
-    suspicion: Option<Suspicion>,
+    suspicion: Option<SuspectedSymptom>,
     /// The end of the latest round in which a message was sent.
     last_sending_round_end: Checkpoint,
     /// The messages of the latest round, and for how many rounds their number has been growing.
     messages_in_round: u64,
     growing_rounds: u32,
     /// The number of the last message that was sent before the room had settled.
-    last_awaited_number: Option<u64>,
+    last_awaited_flight_number: Option<u64>,
 }
 
 /// An instant, and the messages sent until then.
@@ -68,7 +68,7 @@ struct Checkpoint {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Suspicion {
+struct SuspectedSymptom {
     since: SimTime,
     /// Whether the nodes agree, and the suspicion is that they never fall silent.
     do_nodes_agree: bool,
@@ -198,7 +198,7 @@ impl Trial {
         {
             return Some(Verdict::Unjudged);
         }
-        if !self.has_waited(ROUNDS_TO_SUSPICION + extra_rounds) {
+        if !self.has_no_progress_for(ROUNDS_TO_SUSPICION + extra_rounds) {
             return None;
         }
         let is_out_of_patience = self.is_out_of_patience();
@@ -216,7 +216,7 @@ impl Trial {
         let since = right_since.map_or(self.room.now(), |at| {
             SimTime::from_micros(at.as_micros().saturating_sub(POLL_PERIOD.as_micros()))
         });
-        self.wait_state.suspicion.get_or_insert(Suspicion {
+        self.wait_state.suspicion.get_or_insert(SuspectedSymptom {
             since,
             do_nodes_agree,
         });
@@ -226,12 +226,12 @@ impl Trial {
     }
 
     /// Returns whether so many rounds have passed without progress.
-    fn has_waited(&self, rounds: u64) -> bool {
+    fn has_no_progress_for(&self, rounds: u64) -> bool {
         self.room.now() >= self.wait_state.last_progress.at + self.span_of_rounds(rounds)
     }
 
     fn is_out_of_patience(&self) -> bool {
-        if matches!(self.patience, Patience::Short(factor) if self.has_waited(factor * ROUNDS_TO_SUSPICION))
+        if matches!(self.patience, Patience::Short(factor) if self.has_no_progress_for(factor * ROUNDS_TO_SUSPICION))
         {
             return true;
         }
@@ -251,15 +251,15 @@ impl Trial {
             ROUNDS_TO_CERTAINTY + ROUNDS_TO_CERTAINTY_PER_PAIR * pair_count
         };
         let waited_us = self.room.now().since(last_progress.at).as_micros();
-        self.has_waited(stretch_factor * rounds)
+        self.has_no_progress_for(stretch_factor * rounds)
             && waited_us
-                >= WAIT_PER_TIME_OF_PROGRESS
+                >= WAIT_TO_PROGRESS_RATIO_MIN
                     * last_progress.at.since(self.wait_state.began_at).as_micros()
     }
 
     /// Returns the failure that the room is suspected of.
     pub(super) fn suspected_failure(&self) -> Option<Failure> {
-        let Suspicion {
+        let SuspectedSymptom {
             since,
             do_nodes_agree,
         } = self.wait_state.suspicion?;
@@ -321,9 +321,9 @@ impl Trial {
             return false;
         }
         let sent = self.messages_sent();
-        let last_awaited_number = *self.wait_state.last_awaited_number.get_or_insert(sent);
+        let last_awaited_flight_number = *self.wait_state.last_awaited_flight_number.get_or_insert(sent);
         let is_consequence = |flight: &Flight| {
-            self.chains.root_of(flight.number, flight.parent) <= last_awaited_number
+            self.chains.root_of(flight.number, flight.parent) <= last_awaited_flight_number
                 && !flight.waits()
                 && !flight.is_held()
         };
