@@ -100,6 +100,7 @@ impl BugKind {
 pub struct Bug {
     // The names of these fields are released: users can serialise it.
     pub(crate) kind: BugKind,
+    /// The number of nodes.
     pub(crate) nodes: usize,
     pub(crate) scenario: String,
     /// A link that stops at the decisive event.
@@ -174,25 +175,27 @@ pub(super) fn scenario_text(
 pub struct Tried {
     // The names of these fields are released: users can serialise it.
     pub(crate) runs: u64,
-    /// The runs that could not be judged.
+    /// The number of runs that could not be judged.
     pub(crate) unclear: u64,
-    /// The runs whose rooms were too large for the limits of scripts.
+    /// The number of runs whose rooms were too large for the limits of scripts.
     pub(crate) limited: u64,
     /// The smallest of these rooms.
     pub(crate) limit: Option<ReachedLimit>,
     /// The bug of a run that has failed once, but has passed when it was repeated.
     pub(crate) unrepeated: Option<BugKind>,
-    /// The nodes of the largest room.
+    /// The number of nodes in the largest room.
     pub(crate) nodes: u64,
+    /// The simulated time of all runs together.
     pub(crate) time_us: u64,
     pub(crate) messages: u64,
+    /// The number of new favourites.
     pub(crate) favourites: u64,
     #[serde(default)]
     pub(crate) requests: u64,
     /// Whether some node has ended a run with another answer to the question `"same"` than it began with.
     #[serde(default)]
     pub(crate) has_changed_answer: bool,
-    /// The faults that took effect, in the order of [`Faults::NAMES`](super::Faults::NAMES).
+    /// The number of faults of each kind that took effect, in the order of [`Faults::NAMES`](super::Faults::NAMES).
     pub(crate) faults: Vec<u64>,
     #[serde(default)]
     pub(crate) criterion: Option<Criterion>,
@@ -214,6 +217,7 @@ pub(crate) enum Criterion {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct ReachedLimit {
     pub(crate) nodes: u64,
+    /// The line and the text of the mistake that names the limit.
     pub(crate) mistake: String,
 }
 
@@ -317,10 +321,10 @@ impl Tried {
         if let Some(ReachedLimit { nodes, mistake }) = &self.limit {
             let runs = counted(self.limited, "run");
             let no_bug = format!("No bug was found in rooms of up to {} nodes.", nodes - 1);
-            let limit = format!(
+            let limit_sentence = format!(
                 "{no_bug} But in {runs} with more, the script reached a limit, at {mistake}"
             );
-            sentences.insert(0, whole(&limit));
+            sentences.insert(0, whole(&limit_sentence));
         } else if let Some(vacuity) = self.vacuity() {
             return vec![vacuity.explanation().to_owned(), sentences.remove(0)];
         }

@@ -110,14 +110,14 @@ impl Trial {
         }
         let is_large_random_room =
             self.plan.is_random && self.room.members().len() > SMALL_ROOM_NODES_MAX;
-        let limit_message = self
-            .script_limit_message(&failure)
+        let limit_sentence = self
+            .script_limit_sentence(&failure)
             .filter(|_| is_large_random_room);
-        Some(limit_message.map_or(Verdict::Failed(failure), Verdict::ReachedScriptLimit))
+        Some(limit_sentence.map_or(Verdict::Failed(failure), Verdict::ReachedScriptLimit))
     }
 
     /// Returns the line and the text of a failure, if the script was stopped for using too much memory or sending too many messages.
-    fn script_limit_message(&self, failure: &Failure) -> Option<String> {
+    fn script_limit_sentence(&self, failure: &Failure) -> Option<String> {
         let Symptom::Mistake { entry_number } = failure.symptom else {
             return None;
         };

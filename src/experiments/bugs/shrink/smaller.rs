@@ -83,10 +83,10 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if case.node_count > 2 {
         cases.extend(rooms_of_faulty_link(case));
         // In a large room the nodes that no action names are alike.
-        let is_named = |node: &NodeIndex| without_node(case, *node).actions != case.actions;
+        let is_in_an_action = |node: &NodeIndex| without_node(case, *node).actions != case.actions;
         let removable = (0..case.node_count)
             .rev()
-            .filter(|node| *node == case.node_count - 1 || is_named(node));
+            .filter(|node| *node == case.node_count - 1 || is_in_an_action(node));
         cases.extend(removable.map(|node| without_node(case, node)));
         let without_last = without_node(case, case.node_count - 1);
         // The three simplest topologies.
@@ -125,11 +125,11 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if case
         .setup_command_indices
         .iter()
-        .any(|setting_index| Some(*setting_index) == subject.peer_limit_command_index)
+        .any(|setup_index| Some(*setup_index) == subject.peer_limit_command_index)
     {
         cases.push(edited(case, |case| {
             case.setup_command_indices
-                .retain(|setting_index| Some(*setting_index) != subject.peer_limit_command_index);
+                .retain(|setup_index| Some(*setup_index) != subject.peer_limit_command_index);
         }));
     }
     cases
@@ -152,14 +152,14 @@ fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
                 .map(|index| index as NodeIndex)
         })
     };
-    let from_the_start = edited(&pair, |case| {
+    let with_widened_faults = edited(&pair, |case| {
         for timed in &mut case.actions {
             if let Action::Intercept(fault) = &mut timed.action {
                 (fault.first, fault.count) = (1, fault.first + fault.count - 1);
             }
         }
     });
-    vec![pair, from_the_start]
+    vec![pair, with_widened_faults]
 }
 
 /// Returns cases with the faults of one kind on a link as one action, which also hits the messages between them: for all links at once,
@@ -237,12 +237,12 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
         .filter(is_new_favourite)
         .map(|timed| timed.at_ms)
         .collect();
-    let [first, _, .., last] = favourite_times_ms[..] else {
+    let [first_ms, _, .., last_ms] = favourite_times_ms[..] else {
         return Vec::new();
     };
     let favourite_count = favourite_times_ms.len() as u64;
     let periods = [
-        (last - first) / favourite_count,
+        (last_ms - first_ms) / favourite_count,
         round_ms / 10,
         round_ms / 2,
         round_ms,
@@ -251,7 +251,7 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
     let periods_and_spans = periods.into_iter().flat_map(|period_ms| {
         (0..4).map(move |extra| (period_ms, (favourite_count + extra) * period_ms))
     });
-    let replaced = |(period_ms, span_ms)| {
+    let with_period_and_span = |(period_ms, span_ms)| {
         edited(case, |case| {
             case.actions.retain(|timed| !is_new_favourite(&timed));
             let repick = |(at_ms, period_ms)| TimedAction {
@@ -259,10 +259,10 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
                 action: Action::Repick(period_ms),
             };
             case.actions
-                .extend([(first, period_ms), (first + span_ms, 0)].map(repick));
+                .extend([(first_ms, period_ms), (first_ms + span_ms, 0)].map(repick));
         })
     };
-    periods_and_spans.map(replaced).collect()
+    periods_and_spans.map(with_period_and_span).collect()
 }
 
 /// Returns cases with the last few of the favourites that have changed by themselves, of all nodes or of one, as single actions.
@@ -408,22 +408,22 @@ fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
 /// Returns cases without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
 /// its test runs every scenario, and those of a script with a question, whose timeouts are made for the length of its rounds.
 pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
-    let is_needed = |setting_index: usize| {
+    let is_needed = |setup_index: usize| {
         subject.new_rust_simulation.is_some()
             || subject.question.is_some()
             || matches!(
-                subject.setup_commands[setting_index],
+                subject.setup_commands[setup_index],
                 Command::Protocol(_) | Command::Script { .. }
             )
     };
     let removable_indices = case
         .setup_command_indices
         .iter()
-        .filter(|setting_index| !is_needed(**setting_index));
+        .filter(|setup_index| !is_needed(**setup_index));
     let without = |removed: &usize| {
         edited(case, |case| {
             case.setup_command_indices
-                .retain(|setting_index| setting_index != removed);
+                .retain(|setup_index| setup_index != removed);
         })
     };
     removable_indices.map(without).collect()
