@@ -97,10 +97,10 @@ pub fn rumor_select(
             .iter()
             .map(|(_, action)| action.clone())
             .collect();
-        let rumors: Vec<u64> = rumors.iter().map(|(rumor, _)| *rumor).collect();
+        let rumor_ids: Vec<u64> = rumors.iter().map(|(rumor, _)| *rumor).collect();
         dispatch.reform(move |index: usize| match actions.get(index) {
             Some(action) => action.clone(),
-            None => Action::Follow(rumors.get(index - actions.len()).copied()),
+            None => Action::Follow(rumor_ids.get(index - actions.len()).copied()),
         })
     };
     let options = options.collect();
@@ -253,7 +253,7 @@ fn crosshair_slider(
     time: SimTime,
     on_crosshair: &Callback<Option<SimTime>>,
 ) -> Html {
-    let reading = curves.reading(time);
+    let reading_text = curves.reading(time);
     let onkeydown = {
         let (dispatch, on_crosshair) = (dispatch.clone(), on_crosshair.clone());
         let (from, until) = (curves.from, curves.until);
@@ -295,11 +295,11 @@ fn crosshair_slider(
             aria-valuemin={curves.from.as_micros().to_string()}
             aria-valuemax={curves.until.as_micros().to_string()}
             aria-valuenow={time.as_micros().to_string()}
-            aria-valuetext={reading.clone()}
+            aria-valuetext={reading_text.clone()}
             title="Arrow keys move the crosshair, Enter goes there"
             {onkeydown}
         >
-            { reading }
+            { reading_text }
         </p>
     }
 }
@@ -556,12 +556,12 @@ fn node_table(ranking: &Ranking, part_labels: &[&'static str]) -> Html {
         let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
         number_row(name, numbers.map(u64::to_string))
     });
-    let unlisted = ranking.nodes.len().saturating_sub(NODE_ROWS_MAX);
+    let unlisted_count = ranking.nodes.len().saturating_sub(NODE_ROWS_MAX);
     let headers: Vec<&'static str> = ["Node"].iter().chain(part_labels).copied().collect();
     html! {
         <>
             <table class="numbers">{ table_head("", &headers) }<tbody>{ for rows }</tbody></table>
-            if unlisted > 0 { { paragraph("note", format!("The CSV has {unlisted} more nodes.")) } }
+            if unlisted_count > 0 { { paragraph("note", format!("The CSV has {unlisted_count} more nodes.")) } }
         </>
     }
 }

@@ -41,7 +41,7 @@ pub(super) struct Step {
     pub(super) node: Option<NodeId>,
     /// The number of the message that arrived.
     pub(super) arrived_number: Option<u64>,
-    pub(super) sent_numbers: Vec<u64>,
+    pub(super) sent_message_numbers: Vec<u64>,
     /// The call of the script.
     pub(super) call: Option<Call>,
     /// Its node's answer to the script's question afterwards.
@@ -65,6 +65,7 @@ pub(super) struct SentMessage {
     number_on_link: u64,
     /// `None` while it is in flight.
     pub(super) delivery: Option<Delivery>,
+    /// The longest delay that a command has added to its latency.
     pub(super) delay: Option<Span>,
     pub(super) duplicate_of: Option<u64>,
     pub(super) has_duplicate: bool,
@@ -107,10 +108,10 @@ impl Step {
 
     /// Returns the fields of `this` that its call changes, given the trace of that call.
     pub(super) fn changed_fields<'a>(&self, trace: &'a CallTrace) -> impl Iterator<Item = &'a str> {
-        let before = |field: &str| self.call.as_ref()?.field_before(field);
-        let after = trace.state_after.as_object().into_iter().flatten();
-        after
-            .filter(move |(field, value)| before(field).as_ref() != Some(value))
+        let value_before = |field: &str| self.call.as_ref()?.field_before(field);
+        let fields_after = trace.state_after.as_object().into_iter().flatten();
+        fields_after
+            .filter(move |(field, value)| value_before(field).as_ref() != Some(value))
             .map(|(field, _)| field.as_str())
     }
 
@@ -332,7 +333,7 @@ impl Replay {
             let count = self.sent_counts_by_link.entry(message.link()).or_default();
             *count += 1;
             message.number_on_link = *count;
-            step.sent_numbers.push(*number);
+            step.sent_message_numbers.push(*number);
         }
     }
 
@@ -464,7 +465,7 @@ impl Replay {
 
     /// Returns the messages that are sent in a step.
     pub(super) fn sent_in<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = &'a SentMessage> {
-        step.sent_numbers
+        step.sent_message_numbers
             .iter()
             .filter_map(|number| self.messages.get(number))
     }
@@ -555,9 +556,9 @@ impl Replay {
 
     /// Returns the last step with a command or an intercepted message.
     pub(super) fn last_intervention_step(&self) -> usize {
-        let last_command = self.steps.iter().rposition(|step| step.command.is_some());
+        let last_command_step = self.steps.iter().rposition(|step| step.command.is_some());
         self.last_interception_step()
-            .max(last_command.unwrap_or_default())
+            .max(last_command_step.unwrap_or_default())
     }
 
     /// Returns the last step in which a message is sent that is lost, duplicated or delayed; 0 if there is none.

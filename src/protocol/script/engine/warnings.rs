@@ -105,13 +105,13 @@ fn lost_change_warning(tokens: &Tokens<'_>, statement_start: usize) -> Option<St
             "fn" | "for" | "while" | "loop" | "do" | "|"
         )
     };
-    let earlier = (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
-    let mut earlier = earlier.take_while(is_straight_line_code);
+    let earlier_indices = (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
+    let mut earlier_indices = earlier_indices.take_while(is_straight_line_code);
     let declaration_index =
-        earlier.find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
-    let value_tokens = declaration_index + 2..tokens.chain_ends(declaration_index + 2).pop()?;
-    let is_plain_copy = tokens.text(value_tokens.end) == ";";
-    let copied_path = tokens.source_text(value_tokens);
+        earlier_indices.find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
+    let value_range = declaration_index + 2..tokens.chain_ends(declaration_index + 2).pop()?;
+    let is_plain_copy = tokens.text(value_range.end) == ";";
+    let copied_path = tokens.source_text(value_range);
     if !is_plain_copy || !copied_path.starts_with("this.") || copied_path.contains('(') {
         return None;
     }
