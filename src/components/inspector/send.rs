@@ -89,13 +89,13 @@ pub fn send_panel(props: &InspectorProps) -> Html {
 fn outcome_view(
     preview: &Preview,
     notes: &[String],
-    delivered: Option<&(SimTime, Rc<Preview>)>,
+    delivery: Option<&(SimTime, Rc<Preview>)>,
 ) -> Html {
     let notes = notes
         .iter()
         .map(|note| paragraph("note", format!("Note: {note}.")));
     let name = &preview.before.name;
-    let Some((time, effect)) = delivered else {
+    let Some((time, effect)) = delivery else {
         let caption = format!("{name} before and after; not delivered yet");
         return html! {
             <>{ for notes }{ paragraph("reason", preview.reason.clone()) }{ before_and_after(preview, caption) }</>

@@ -17,7 +17,7 @@ use crate::page::action::{Action, MenuAt, RoomAction, Tab};
 pub struct NodeMenuProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
-    /// Its node and its position on the screen.
+    /// The id of the menu's node, and the menu's position in the window.
     pub at: MenuAt,
     /// The node.
     pub node: Rc<NodeView>,

@@ -119,8 +119,8 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
 
 #[test]
 fn the_name_selects_the_reference_protocol_only_without_same_as() {
-    let (_, with_constant) = EXAMPLES[1];
-    let without_constant = with_constant.replace("const SAME_AS", "const OTHER");
+    let (_, text_with_same_as) = EXAMPLES[1];
+    let text_without_same_as = text_with_same_as.replace("const SAME_AS", "const OTHER");
     let events_after_checking_warnings = |name: &str, text: &str, expected_warnings: usize| {
         let mut run = scripted_room(1, name, text, "new 20");
         run.run("5s").expect("time passes");
@@ -132,28 +132,28 @@ fn the_name_selects_the_reference_protocol_only_without_same_as() {
         let events = run.journal().entries().map(|entry| (entry.at, entry.node));
         events.collect::<Vec<_>>()
     };
-    let (with_reference, without_reference) = (
-        events_after_checking_warnings("a", with_constant, 0),
-        events_after_checking_warnings("a", &without_constant, 0),
+    let (events_with_reference, events_without_reference) = (
+        events_after_checking_warnings("a", text_with_same_as, 0),
+        events_after_checking_warnings("a", &text_without_same_as, 0),
     );
-    assert_ne!(with_reference, without_reference);
+    assert_ne!(events_with_reference, events_without_reference);
     assert_eq!(
-        events_after_checking_warnings("flooding", with_constant, 0),
-        with_reference
+        events_after_checking_warnings("flooding", text_with_same_as, 0),
+        events_with_reference
     );
     assert_eq!(
-        events_after_checking_warnings("infect-and-die", &without_constant, 1),
-        with_reference
+        events_after_checking_warnings("infect-and-die", &text_without_same_as, 1),
+        events_with_reference
     );
-    let with_empty_same_as = format!("{without_constant} const SAME_AS = \"\";");
+    let text_empty_same_as = format!("{text_without_same_as} const SAME_AS = \"\";");
     assert_eq!(
-        events_after_checking_warnings("infect-and-die", &with_empty_same_as, 0),
-        without_reference
+        events_after_checking_warnings("infect-and-die", &text_empty_same_as, 0),
+        events_without_reference
     );
-    let with_misspelt_same_as = format!("{without_constant} const SAME_AS = \"floding\";");
+    let text_misspelt_same_as = format!("{text_without_same_as} const SAME_AS = \"floding\";");
     assert_eq!(
-        events_after_checking_warnings("a", &with_misspelt_same_as, 1),
-        without_reference
+        events_after_checking_warnings("a", &text_misspelt_same_as, 1),
+        events_without_reference
     );
 }
 
@@ -224,12 +224,12 @@ fn the_log_does_not_call_an_older_version_newer() {
         log.contains("(version 1): it replaced version 2, although it was not newer"),
         "{log}"
     );
-    let heard = run
+    let heard_entries = run
         .journal()
         .entries()
         .filter(|entry| matches!(entry.what, EventKind::Heard { .. }));
-    let predicted = Narrator::of(&run).predicted(heard.last().expect("the older rumor"));
-    assert!(predicted.contains("it replaces version 2"), "{predicted}");
+    let prediction = Narrator::of(&run).predicted(heard_entries.last().expect("the older rumor"));
+    assert!(prediction.contains("it replaces version 2"), "{prediction}");
 }
 
 #[test]

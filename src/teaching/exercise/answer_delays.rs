@@ -20,7 +20,7 @@ pub(super) struct OverdueAnswer {
     pub(super) wrong_answer: WrongAnswer,
     pub(super) since: SimTime,
     /// The latest decrease of the node's answer.
-    decrease: Option<Decrease>,
+    latest_decrease: Option<Decrease>,
 }
 
 /// A decrease of a sum, or of the size of a set.
@@ -39,7 +39,7 @@ pub(super) struct AnswerWatch {
     /// Each node's latest sum, or size of its set.
     latest_amounts: BTreeMap<NodeId, i64>,
     /// Each node's latest decrease.
-    decreases: BTreeMap<NodeId, Decrease>,
+    latest_decreases: BTreeMap<NodeId, Decrease>,
     /// The number of log entries that have been examined.
     examined_entry_count: u64,
 }
@@ -86,7 +86,7 @@ impl AnswerWatch {
                 .insert(reply.node, amount)
                 .filter(|from| *from > amount)
             {
-                self.decreases.insert(
+                self.latest_decreases.insert(
                     reply.node,
                     Decrease {
                         at,
@@ -128,8 +128,8 @@ impl AnswerWatch {
             }
             (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => {
                 let mut sum = 0;
-                let mut required = requests.iter().filter(|request| !request.is_orphan);
-                let first_uncounted = required.find(|request| {
+                let mut required_requests = requests.iter().filter(|request| !request.is_orphan);
+                let first_uncounted = required_requests.find(|request| {
                     sum += i64::from(request.value);
                     sum > *answer
                 });
@@ -139,7 +139,7 @@ impl AnswerWatch {
             _ => requests.last().map(|request| request.at),
         };
         OverdueAnswer {
-            decrease: self.decreases.get(&wrong.node).copied(),
+            latest_decrease: self.latest_decreases.get(&wrong.node).copied(),
             wrong_answer: wrong,
             since: since.unwrap_or(now),
         }
@@ -181,13 +181,13 @@ pub(super) fn likely_cause(run: &Simulation, overdue: &OverdueAnswer) -> Option<
     let silence_hint =
         || is_silent.then(|| "Nobody sent any message. Does a line with send ever run?".to_owned());
     overdue
-        .decrease
+        .latest_decrease
         .map(|decrease| decrease_hint(decrease, &overdue.wrong_answer))
         .or_else(|| forgotten_requests_hint(run, &overdue.wrong_answer))
         .or_else(silence_hint)
         .or_else(|| match &overdue.wrong_answer.flaw {
             Flaw::Members { extra, .. } if !extra.is_empty() => {
-                returned_member_hint(run, overdue, extra[0])
+                relisted_member_hint(run, overdue, extra[0])
             }
             Flaw::Members { missing, .. } => unlisted_sender_hint(run, overdue, missing)
                 .or_else(|| missing_messages_hint(run, overdue)),
@@ -228,7 +228,7 @@ fn forgotten_requests_hint(run: &Simulation, wrong: &WrongAnswer) -> Option<Stri
         .iter()
         .filter(is_taken_here)
         .map(|request| i64::from(request.value));
-    let forgotten = match (&wrong.flaw, &wrong.answer) {
+    let forgotten_phrase = match (&wrong.flaw, &wrong.answer) {
         (Flaw::Missing(values), _) => format!(
             "the request {}",
             taken_values.find(|value| values.contains(value))?
@@ -242,12 +242,12 @@ fn forgotten_requests_hint(run: &Simulation, wrong: &WrongAnswer) -> Option<Stri
         _ => return None,
     };
     Some(format!(
-        "It took {forgotten} itself. Does on_request keep request.value where answer() finds it, and does it stay?"
+        "It took {forgotten_phrase} itself. Does on_request keep request.value where answer() finds it, and does it stay?"
     ))
 }
 
 /// Returns a hint if a node has dropped a dead one, and lists it again.
-fn returned_member_hint(run: &Simulation, overdue: &OverdueAnswer, dead: NodeId) -> Option<String> {
+fn relisted_member_hint(run: &Simulation, overdue: &OverdueAnswer, dead: NodeId) -> Option<String> {
     let is_drop = |entry: &&Entry| matches!(entry.what, EventKind::Believes { about, is: Liveness::Dead, .. } if about == dead);
     Some(format!(
         "It had dropped {} at {}, and then took it back. Can an old message about a dead node count as news?",

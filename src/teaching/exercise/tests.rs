@@ -48,8 +48,8 @@ fn grade_fully(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
     grading
 }
 
-/// Returns the step of the first fault, from 1, and its hint.
-fn first_failing_step_and_hint(grading: &Grading) -> Option<(usize, &str)> {
+/// Returns the step of the first failure, from 1, and its explanation.
+fn failing_step_and_explanation(grading: &Grading) -> Option<(usize, &str)> {
     let (item, report) = grading.first_failure()?;
     Some((item.step_index + 1, &report.explanation))
 }
@@ -64,10 +64,10 @@ fn the_solution_passes_with_every_seed() {
     let exercise = Exercise::read(BUILT_IN).expect("an exercise");
     let grading = grade_fully(&exercise, SOLUTION, Scope::All);
     assert_eq!(
-        (first_failing_step_and_hint(&grading), grading.warnings()),
+        (failing_step_and_explanation(&grading), grading.warnings()),
         (None, &[][..])
     );
-    assert!((0..5).all(|step| grading.passes(step)) && !grading.passes(5));
+    assert!((0..5).all(|step_index| grading.passes(step_index)) && !grading.passes(5));
     let seeds = grading.items().iter().filter_map(|item| item.seeds);
     assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3, 1]));
 }
@@ -79,7 +79,7 @@ fn the_manuals_example_passes_the_rooms() {
     let (_, example) = page.split_once("```rust\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     assert_eq!(
-        first_failing_step_and_hint(&grade_fully(&exercise, example, Scope::Rooms)),
+        failing_step_and_explanation(&grade_fully(&exercise, example, Scope::Rooms)),
         None
     );
 }
@@ -209,7 +209,7 @@ fn right_solutions_pass_in_any_style() {
     for style in styles {
         let code = changed_solution(style);
         let grading = grade_fully(&exercise, &code, Scope::All);
-        assert_eq!(first_failing_step_and_hint(&grading), None, "{style:?}");
+        assert_eq!(failing_step_and_explanation(&grading), None, "{style:?}");
         assert!(grading.passes(4), "{style:?}");
     }
 }
@@ -466,10 +466,10 @@ fn each_mistake_gets_the_hint_of_its_cause() {
     let exercise = shortened_exercise();
     for (step, from, to, hint) in cases {
         let grading = Grading::new(&exercise, &changed_solution(&[(from, to)]), Scope::All);
-        let (actual_step, actual_hint) = first_failing_step_and_hint(&grading).expect(hint);
+        let (actual_step, explanation) = failing_step_and_explanation(&grading).expect(hint);
         assert!(
-            actual_step == step && actual_hint.contains(hint),
-            "{to}: step {actual_step}: {actual_hint}"
+            actual_step == step && explanation.contains(hint),
+            "{to}: step {actual_step}: {explanation}"
         );
     }
 }
@@ -594,7 +594,7 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
     assert_eq!(
         (
             rooms_grading.items().len(),
-            first_failing_step_and_hint(&rooms_grading)
+            failing_step_and_explanation(&rooms_grading)
         ),
         (3, None)
     );
@@ -608,8 +608,8 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
     exercise.steps[4].rooms[0].messages_per_round_max = Some(2_000);
     let flood_code = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
     let flood_grading = grade_fully(&exercise, &flood_code, Scope::Rooms);
-    let (_, hint) = first_failing_step_and_hint(&flood_grading).expect("a flood");
-    assert!(hint.contains("more than 2,000 messages"), "{hint}");
+    let (_, explanation) = failing_step_and_explanation(&flood_grading).expect("a flood");
+    assert!(explanation.contains("more than 2,000 messages"), "{explanation}");
 }
 
 #[test]
@@ -671,11 +671,11 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
     assert!(grading.is_over() && grading.passes(3) && !grading.passes(0));
     assert_eq!(grading.items().last().map(|item| item.step_index), Some(3));
     let mut stubs = String::new();
-    for (step, task) in exercise.steps.iter().enumerate() {
-        stubs += &task.begin;
+    for (step_index, step) in exercise.steps.iter().enumerate() {
+        stubs += &step.begin;
         for code in ["", &stubs] {
             assert!(
-                !Grading::new(&exercise, code, Scope::All).passes(step),
+                !Grading::new(&exercise, code, Scope::All).passes(step_index),
                 "{code}"
             );
         }
@@ -702,7 +702,7 @@ fn empty_functions_pass_no_step() {
     let exercise = shortened_exercise();
     for code in empty_functions.iter().chain(&[empty_functions.concat()]) {
         let grading = Grading::new(&exercise, code, Scope::All);
-        assert!((0..5).all(|step| !grading.passes(step)), "{code}");
+        assert!((0..5).all(|step_index| !grading.passes(step_index)), "{code}");
     }
     // A mistake in on_message belongs to the next step.
     let endless_code = changed_solution(&[(SKIP_DUPLICATE, "loop { }")]);
@@ -749,7 +749,7 @@ fn a_protocol_that_stops_sending_fails_in_the_check_room() {
     exercise.steps[4]
         .rooms
         .retain(|room| room.is_specific_to_exercise);
-    for (from, early_return, hint) in [
+    for (skipped_code, early_return, hint) in [
         (
             MAKE_OWN_NEWS,
             "this.rounds = (this.rounds ?? 0) + 1; if this.rounds > 12 { return; }",
@@ -766,12 +766,12 @@ fn a_protocol_that_stops_sending_fails_in_the_check_room() {
             "did not pass on",
         ),
     ] {
-        let code = changed_solution(&[(from, &format!("{early_return} {from}"))]);
+        let code = changed_solution(&[(skipped_code, &format!("{early_return} {skipped_code}"))]);
         let grading = grade_fully(&exercise, &code, Scope::All);
-        let (step, actual_hint) = first_failing_step_and_hint(&grading).expect(early_return);
+        let (step, explanation) = failing_step_and_explanation(&grading).expect(early_return);
         assert!(
-            step == 5 && actual_hint.contains(hint),
-            "{early_return}: {actual_hint}"
+            step == 5 && explanation.contains(hint),
+            "{early_return}: {explanation}"
         );
     }
 }

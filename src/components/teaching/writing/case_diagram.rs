@@ -68,13 +68,13 @@ fn lane_names(props: &CaseDiagramProps, lane_height: f64) -> Html {
 #[component]
 pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
     let (dispatch, case, lanes) = (&props.dispatch, &props.case, &props.case.lanes);
-    let (container, scroll_area) = (use_node_ref(), use_node_ref());
-    let ((width, _), (_, height)) = (use_size(&container), use_size(&scroll_area));
-    let lane_height =
+    let (plot_area, scroll_area) = (use_node_ref(), use_node_ref());
+    let ((width, _), (_, height)) = (use_size(&plot_area), use_size(&scroll_area));
+    let available_lane_height =
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
         width: (width - NUMBER_SPACING_PX).max(1.0),
-        lane: lane_height
+        lane: available_lane_height
             .floor()
             .clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
     };
@@ -131,7 +131,7 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
         <div class="case-diagram">
             <div class="case-scroll" ref={scroll_area}>
                 { lane_names(props, geometry.lane) }
-                <div ref={container}>
+                <div ref={plot_area}>
                     if width > 0.0 {
                         <svg
                             width={px(width)}

@@ -19,7 +19,7 @@ impl Explainer<'_> {
     /// A condition about the kind of a message gets the second form: what the other result would send is an accident.
     pub(super) fn narrate_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
         let (step_index, step) = (critical.step, &self.replay.steps[critical.step]);
-        let (node, arrived) = (
+        let (node, arrived_message) = (
             step.node.unwrap_or(gap.lacking),
             self.replay.arrived_in(step),
         );
@@ -38,19 +38,19 @@ impl Explainer<'_> {
             .filter(|_| !checks_message_kind)
         else {
             let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
-            let (lacking, news) = (
+            let (lacking_name, favourite) = (
                 self.node_name(gap.lacking),
                 self.title_with_origin(gap.news),
             );
             let sentence = format!(
-                "{lead_up_clause}, {condition_clause}. Otherwise {lacking} would learn {news}."
+                "{lead_up_clause}, {condition_clause}. Otherwise {lacking_name} would learn {favourite}."
             );
             self.sentences
                 .insert(Slot::Effect.in_step(step_index), sentence);
             return;
         };
 
-        let (position, lead_up_clause) = match (arrived, &step.call) {
+        let (position, lead_up_clause) = match (arrived_message, &step.call) {
             (Some(message), _) if self.arrives_uneventfully(message, step_index) => {
                 let again = if self.repeats_news(message, gap.news) {
                     " again"
@@ -107,9 +107,9 @@ impl Explainer<'_> {
     fn omission_clause(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
         let (replay, fork, news) = (self.replay, &critical.fork, gap.news);
         let step = &replay.steps[critical.step];
-        let arrived = replay.arrived_in(step);
+        let arrived_message = replay.arrived_in(step);
         let arrived_has_news =
-            arrived.is_some_and(|message| replay.carries_or_teaches(message, news));
+            arrived_message.is_some_and(|message| replay.carries_or_teaches(message, news));
         if fork
             .steps
             .first()?
@@ -126,7 +126,7 @@ impl Explainer<'_> {
         let mut only_in_fork = critical.new_messages(replay);
         let unsent =
             only_in_fork.find(|message| [gap.lacking, gap.holder].contains(&message.flight.to))?;
-        let (to, message_name) = (
+        let (receiver_name, message_name) = (
             self.node_name(unsent.flight.to),
             self.message_name(&unsent.flight.packet),
         );
@@ -134,7 +134,7 @@ impl Explainer<'_> {
             fork.visibly_carries(unsent, news),
             self.title_as_sent_by(news, unsent.from),
         );
-        let is_reply = arrived.is_some_and(|message| message.from == unsent.flight.to);
+        let is_reply = arrived_message.is_some_and(|message| message.from == unsent.flight.to);
         let is_silent = replay
             .sent_in(step)
             .all(|message| message.link() != unsent.link());
@@ -143,16 +143,16 @@ impl Explainer<'_> {
             .any(|message| message.has_same_link_and_kind(unsent));
         if sends_similar && unsent_has_news && unsent.flight.packet.rumor().is_none() {
             Some(format!(
-                "leaves {favourite} out of the {message_name} for {to}"
+                "leaves {favourite} out of the {message_name} for {receiver_name}"
             ))
         } else if unsent_has_news && arrived_has_news {
-            Some(format!("does not pass it on to {to}"))
+            Some(format!("does not pass it on to {receiver_name}"))
         } else if is_reply && is_silent {
             Some("does not answer".to_owned())
         } else if unsent_has_news {
-            Some(format!("does not send {favourite} to {to}"))
+            Some(format!("does not send {favourite} to {receiver_name}"))
         } else {
-            (!sends_similar).then(|| format!("does not send {to} {message_name}"))
+            (!sends_similar).then(|| format!("does not send {receiver_name} {message_name}"))
         }
     }
 

@@ -146,12 +146,12 @@ impl ConstantsAndCaptures {
             else {
                 break;
             };
-            let cell = self
+            let variable = self
                 .cells
                 .borrow()
                 .get(cell_index)
                 .map(|cell| cell.value.clone());
-            *value = cell.unwrap_or_default();
+            *value = variable.unwrap_or_default();
         }
     }
 

@@ -84,11 +84,11 @@ impl Judge {
                 Ok(false)
             };
         };
-        let waited = run.now().since(overdue.since);
-        self.longest_delay = self.longest_delay.max(waited);
+        let delay = run.now().since(overdue.since);
+        self.longest_delay = self.longest_delay.max(delay);
         if let Some(deadline) = self
             .deadline
-            .filter(|deadline| waited > *deadline && self.deadline_failure.is_none())
+            .filter(|deadline| delay > *deadline && self.deadline_failure.is_none())
         {
             let (at, description) = (tenths(run.now()), describe(run, &overdue.wrong_answer));
             // Whole seconds are written without a decimal.
