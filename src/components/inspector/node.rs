@@ -60,9 +60,9 @@ fn warnings(node: &NodeView) -> Vec<String> {
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (messages, frozen) = (messages_wait(node.waiting), status_word(Status::Frozen));
+        let (waiting_clause, frozen) = (messages_wait(node.waiting), status_word(Status::Frozen));
         warnings.push(format!(
-            "{messages} for {name}: it is {frozen}{}.",
+            "{waiting_clause} for {name}: it is {frozen}{}.",
             by_schedule_clause.unwrap_or_default()
         ));
     } else if let Some(by_schedule_clause) = by_schedule_clause {

@@ -138,12 +138,12 @@ impl Explainer<'_> {
 
     /// Says why the answers never become right, and returns the last sentence.
     pub(super) fn explain_wrong_answers(&mut self, waited: Span) -> String {
-        let still_wrong = format!(
+        let still_wrong_sentence = format!(
             "Not all answers are right even after {} without a fault.",
             rough_duration(waited)
         );
         let Some(wrong) = self.wrong_answer() else {
-            return still_wrong;
+            return still_wrong_sentence;
         };
         self.decisive_step = self.replay.last_fault_step();
         if self.try_narrate_flapping(&wrong) {
@@ -160,7 +160,7 @@ impl Explainer<'_> {
                 .max(turning_step.map_or(0, |step| step + 1));
             self.narrate_obstacle(&wrong, first_step);
         }
-        format!("{}. {still_wrong}", self.wrong_answer_clause(&wrong))
+        format!("{}. {still_wrong_sentence}", self.wrong_answer_clause(&wrong))
     }
 
     /// Says that a node keeps dropping a living member and taking it back, if it does so after the last fault.
@@ -200,13 +200,13 @@ impl Explainer<'_> {
     fn narrate_turn_to_wrong(&mut self, wrong: &WrongAnswer) -> Option<usize> {
         let (replay, item) = (self.replay, WrongItem::from_flaw(&wrong.flaw)?);
         // Until it crashes, a node is rightly listed.
-        let first_step = match item {
+        let after_step = match item {
             WrongItem::ListedThoughDead(node) => replay.last_crash_step(node)?,
             _ => 0,
         };
         let mut changes = replay
             .answer_changes(wrong.node)
-            .filter(|change| change.step > first_step);
+            .filter(|change| change.step > after_step);
         let step_index = changes
             .find(|change| !item.is_wrong_in(change.before) && item.is_wrong_in(change.after))?
             .step;
@@ -299,10 +299,10 @@ impl Explainer<'_> {
             return;
         };
         let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
-        let condition = self.blame_condition(critical.condition, step_index);
+        let condition_clause = self.blame_condition(critical.condition, step_index);
         self.sentences.insert(
             Slot::Effect.in_step(step_index),
-            format!("{lead_up_clause}, {condition}. Otherwise {ALL_RIGHT_CLAUSE}."),
+            format!("{lead_up_clause}, {condition_clause}. Otherwise {ALL_RIGHT_CLAUSE}."),
         );
         self.decisive_step = step_index;
     }
@@ -342,10 +342,10 @@ impl Explainer<'_> {
     fn line_that_changes_answer(&self, step: &Step) -> Option<usize> {
         let (source, trace) = (self.source.as_ref()?, self.trace(step)?);
         let read_fields: Vec<&str> = source.fields_in_function("answer").collect();
-        let mut changed = step
+        let mut changed_fields = step
             .changed_fields(&trace)
             .filter(|field| read_fields.is_empty() || read_fields.contains(field));
-        let field = changed.next().filter(|_| changed.next().is_none())?;
+        let field = changed_fields.next().filter(|_| changed_fields.next().is_none())?;
         source.changing_line(&trace, field)
     }
 }

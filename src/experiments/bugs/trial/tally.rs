@@ -15,7 +15,7 @@ impl Trial {
             self.room.members().len() as u64,
             self.room.network().tally(),
         );
-        let limit = match verdict {
+        let reached_limit = match verdict {
             Verdict::ReachedScriptLimit(mistake) => Some(ReachedLimit {
                 nodes: node_count,
                 mistake: mistake.clone(),
@@ -25,8 +25,8 @@ impl Trial {
         let mut tried = Tried {
             runs: 1,
             unclear: matches!(verdict, Verdict::Unjudged).into(),
-            limited: limit.is_some().into(),
-            limit,
+            limited: reached_limit.is_some().into(),
+            limit: reached_limit,
             nodes: node_count,
             time_us: self.room.now().as_micros(),
             messages: traffic.sent,

@@ -279,11 +279,11 @@ impl Instrumenter<'_> {
         }
     }
 
-    /// Runs `instrument` for a part that takes `levels` more levels of the stack.
-    fn with_deeper_stack<T>(&mut self, levels: u64, instrument: impl FnOnce(&mut Self) -> T) -> T {
+    /// Runs `visit` for a part that takes `levels` more levels of the stack.
+    fn with_deeper_stack<T>(&mut self, levels: u64, visit: impl FnOnce(&mut Self) -> T) -> T {
         self.stack_levels += levels;
         self.deepest_stack_levels = self.deepest_stack_levels.max(self.stack_levels);
-        let result = instrument(self);
+        let result = visit(self);
         self.stack_levels -= levels;
         result
     }
@@ -305,7 +305,7 @@ impl Instrumenter<'_> {
     /// Returns the statements outside all functions, with probes.
     fn visit_top_level(&mut self, statements: &[Stmt]) -> Vec<Stmt> {
         self.is_in_closure = false;
-        let mut probed = Vec::new();
+        let mut probed_statements = Vec::new();
         for mut statement in statements.iter().cloned() {
             self.visit_statement(&mut statement);
             let define_probe = match &statement {
@@ -319,10 +319,10 @@ impl Instrumenter<'_> {
                 }
                 _ => None,
             };
-            probed.push(statement);
-            probed.extend(define_probe.map(|(_, probe)| Stmt::Expr(probe.into())));
+            probed_statements.push(statement);
+            probed_statements.extend(define_probe.map(|(_, probe)| Stmt::Expr(probe.into())));
         }
-        probed
+        probed_statements
     }
 
     /// Returns a function whose body is a probe, which runs the real body with its probes.
@@ -350,13 +350,13 @@ impl Instrumenter<'_> {
         });
         let (id, probe) = self.new_probe(action, overhead_steps, function.body.start_position());
 
-        let probed = ScriptFuncDef {
+        let stub = ScriptFuncDef {
             name: name.clone(),
             body: stub_function(id).body,
             ..(**function).clone()
         };
         (
-            probed,
+            stub,
             EntryPoint {
                 name,
                 parameters,
@@ -764,7 +764,7 @@ impl Instrumenter<'_> {
         if chain.path.is_none() {
             self.visit_nested(CHAIN_STACK_LEVELS, [root]);
         }
-        let variable = chain.path.as_ref().and_then(|path| path.variable.clone());
+        let receiver = chain.path.as_ref().and_then(|path| path.variable.clone());
         for (link, levels) in links.into_iter().zip(CHAIN_STACK_LEVELS..) {
             self.with_deeper_stack(levels, |instrumenter| match (link, &mut chain.path) {
                 (ChainLink::Field(name), Some(path)) if chain.later_links.is_empty() => {
@@ -777,7 +777,7 @@ impl Instrumenter<'_> {
                         .push(VisitedLink::Index(instrumenter.visit_expression(index)));
                 }
                 (ChainLink::Method(call, position), _) => {
-                    instrumenter.visit_method_arguments(call, position, variable.clone());
+                    instrumenter.visit_method_arguments(call, position, receiver.clone());
                     chain
                         .later_links
                         .push(VisitedLink::Method(call.name.clone()));
@@ -792,10 +792,10 @@ impl Instrumenter<'_> {
         &mut self,
         call: &mut FnCallExpr,
         position: Position,
-        variable: Option<ImmutableString>,
+        receiver: Option<ImmutableString>,
     ) {
         let outer_receiver_count = self.method_receivers.len();
-        self.method_receivers.extend(variable);
+        self.method_receivers.extend(receiver);
         let closures_get_this = self.closure_needs_this(&call.name, position);
         let outer_closures_get_this = replace(&mut self.closures_get_this, closures_get_this);
         self.visit_nested(0, call.args.iter_mut());
@@ -805,10 +805,10 @@ impl Instrumenter<'_> {
 
     /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
     fn closure_needs_this(&self, method: &str, position: Position) -> bool {
-        let (tokens, start) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
+        let (tokens, paren_index) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
         let arguments =
-            || tokens.source_text(start..tokens.index_after_group(start).unwrap_or_default());
-        tokens.text(start + 1) == "|"
+            || tokens.source_text(paren_index..tokens.index_after_group(paren_index).unwrap_or_default());
+        tokens.text(paren_index + 1) == "|"
             && method != "for_each"
             && !self.is_unambiguous_script_function(method)
             && arguments().contains("this")
