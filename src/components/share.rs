@@ -52,11 +52,11 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
         let action = Action::Dialog(Some(Dialog::Share(option)));
         toggle_button(dispatch, "segment", label, option == extent, Some(action))
     });
-    let explanation = EXTENTS.iter().find(|(option, ..)| *option == extent);
+    let chosen_entry = EXTENTS.iter().find(|(option, ..)| *option == extent);
     let extent_choice = html! {
         <>
             <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
-            { paragraph("note", explanation.map_or("", |(_, _, explanation)| *explanation)) }
+            { paragraph("note", chosen_entry.map_or("", |(_, _, explanation)| *explanation)) }
         </>
     };
     link_dialog(dispatch, extent_choice, share)

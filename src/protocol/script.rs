@@ -552,8 +552,8 @@ impl Script {
         let to_send = self.run_hook("on_message", vec![rumor_map, sender], None, cx);
         let forwarding = forwarding_of(&rumor, &to_send, is_first_copy && !is_about_itself);
         let mut rows = self.take_unstored_rows(Some(rumor.origin), cx);
-        let origin_index = rows.iter().position(|(origin, _)| *origin == rumor.origin);
-        match origin_index.map(|index| rows.remove(index)) {
+        let origin_row_index = rows.iter().position(|(origin, _)| *origin == rumor.origin);
+        match origin_row_index.map(|index| rows.remove(index)) {
             Some((_, row)) => {
                 let message = Message {
                     version: row.version,
@@ -616,7 +616,7 @@ fn write_peers(state: &mut Dynamic, have_peers_changed: bool, cx: &Context<'_>) 
 fn forwarding_of(
     rumor: &Message,
     to_send: &PreparedMessages,
-    is_first_copy_from_other: bool,
+    is_first_copy_about_other: bool,
 ) -> Forwarding {
     let receivers = to_send.iter().filter_map(|(to, content)| match content {
         MessageContent::Rumor(message) if message.uuid == rumor.uuid => Some(*to),
@@ -625,7 +625,7 @@ fn forwarding_of(
     let receivers: Vec<NodeId> = receivers.collect();
     if !receivers.is_empty() {
         Forwarding::Forwarded(receivers.into())
-    } else if is_first_copy_from_other && rumor.ttl <= 1 {
+    } else if is_first_copy_about_other && rumor.ttl <= 1 {
         Forwarding::Expired
     } else {
         Forwarding::Kept

@@ -18,7 +18,7 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
             Action::Time(TimeAction::Seek(time)),
         )
     };
-    let chain = answer.chain.iter().map(|hop| {
+    let hop_items = answer.chain.iter().map(|hop| {
         html! {
             <li key={hop.number} data-point={Pointed::Message(hop.number).to_string()}>
                 { seek_button(seconds(hop.at), hop.at) }
@@ -26,8 +26,8 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
             </li>
         }
     });
-    let missed_chance_items = answer.chances.iter().enumerate().map(|(index, missed)| {
-        let cause = missed.cause.as_ref().map(|cause| {
+    let missed_chance_items = answer.chances.iter().enumerate().map(|(index, missed_chance)| {
+        let cause = missed_chance.cause.as_ref().map(|cause| {
             let schedule_prefix = match cause.schedule {
                 None => String::new(),
                 Some(number) => format!("schedule {number}: "),
@@ -37,8 +37,8 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
         });
         html! {
             <li key={index}>
-                { seek_button(seconds(missed.at), missed.at) }
-                <span>{ &missed.sentence }{ for cause }</span>
+                { seek_button(seconds(missed_chance.at), missed_chance.at) }
+                <span>{ &missed_chance.sentence }{ for cause }</span>
             </li>
         }
     });
@@ -49,7 +49,7 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
                 { button(dispatch, "small quiet", "Close answer", Action::Unask) }
             </div>
             <p id="answer">{ &answer.sentence }</p>
-            if !answer.chain.is_empty() { { paragraph("note", "The way it came:") }<ol class="steps">{ for chain }</ol> }
+            if !answer.chain.is_empty() { { paragraph("note", "The way it came:") }<ol class="steps">{ for hop_items }</ol> }
             if !answer.chances.is_empty() {
                 { paragraph("note", "The latest missed chances:") }
                 <ol class="steps">{ for missed_chance_items }</ol>

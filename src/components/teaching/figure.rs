@@ -96,10 +96,10 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
         },
     );
     let font_size = placing.font;
-    let lines = figure.links.iter().zip(link_curves.iter()).map(|(link, (_, way))| {
+    let lines = figure.links.iter().zip(link_curves.iter()).map(|(link, (_, curve))| {
         // The key packs both indexes into one number.
         let (from, to) = link.ends;
-        html! { <path key={from << 16 | to} class={link.stroke.class()} d={curve_path(*way)} /> }
+        html! { <path key={from << 16 | to} class={link.stroke.class()} d={curve_path(*curve)} /> }
     });
     let headings = placing.headings.iter().map(|(spot, heading)| {
         html! { <text class="figure-heading" x={px(spot.x)} y={px(spot.y)}>{ heading }</text> }
@@ -146,7 +146,7 @@ fn delivery_bubble(
     picture_size @ (_, picture_height): Size,
 ) -> Html {
     let (spot, font_size) = (placing.spot(index), placing.font);
-    let half_height = half_height(placing, index);
+    let half_height = person_half_height(placing, index);
     // Towards the middle, where there is room: -1 is up, 1 is down.
     let direction = if spot.y > picture_height / 2.0 {
         -1.0
@@ -176,7 +176,7 @@ fn delivery_bubble(
 }
 
 /// Returns half the height of the person at an index.
-fn half_height(placing: &Placing, index: usize) -> f64 {
+fn person_half_height(placing: &Placing, index: usize) -> f64 {
     let (_, height) = placing.sizes[index];
     height / 2.0
 }
@@ -244,7 +244,7 @@ fn clamp_tag_centre(centre: Spot, text: &str, font_size: f64, (picture_width, _)
 
 /// Returns the distance from a person's centre down to the centre of their book's tag.
 fn book_offset(placing: &Placing, index: usize) -> f64 {
-    half_height(placing, index) + (0.3 + TAG_HEIGHT_EM / 2.0) * placing.font
+    person_half_height(placing, index) + (0.3 + TAG_HEIGHT_EM / 2.0) * placing.font
 }
 
 /// A person with their name, their state and their book.
@@ -312,7 +312,7 @@ fn fault_tag(
     picture_size @ (_, picture_height): Size,
 ) -> Option<Html> {
     let (text, spot, font_size) = (person.fault.as_ref()?, placing.spot(index), placing.font);
-    let offset = half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
+    let offset = person_half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
     let has_book = placing.has_notes && person.book.is_some();
     let is_below = !has_book && spot.y + offset + font_size < picture_height;
     let centre = Spot::at(spot.x, spot.y + if is_below { offset } else { -offset });

@@ -56,8 +56,8 @@ pub(super) fn count_fields(
 
 /// A bar for each guess; nothing if no hand was raised.
 pub(super) fn result_bars(guesses: &[String], right_index: usize, hands: &[u32]) -> Html {
-    let count_max = hands.iter().copied().max().unwrap_or_default();
-    if count_max == 0 {
+    let highest_count = hands.iter().copied().max().unwrap_or_default();
+    if highest_count == 0 {
         return Html::default();
     }
     let rows = guesses.iter().zip(hands).enumerate().map(|(index, (guess, count))| {
@@ -68,7 +68,7 @@ pub(super) fn result_bars(guesses: &[String], right_index: usize, hands: &[u32])
                     if index == right_index { { icon(lucide::CHECK) }<span class="unseen">{ ", right" }</span> }
                 </span>
                 <b>{ count }</b>
-                <i style={format!("width: {}%", count * 100 / count_max)} />
+                <i style={format!("width: {}%", count * 100 / highest_count)} />
             </li>
         }
     });

@@ -32,29 +32,29 @@ pub(super) fn commands_text(plan: &Plan, room: &Room) -> String {
     written(plan.commands.iter().map(command_line).chain([run_line]))
 }
 
-/// Returns the page's link to a run that is recorded up to `until`, and opens at `stop_at` with a node selected.
+/// Returns the link to a run whose recording lasts at least to `recorded_until`. It opens at `opens_at` with a node selected.
 pub(super) fn page_link(
     room: &Room,
-    stop_at: SimTime,
+    opens_at: SimTime,
     selected_port: u16,
-    until: SimTime,
+    recorded_until: SimTime,
 ) -> String {
     let recording = room.recording();
     let end = recording
         .commands
         .last()
-        .map_or(until, |timed| until.max(timed.moment.at));
+        .map_or(recorded_until, |timed| recorded_until.max(timed.moment.at));
     let recording = Recording {
         end: Moment::end_of(end),
         ..recording
     };
-    let command_count_at_stop = recording
+    let applied_command_count = recording
         .commands
-        .partition_point(|timed| timed.moment.at <= stop_at);
+        .partition_point(|timed| timed.moment.at <= opens_at);
     let link = Link::to(&recording, Extent::Commands, None);
     link.stopped_at(
-        Moment::end_of(stop_at),
-        command_count_at_stop,
+        Moment::end_of(opens_at),
+        applied_command_count,
         Some(selected_port),
     )
     .encode()

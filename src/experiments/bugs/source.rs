@@ -10,7 +10,7 @@ pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"]
 const CHANGING_METHODS: [&str; 10] = [
     "set", "mixin", "remove", "clear", "push", "pop", "shift", "append", "insert", "truncate",
 ];
-const ASSIGNMENTS: [&str; 7] = ["=", "+=", "-=", "*=", "/=", "??=", "||="];
+const ASSIGNMENT_OPERATORS: [&str; 7] = ["=", "+=", "-=", "*=", "/=", "??=", "||="];
 
 /// A script by lines, which are counted from 1.
 pub(super) struct ScriptSource<'a> {
@@ -56,18 +56,18 @@ impl<'a> ScriptSource<'a> {
 
     /// Returns `line 13`, with its text if that is short.
     pub(super) fn cite_line(&self, line: usize) -> String {
-        self.cite_first_short(line, &[self.tokens_of_line(line)])
+        self.cite_with_short_quote(line, &[self.tokens_of_line(line)])
     }
 
     /// Returns `line 13` with its text, or with only its condition if the whole line is too long.
     pub(super) fn cite_condition(&self, line: usize) -> String {
-        self.cite_first_short(
+        self.cite_with_short_quote(
             line,
             &[self.tokens_of_line(line), self.condition_tokens(line)],
         )
     }
 
-    fn cite_first_short(&self, line: usize, candidate_quotes: &[&[Token<'a>]]) -> String {
+    fn cite_with_short_quote(&self, line: usize, candidate_quotes: &[&[Token<'a>]]) -> String {
         let source_text = |tokens: &&[Token<'a>]| {
             let (first, last) = (tokens.first()?, tokens.last()?);
             let text = &self.program.source()[first.offset..last.offset + last.text.len()];
@@ -99,7 +99,7 @@ impl<'a> ScriptSource<'a> {
     /// Returns whether the condition in a line only asks for the kind of a message: whether it has a certain text, or a certain field.
     pub(super) fn condition_checks_message_kind(&self, line: usize) -> bool {
         let condition = self.condition_tokens(line);
-        let is_one_comparison = !condition
+        let is_single_clause = !condition
             .iter()
             .any(|token| matches!(token.text, "&&" | "||"));
         let is_comparison = |token: &Token<'_>| matches!(token.text, "==" | "!=");
@@ -107,7 +107,7 @@ impl<'a> ScriptSource<'a> {
             is_comparison(&pair[0]) && pair[1].is_quoted()
                 || pair[0].is_quoted() && (is_comparison(&pair[1]) || pair[1].text == "in")
         };
-        is_one_comparison && condition.windows(2).any(compares_text)
+        is_single_clause && condition.windows(2).any(compares_text)
     }
 
     /// Returns the script's own fields of `this` that the condition in a line names.
@@ -177,7 +177,7 @@ impl<'a> ScriptSource<'a> {
             let end =
                 path.find(|token| !is_in_path(token) || CHANGING_METHODS.contains(&token.text));
             end.is_some_and(|token| {
-                ASSIGNMENTS.contains(&token.text) || CHANGING_METHODS.contains(&token.text)
+                ASSIGNMENT_OPERATORS.contains(&token.text) || CHANGING_METHODS.contains(&token.text)
             })
         };
         (1..tokens.len()).any(|index| {

@@ -92,7 +92,7 @@ impl Program {
 
     /// Repeats a call, and returns what happens in it.
     pub(crate) fn trace(&self, call: &Call) -> CallTrace {
-        let Some(traced) = self.traced_copy() else {
+        let Some(traced_copy) = self.traced_copy() else {
             return CallTrace {
                 executed_lines: BTreeSet::from([self.function_place(&call.function).line]),
                 ..CallTrace::default()
@@ -100,7 +100,7 @@ impl Program {
         };
         let mut call = call.clone();
         call.turn.reversed_condition = self.reversed_condition.get();
-        let (turn, _) = traced.call(&call.function, call.arguments, &mut call.state, call.turn);
+        let (turn, _) = traced_copy.call(&call.function, call.arguments, &mut call.state, call.turn);
         let sends = turn.sent.iter();
         CallTrace {
             sends: sends
@@ -182,11 +182,11 @@ fn with_condition_reports(source: &str) -> String {
         } else if token.text == "if" {
             open_depths.push(token.depth);
             number += 1;
-            let call = format!(
+            let condition_prefix = format!(
                 "if {REPORT_CONDITION_FUNCTION}({number}, {},",
                 token.place.line
             );
-            rewritten = rewritten + &source[copied_up_to..token.offset] + &call;
+            rewritten = rewritten + &source[copied_up_to..token.offset] + &condition_prefix;
             copied_up_to = token.offset + token.text.len();
         }
     }

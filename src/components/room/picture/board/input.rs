@@ -257,7 +257,7 @@ impl InteractivePicture {
         let (position, target_id) = (self.position_of(event), target_node_id(event));
         // Messages start and end within the ring around a disc; there they take precedence.
         // The classes are those of the parts of that ring.
-        let is_on_rim = closest(event, ".halo, .ring-part, .track, .arc").is_some();
+        let is_on_ring = closest(event, ".halo, .ring-part, .track, .arc").is_some();
         let frame = picture_props.moving.frame();
         let action = if self.uses_canvases(ctx) {
             match hit_test(
@@ -272,7 +272,7 @@ impl InteractivePicture {
             }
         } else {
             let dot = message_near(&frame.dots, &self.screen_seating, position);
-            match (dot.filter(|_| target_id.is_none() || is_on_rim), target_id) {
+            match (dot.filter(|_| target_id.is_none() || is_on_ring), target_id) {
                 (Some(dot), _) => Some(Action::Catch(Some(dot.number))),
                 (None, Some(id)) => Some(Action::Select(Some(id))),
                 (None, None) => None,
