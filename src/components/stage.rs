@@ -46,7 +46,7 @@ pub struct Scene<'a> {
     pub layout: Option<Layout>,
     /// The size of the cards; `None` chooses one that fits.
     pub density: Option<Density>,
-    /// The text size; 1 is the default.
+    /// The factor by which text is scaled; 1 is the default.
     pub text: f64,
     /// Projector mode is on.
     pub is_presenting: bool,

@@ -76,13 +76,13 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             });
         }
     }
-    let columns = COLUMNS.map(|(column, label, title)| {
+    let column_headers = COLUMNS.map(|(column_order, label, title)| {
         let onclick = {
             let sort_order = sort_order.clone();
-            Callback::from(move |_: MouseEvent| sort_order.set(column))
+            Callback::from(move |_: MouseEvent| sort_order.set(column_order))
         };
-        let is_sorted_by = *sort_order == column;
-        let aria_sort = match (is_sorted_by, column) {
+        let is_sorted_by = *sort_order == column_order;
+        let aria_sort = match (is_sorted_by, column_order) {
             (false, _) => "none",
             (true, SortOrder::Name) => "ascending",
             (true, _) => "descending",
@@ -106,7 +106,7 @@ pub fn BudgetView(props: &BudgetViewProps) -> Html {
             <h3>{ "By node" }</h3>
             <table class="tally budget-nodes">
                 <caption class="unseen">{ "Sent and incoming messages and bytes of each node" }</caption>
-                <thead><tr>{ for columns }</tr></thead>
+                <thead><tr>{ for column_headers }</tr></thead>
                 <tbody>{ for nodes.into_iter().map(|node| node_row(node, &props.dispatch)) }</tbody>
             </table>
             if unlisted_count > 0 {

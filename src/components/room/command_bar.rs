@@ -131,7 +131,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         event.prevent_default();
         Some(Action::Bar(action))
     });
-    let (class, echo) = match &props.echo {
+    let (echo_class, echo_content) = match &props.echo {
         Echo::Idle => (
             "idle",
             html! { { "Tab completes, the arrow keys recall." } },
@@ -196,9 +196,9 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 }
                 <pre
                     id="echo"
-                    class={classes!("echo", class)}
+                    class={classes!("echo", echo_class)}
                 >
-                    { echo }
+                    { echo_content }
                 </pre>
             </div>
             <Toolbar class="undo" label="Undo and redo">

@@ -516,7 +516,7 @@ impl Program {
     ) -> RhaiResult<Dynamic> {
         /// The steps that Rhai takes to enter a function, and that its probe subtracts again.
         const ENTRY_STEPS: u64 = 2;
-        let is_requested = |entry: &&EntryPoint| {
+        let matches_call = |entry: &&EntryPoint| {
             entry.name == function && entry.parameters.len() == arguments.len()
         };
         let not_found =
@@ -524,7 +524,7 @@ impl Program {
         let entry = self
             .entry_points
             .iter()
-            .find(is_requested)
+            .find(matches_call)
             .ok_or_else(not_found)?;
         let mut scope = Scope::new();
         for (name, value) in entry.parameters.iter().zip(arguments) {

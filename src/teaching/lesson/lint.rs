@@ -385,7 +385,7 @@ fn unknown_name_problems(
     run_at_end: &Simulation,
 ) -> Vec<Problem> {
     let about_names = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
-    let cards = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
+    let card_names = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
         let (options, _) = PictureOptions::parse(value);
         Some((line, options.card?))
     });
@@ -393,7 +393,7 @@ fn unknown_name_problems(
         node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
     };
     about_names
-        .chain(cards)
+        .chain(card_names)
         .filter(|(_, name)| !runs.iter().any(|run| has_node(run, name)))
         .map(|(line, name)| Problem {
             line,
