@@ -158,10 +158,10 @@ impl Component for InteractivePicture {
     type Properties = InteractivePictureProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut board = Self::default();
-        board._frame_subscription = Some(board.layers.subscribe(&ctx.props().picture_props.moving));
-        board.sync_with_props(ctx);
-        board
+        let mut picture = Self::default();
+        picture._frame_subscription = Some(picture.layers.subscribe(&ctx.props().picture_props.moving));
+        picture.sync_with_props(ctx);
+        picture
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Self::Properties) -> bool {
@@ -201,7 +201,7 @@ impl Component for InteractivePicture {
             PictureMsg::ForceLayoutStep => {
                 self.force_layout_timer = None;
                 self.layout.advance_force_layout();
-                self.update_screen_positions(ctx);
+                self.update_seating_and_names(ctx);
                 self.schedule_force_layout_step(ctx);
                 true
             }
@@ -224,7 +224,7 @@ impl Component for InteractivePicture {
             }
         };
         if self.viewport != previous_viewport {
-            self.update_screen_positions(ctx);
+            self.update_seating_and_names(ctx);
         }
         should_render
     }
@@ -386,7 +386,7 @@ impl InteractivePicture {
             room_context,
             ..
         } = ctx.props();
-        let previous = Rc::clone(&self.layout.unzoomed_seating);
+        let old_seating = Rc::clone(&self.layout.unzoomed_seating);
         let rings = room_context
             .followed_news
             .as_ref()
@@ -395,17 +395,17 @@ impl InteractivePicture {
         let have_rings_changed =
             self.layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
         self.layout.refresh(picture_props, rings, *size);
-        let current = &self.layout.unzoomed_seating;
-        if !Rc::ptr_eq(&previous, current) {
-            let has_same_node_count = previous.seats.len() == current.seats.len();
+        let new_seating = &self.layout.unzoomed_seating;
+        if !Rc::ptr_eq(&old_seating, new_seating) {
+            let has_same_node_count = old_seating.seats.len() == new_seating.seats.len();
             let starts_glide = !picture_props.is_still
-                && (previous.has_walls() != current.has_walls() || have_rings_changed)
-                && current.seats.len() <= GLIDING_NODES_MAX
+                && (old_seating.has_walls() != new_seating.has_walls() || have_rings_changed)
+                && new_seating.seats.len() <= GLIDING_NODES_MAX
                 && has_same_node_count;
             // A glide outlasts other changes: the size may change in the same moment, when a notice appears.
             if starts_glide {
                 self.glide = Some(Glide {
-                    from: previous,
+                    from: old_seating,
                     began_ms: None,
                     progress: 0.0,
                     _next_frame: request_glide_frame(ctx),
@@ -435,7 +435,7 @@ impl InteractivePicture {
                 _next_frame: request_glide_frame(ctx),
             })
         });
-        self.update_screen_positions(ctx);
+        self.update_seating_and_names(ctx);
     }
 
     /// Schedules the next step of the force layout, if it is still running.
@@ -449,7 +449,7 @@ impl InteractivePicture {
     }
 
     /// Moves the nodes and their names on the screen, after the layout, the glide or the viewport has changed.
-    fn update_screen_positions(&mut self, ctx: &Context<Self>) {
+    fn update_seating_and_names(&mut self, ctx: &Context<Self>) {
         self.update_screen_seating();
         self.update_name_placements(ctx);
     }

@@ -21,13 +21,13 @@ impl<'a> Explainer<'a> {
                 depths.insert(*number, depth + 1);
             }
         }
-        let deepest = depths
+        let deepest_number = depths
             .iter()
             .max_by_key(|(_, depth)| **depth)
             .map(|(number, _)| number);
         let parent = |message: &&SentMessage| messages.get(&message.flight.parent);
         let mut chain: Vec<&SentMessage> =
-            std::iter::successors(deepest.and_then(|number| messages.get(number)), parent)
+            std::iter::successors(deepest_number.and_then(|number| messages.get(number)), parent)
                 .collect();
         chain.reverse();
         // Up to the first message that is like an earlier one.
@@ -63,7 +63,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// Narrates messages that multiply, until so many are in a place: in flight, or in one round.
-    pub(super) fn explain_growth(&mut self, count: u64, where_phrase: &str, at: SimTime) -> String {
+    pub(super) fn explain_growth(&mut self, message_count: u64, where_phrase: &str, at: SimTime) -> String {
         let replay = self.replay;
         // A chain that comes back to where it was shows how it goes on.
         let mut cycles = replay.messages.values().map(|last| {
@@ -71,11 +71,11 @@ impl<'a> Explainer<'a> {
             let chain: Vec<&SentMessage> = std::iter::successors(Some(last), parent)
                 .take(2 * CHAIN_MESSAGES_MAX)
                 .collect();
-            let like_ancestor_index = chain[1..]
+            let similar_ancestor_index = chain[1..]
                 .iter()
                 .position(|message| message.has_same_link_and_kind(last))?;
             // The length includes both ends.
-            Some((last, like_ancestor_index + 2))
+            Some((last, similar_ancestor_index + 2))
         });
         let last_without_cause = || {
             Some((
@@ -92,9 +92,9 @@ impl<'a> Explainer<'a> {
             self.decisive_step = last.sending_step;
         }
         let line = example.and_then(|(last, _)| self.sending_line_of(last));
-        let (citation, count) = (self.blame_line(line, ", by"), counted(count, "message"));
+        let (citation, counted_messages) = (self.blame_line(line, ", by"), counted(message_count, "message"));
         format!(
-            "The nodes send more and more{citation}: after {at} there are {count} {where_phrase}."
+            "The nodes send more and more{citation}: after {at} there are {counted_messages} {where_phrase}."
         )
     }
 
