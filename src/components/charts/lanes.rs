@@ -334,8 +334,8 @@ struct DiagramProps {
 fn Diagram(props: &DiagramProps) -> Html {
     let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.highlights);
     let (followed_rumor, selected) = (props.followed_rumor, props.selected);
-    let (container, scroll_area) = (use_node_ref(), use_node_ref());
-    let (width, _) = use_size(&container);
+    let (drawing_area, scroll_area) = (use_node_ref(), use_node_ref());
+    let (width, _) = use_size(&drawing_area);
     let (_, height) = use_size(&scroll_area);
     let lane_count = lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
@@ -346,7 +346,7 @@ fn Diagram(props: &DiagramProps) -> Html {
     };
     use_ctrl_wheel(
         &scroll_area,
-        on_zoom_wheel(dispatch, lanes, &container, geometry),
+        on_zoom_wheel(dispatch, lanes, &drawing_area, geometry),
     );
     let rumor_colours = use_context::<PageContext>()
         .map(|page| page.rumor_colours)
@@ -404,7 +404,7 @@ fn Diagram(props: &DiagramProps) -> Html {
             { names }
             <div
                 class="lanes-drawing"
-                ref={container}
+                ref={drawing_area}
                 data-point="own"
                 tabindex="0"
                 role="group"
@@ -474,14 +474,14 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
 fn on_zoom_wheel(
     dispatch: &Callback<Action>,
     lanes: &Rc<Lanes>,
-    container: &NodeRef,
+    drawing_area: &NodeRef,
     geometry: Plan,
 ) -> Callback<WheelEvent> {
-    let (lanes, container) = (Rc::clone(lanes), container.clone());
+    let (lanes, drawing_area) = (Rc::clone(lanes), drawing_area.clone());
     dispatch.reform(move |event: WheelEvent| {
-        let left = container
+        let left = drawing_area
             .cast::<Element>()
-            .map(|container| container.get_bounding_client_rect().left());
+            .map(|drawing_area| drawing_area.get_bounding_client_rect().left());
         let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
         let time = Some(lanes.at(x / geometry.across()));
         let zoom = if event.delta_y() < 0.0 {

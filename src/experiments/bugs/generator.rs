@@ -157,9 +157,9 @@ pub(super) fn random_case(
     if is_longer_than_ttl {
         builder.add_slow_shortcut();
     }
-    let one_in_how_many = builder.draws.pick(&[1, 2, 2, 3, 4]);
+    let fault_odds = builder.draws.pick(&[1, 2, 2, 3, 4]);
     for fault in faults {
-        if builder.draws.one_in(one_in_how_many) {
+        if builder.draws.one_in(fault_odds) {
             builder.add_faults_of_kind(*fault);
         }
     }
@@ -245,8 +245,8 @@ impl<'a> CaseBuilder<'a> {
         }
     }
 
-    /// Returns the beginning and the end of an outage.
-    fn pick_outage(&mut self) -> (u64, u64) {
+    /// Returns the beginning and the end of an outage, or of a time with repicks.
+    fn pick_interval_ms(&mut self) -> (u64, u64) {
         let (start_ms, end_ms) = (self.pick_instant_ms(), self.case.end_ms);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
         if end_ms >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
@@ -300,7 +300,7 @@ impl<'a> CaseBuilder<'a> {
 
     fn add_favourites(&mut self) {
         if self.draws.one_in(8) {
-            let (start_ms, until_ms) = self.pick_outage();
+            let (start_ms, until_ms) = self.pick_interval_ms();
             let period_ms = (self.round_ms / self.draws.pick(&[1, 2, 4, 10])).max(100);
             // The first comes after a whole period.
             let until_ms = (until_ms + 2 * period_ms)
@@ -315,7 +315,7 @@ impl<'a> CaseBuilder<'a> {
 
     /// Adds one fault.
     pub(super) fn add_one_fault(&mut self, fault: FaultKind) {
-        let (node, (start_ms, until_ms)) = (self.pick_node(), self.pick_outage());
+        let (node, (start_ms, until_ms)) = (self.pick_node(), self.pick_interval_ms());
         let (first_action, last_action) = match fault {
             FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => {
                 let (link, messages_on_link) = (
@@ -432,20 +432,20 @@ impl<'a> CaseBuilder<'a> {
             }
             return;
         }
-        let (percent, last) = (
+        let (percent, last_number) = (
             self.draws.pick(&[10, 25, 50, 75]),
             self.guess_messages_on_link(),
         );
-        let first = if self.draws.one_in(2) {
+        let first_number = if self.draws.one_in(2) {
             1
         } else {
-            self.draws.between(1, last)
+            self.draws.between(1, last_number)
         };
-        let expected_hits = self.likely_links.len() as u64 * (last - first + 1) * percent / 100;
+        let expected_hits = self.likely_links.len() as u64 * (last_number - first_number + 1) * percent / 100;
         // Long storms come in bursts, which need fewer actions.
         let burst_length = expected_hits.div_ceil(ACTIONS_PER_FAULT_KIND_MAX).max(1);
         for link in self.likely_links.clone() {
-            for number_on_link in (first..=last).step_by(burst_length as usize) {
+            for number_on_link in (first_number..=last_number).step_by(burst_length as usize) {
                 if self.draws.between(1, 100) <= percent {
                     self.add_message_fault(fault, link, number_on_link, burst_length);
                 }

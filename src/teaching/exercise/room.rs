@@ -161,14 +161,14 @@ impl RoomAttempt {
         let is_time_up =
             progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
         self.check_rules()?;
-        self.check_budget()?;
+        self.check_message_limits()?;
         if let Some(judge) = &mut self.judge {
             return judge.poll_and_judge(&self.scheduled_run, is_time_up, self.traffic.as_ref());
         }
         let run = &self.scheduled_run.simulation;
         if !is_time_up {
             return Ok(
-                run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST) && self.update_settled()
+                run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST) && self.judge_convergence()
             );
         }
         let Some((node, origin)) = self.find_node_and_missing_origin() else {
@@ -228,7 +228,7 @@ impl RoomAttempt {
     }
 
     /// Fails if the current round, or without a budget the whole run, has too many messages.
-    fn check_budget(&mut self) -> Result<(), RoomFailure> {
+    fn check_message_limits(&mut self) -> Result<(), RoomFailure> {
         let run = &self.scheduled_run.simulation;
         let sent = run.network().tally().sent;
         let round_index = run.now().as_micros() / run.round().as_micros().max(1);
@@ -263,7 +263,7 @@ impl RoomAttempt {
     }
 
     /// Notes since when everyone knows everything. Returns whether that has lasted long enough, and the room will bring nothing new.
-    fn update_settled(&mut self) -> bool {
+    fn judge_convergence(&mut self) -> bool {
         let run = &self.scheduled_run.simulation;
         // News can still come from a planned or unfinished command, a schedule, or nodes that pick new favourites.
         let is_converged = run.coverage().is_complete()

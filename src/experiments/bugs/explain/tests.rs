@@ -93,18 +93,18 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
 #[test]
 fn a_favourite_that_two_nodes_lack_is_one_favourite() {
     let only_first_versions = [("version > (m.have[key] ?? 0)", "version == 1")];
-    let one = "new 3; at 3s book 8001 \"Emma\"";
+    let one_favourite = "new 3; at 3s book 8001 \"Emma\"";
     assert_explains(
         PULL_SCRIPT,
         &only_first_versions,
-        one,
+        one_favourite,
         &["without a fault."],
     );
-    let two = format!("{one}; at 3s book 8002 \"Dune\"");
+    let two_favourites = format!("{one_favourite}; at 3s book 8002 \"Dune\"");
     assert_explains(
         PULL_SCRIPT,
         &only_first_versions,
-        &two,
+        &two_favourites,
         &["; 1 other favourite is missing somewhere too."],
     );
 }
@@ -133,7 +133,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
 }
 
 #[test]
-fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
+fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_explained() {
     assert_explains(
         PULL_SCRIPT,
         &[
@@ -161,7 +161,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_told() {
 }
 
 #[test]
-fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
+fn an_exchange_without_the_news_is_explained_if_no_condition_is_to_blame() {
     assert_explains(
         PULL_SCRIPT,
         &[(
@@ -177,7 +177,7 @@ fn an_exchange_without_the_news_is_told_if_no_condition_is_to_blame() {
 }
 
 #[test]
-fn a_row_that_is_lost_again_is_told_with_its_line() {
+fn a_row_that_is_lost_again_is_explained_with_its_line() {
     let expiry = "fn on_timer() {\n    if this.port == \"8001\" && now() > 20000 { this.books.remove(\"8002\"); }\n}\nfn on_news";
     assert_explains(
         ACKING_SCRIPT,
@@ -207,7 +207,7 @@ fn a_long_message_without_a_kind_is_not_spelt_out() {
 }
 
 #[test]
-fn an_old_answer_that_ends_the_repeats_is_told() {
+fn an_old_answer_that_ends_the_repeats_is_explained() {
     assert_explains(
         ACKING_SCRIPT,
         &[(" && open.row.version <= m.version", "")],
@@ -237,7 +237,7 @@ fn repeats_that_a_partition_stops_are_counted() {
 }
 
 #[test]
-fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
+fn mistakes_wrong_rows_and_warnings_are_explained_with_their_lines() {
     assert_explains(
         ACKING_SCRIPT,
         &[("open != () && ", "")],
@@ -265,7 +265,7 @@ fn mistakes_wrong_rows_and_warnings_are_told_with_their_lines() {
 }
 
 #[test]
-fn a_ttl_that_is_too_short_is_told() {
+fn a_ttl_that_is_too_short_is_explained() {
     let code = include_str!("../../../../tests/bugs/ttl-falls-twice.rhai");
     let line_topology = "set peers 0; set topology line";
     let expected = "does not pass it on to Sembene, because the condition in line 17 ";
@@ -294,11 +294,11 @@ fn a_ttl_that_is_too_short_is_told() {
 #[test]
 fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
     let script = include_str!("../../../../tests/scripts/solution.rhai");
-    let claimed = format!("{script}\nconst FLOODS = true;");
+    let claims_flooding = format!("{script}\nconst FLOODS = true;");
     let expected_parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
-    assert_explains(&claimed, &[("m.ttl -= 1;", "")], "new 3", &expected_parts);
+    assert_explains(&claims_flooding, &[("m.ttl -= 1;", "")], "new 3", &expected_parts);
     assert_explains(
-        &claimed,
+        &claims_flooding,
         &[("this.seen.push(m.uuid);", "")],
         "new 3",
         &["passes it on a second time"],
@@ -326,19 +326,19 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 }
 
 #[test]
-fn a_flood_that_goes_wrong_without_any_condition_is_told() {
+fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     let script = include_str!("../../../../tests/scripts/solution.rhai");
     let (star, line_topology) = (
         "set peers 0; set topology star; new 4",
         "set peers 0; set topology line; new 3",
     );
-    let only_first = [(
+    let only_first_peer = [(
         "{ send(peer, m); }\n    }",
         "{ send(peer, m); break; }\n    }",
     )];
     assert_explains(
         script,
-        &only_first,
+        &only_first_peer,
         star,
         &[
             "but Kiran passes it on only to Alba, at line 21",
@@ -400,7 +400,7 @@ fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
 }
 
 #[test]
-fn an_outage_is_told_with_its_duration() {
+fn an_outage_is_explained_with_its_duration() {
     let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
         fn on_message(m, from) { this.books[from] = m.books[from]; }";
     for (outage, expected) in [
