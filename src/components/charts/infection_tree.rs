@@ -26,7 +26,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind};
 
 /// The height of a bar in the chart of hops, in CSS pixels.
-const HOP_BAR_PX: f64 = 22.0;
+const HOP_BAR_HEIGHT_PX: f64 = 22.0;
 /// The height of a name beside its node, in CSS pixels.
 const NAME_HEIGHT_PX: f64 = 22.0;
 /// The namespace of HTML elements within an SVG.
@@ -187,7 +187,7 @@ fn HopsChart(props: &HopsChartProps) -> Html {
     let container = use_node_ref();
     let (width, _) = use_size(&container);
     let counts = props.tree.by_hop();
-    let height = counts.len() as f64 * HOP_BAR_PX;
+    let height = counts.len() as f64 * HOP_BAR_HEIGHT_PX;
     let descriptions: Vec<String> = counts
         .iter()
         .enumerate()
@@ -403,7 +403,7 @@ fn name_label(drawing: &Drawn, layout_index: usize, node: &Heard) -> Html {
 
 /// Returns a node's accessible name, with how it heard the rumor.
 fn accessible_name(tree: &Tree, node: &Heard) -> String {
-    let repeats = match node.repeats {
+    let repeats_clause = match node.repeats {
         0 => String::new(),
         count => format!(", and {} after that", counted(u64::from(count), "repeat")),
     };
@@ -413,9 +413,9 @@ fn accessible_name(tree: &Tree, node: &Heard) -> String {
         count => format!("{} +{count}", node.name),
     };
     match node.parent {
-        None => format!("{name}: began it at {}{repeats}", tenths(node.at)),
+        None => format!("{name}: began it at {}{repeats_clause}", tenths(node.at)),
         Some(parent) => format!(
-            "{name}: from {} at {}, hop {}{repeats}",
+            "{name}: from {} at {}, hop {}{repeats_clause}",
             tree.nodes[parent].name,
             tenths(node.at),
             node.hop
@@ -446,14 +446,14 @@ fn tree_table(tree: &Tree) -> Html {
         let cells = [("", parent), ("number", tenths(node.at).into())];
         table_row("", name, cells.into_iter().chain(counts))
     });
-    let unlisted = tree.nodes.len().saturating_sub(TABLE_ROWS_MAX);
+    let unlisted_count = tree.nodes.len().saturating_sub(TABLE_ROWS_MAX);
     html! {
         <>
             <table class="numbers">
                 { table_head("", &["Node", "from", "at", "hop", "repeats", "told"]) }
                 <tbody>{ for rows }</tbody>
             </table>
-            if unlisted > 0 { { paragraph("note", format!("{unlisted} more nodes are in the CSV.")) } }
+            if unlisted_count > 0 { { paragraph("note", format!("{unlisted_count} more nodes are in the CSV.")) } }
         </>
     }
 }

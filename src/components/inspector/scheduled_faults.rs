@@ -296,7 +296,7 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
     let onchange = state_setter(&selected)
         .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
-    let select = use_select_synced_to(name, true);
+    let node_select = use_select_synced_to(name, true);
     let Some(node) = node else {
         return Html::default();
     };
@@ -305,7 +305,7 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
         <>
             <div class="fault">
                 <label for="ailing">{ "Node" }</label>
-                <select id="ailing" ref={select} {onchange}>{ for node_options(&props.nodes) }</select>
+                <select id="ailing" ref={node_select} {onchange}>{ for node_options(&props.nodes) }</select>
             </div>
             { node_fault_selects(&props.dispatch, "ailing", node) }
             <p class="tools">

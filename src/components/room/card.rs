@@ -205,8 +205,8 @@ fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
 /// Returns the CSS class for a side of a partition.
 pub fn side_class(side: u32) -> String {
     /// The number of sides with a colour of their own.
-    const SIDE_COLOURS: u32 = 8;
-    format!("side-{}", side % SIDE_COLOURS)
+    const SIDE_COLOUR_COUNT: u32 = 8;
+    format!("side-{}", side % SIDE_COLOUR_COUNT)
 }
 
 /// The content of the button that selects the node: as much of its name and state as the size allows.

@@ -100,7 +100,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     };
     // Free writing has no steps.
     let (_, step_count) = view.at;
-    let purpose = match &report.search {
+    let search_purpose = match &report.search {
         _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
         Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
         _ => bug_hunt::SearchPurpose::OnRequest,
@@ -111,7 +111,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                 <div class="task-pane">
                     if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
                     if let Some(hunt) = &context.hunt {
-                        { bug_hunt::script_search_pane(dispatch, hunt, &purpose) }
+                        { bug_hunt::script_search_pane(dispatch, hunt, &search_purpose) }
                     } else if step_count == 0 {
                         { task::free_writing_pane(dispatch, report) }
                     } else {

@@ -298,7 +298,7 @@ fn link_symbols(
         let length = distance(from, to).max(1e-9);
         let (unit_x, unit_y) = ((to.x - from.x) / length, (to.y - from.y) / length);
         // This far before the end, on the right of the line, where the messages are.
-        let before_end = |pixels: f64| {
+        let point_before_end = |pixels: f64| {
             let share = 1.0 - ((disc_radius * RIM + pixels) / length).min(0.5);
             let point = from.towards(to, share);
             (point.x - unit_y * 3.5, point.y + unit_x * 3.5)
@@ -310,15 +310,15 @@ fn link_symbols(
             )
         };
         if direction.is_cut {
-            symbols.push(html! { <path class="sign-cut" d={bar(before_end(10.0))} /> });
+            symbols.push(html! { <path class="sign-cut" d={bar(point_before_end(10.0))} /> });
         }
         if direction.is_held {
             symbols.push(html! {
-                <path class="sign-held" d={format!("{}{}", bar(before_end(17.0)), bar(before_end(22.0)))} />
+                <path class="sign-held" d={format!("{}{}", bar(point_before_end(17.0)), bar(point_before_end(22.0)))} />
             });
         }
         if let Some(latency) = direction.latency.as_ref().filter(|_| shows_latency) {
-            let (x, y) = before_end(length * 0.3);
+            let (x, y) = point_before_end(length * 0.3);
             symbols.push(html! { <text class="sign-slow" x={px(x)} y={px(y)} dy="0.35em">{ &**latency }</text> });
         }
     }
@@ -498,7 +498,7 @@ fn knowledge_ring(node: &NodeView, colour_indexes: &[usize], radius: f64) -> Htm
             .iter()
             .zip(colour_indexes)
             .enumerate()
-            .map(|(index, (knowledge, colour))| {
+            .map(|(index, (knowledge, colour_index))| {
                 let (from, to) = (
                     index as f64 / segment_count + gap,
                     (index + 1) as f64 / segment_count - gap,
@@ -511,7 +511,7 @@ fn knowledge_ring(node: &NodeView, colour_indexes: &[usize], radius: f64) -> Htm
                 html! {
                     <path
                         key={index}
-                        class={classes!("ring-part", state_class, colour_class(*colour))}
+                        class={classes!("ring-part", state_class, colour_class(*colour_index))}
                         d={arc_path(ring_radius, from, to)}
                         stroke-width={px(line_width)}
                     />

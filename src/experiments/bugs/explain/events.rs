@@ -90,13 +90,13 @@ impl Explainer<'_> {
         let cause_steps = self
             .what_if
             .harmful_arrival_steps(steps, Some(at), &all_rules_hold);
-        for number in cause_steps
+        for message_number in cause_steps
             .iter()
             .rev()
             .take(CHAIN_MESSAGES_MAX)
             .filter_map(|step| replay.steps[*step].arrived_number)
         {
-            self.narrate_message(number, 0);
+            self.narrate_message(message_number, 0);
         }
     }
 
@@ -153,11 +153,11 @@ impl Explainer<'_> {
             old,
         }: RowChange,
     ) -> String {
-        let (last_step, newer) = (self.replay.steps.last(), old.unwrap_or(older_news));
-        self.relevant_news = vec![older_news, newer];
-        self.narrate_path_of_news(node, newer, self.decisive_step);
+        let (last_step, newer_news) = (self.replay.steps.last(), old.unwrap_or(older_news));
+        self.relevant_news = vec![older_news, newer_news];
+        self.narrate_path_of_news(node, newer_news, self.decisive_step);
         // A timer may store what has arrived before.
-        for news in [older_news, newer]
+        for news in [older_news, newer_news]
             .into_iter()
             .filter(|_| last_step.is_some_and(|step| step.arrived_number.is_none()))
         {
@@ -171,22 +171,22 @@ impl Explainer<'_> {
         }
         let line = last_step.and_then(|step| self.changing_line(step, "books"));
         let citation = self.blame_line(line, " at");
-        let (newer, older) = (
-            self.title_with_origin(newer),
+        let (newer_title, older_title) = (
+            self.title_with_origin(newer_news),
             self.versioned_title(older_news),
         );
         let lead_up_clause = self.narrate_lead_up(self.decisive_step, node, 2);
-        format!("{lead_up_clause}, {newer} is replaced by the older {older}{citation}.")
+        format!("{lead_up_clause}, {newer_title} is replaced by the older {older_title}{citation}.")
     }
 
     /// Narrates the messages that have led to a step of a node, up to so many, and returns how a sentence about that step begins.
     pub(super) fn narrate_lead_up(
         &mut self,
-        step: usize,
+        step_index: usize,
         node: NodeId,
         messages_max: usize,
     ) -> String {
-        let (name, Some(step)) = (self.node_name(node), self.replay.steps.get(step)) else {
+        let (name, Some(step)) = (self.node_name(node), self.replay.steps.get(step_index)) else {
             return "At the start".to_owned();
         };
         match (self.replay.arrived_in(step), &step.call) {

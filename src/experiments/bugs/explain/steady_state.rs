@@ -231,7 +231,7 @@ impl<'a> Explainer<'a> {
             self.replay,
             opener_and_partner(gap, kind.unwrap_or_default()),
         );
-        let on_link = || {
+        let messages_on_link = || {
             replay
                 .messages
                 .values()
@@ -245,8 +245,8 @@ impl<'a> Explainer<'a> {
         let (opener, partner) = (self.node_name(from), self.node_name(to));
         let after_step = after_step.max(last_opening.map_or(0, |message| message.sending_step));
         let silence = match last_opening {
-            _ if on_link().next().is_none() => format!("{opener} never sends {partner} anything"),
-            _ if on_link().all(|message| message.sending_step <= after_step) => {
+            _ if messages_on_link().next().is_none() => format!("{opener} never sends {partner} anything"),
+            _ if messages_on_link().all(|message| message.sending_step <= after_step) => {
                 format!("From then on {opener} sends {partner} nothing")
             }
             Some(last_opening) if last_opening.flight.packet.rumor().is_none() => {
@@ -256,7 +256,7 @@ impl<'a> Explainer<'a> {
                 )
             }
             _ if !kind.is_some_and(|kind| kind.is_pull)
-                && !on_link().any(|message| replay.carries_or_teaches(message, gap.news)) =>
+                && !messages_on_link().any(|message| replay.carries_or_teaches(message, gap.news)) =>
             {
                 format!(
                     "{opener} never sends {} to {partner}",
@@ -337,7 +337,7 @@ impl<'a> Explainer<'a> {
 
     /// Says that a node hears the news and does not pass it on as it is. Returns false if nodes never pass on such messages anyway.
     fn try_narrate_faulty_forwarding(&mut self, message: &SentMessage, gap: Gap) -> bool {
-        let (replay, Some(step)) = (self.replay, message.arrival_step()) else {
+        let (replay, Some(arrival_step)) = (self.replay, message.arrival_step()) else {
             return false;
         };
         let is_forwarded_message = |other: &SentMessage| {
@@ -355,7 +355,7 @@ impl<'a> Explainer<'a> {
         if !is_ttl_spent && !replay.messages.values().any(is_forwarded_message) {
             return false;
         }
-        let mut reason = self.blame_silence(step, gap.lacking);
+        let mut reason = self.blame_silence(arrival_step, gap.lacking);
         if is_ttl_spent && reason.is_empty() {
             reason += ", because its TTL is used up";
         }
@@ -369,7 +369,7 @@ impl<'a> Explainer<'a> {
         };
         let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking));
         let forwarded = replay
-            .sent_in(&replay.steps[step])
+            .sent_in(&replay.steps[arrival_step])
             .filter(|other| other.kind() == message.kind());
         let forwarded: Vec<&SentMessage> = forwarded.collect();
         let outcome_clause = match forwarded
@@ -399,7 +399,7 @@ impl<'a> Explainer<'a> {
         );
         self.sentences
             .insert(SentencePosition::of_sending(message), sentence);
-        self.decisive_step = step;
+        self.decisive_step = arrival_step;
         true
     }
 }
