@@ -237,8 +237,8 @@ struct CellIndex {
     column: usize,
 }
 
-/// The number of cells that Page Up and Page Down skip.
-const PAGE_KEY_CELLS: usize = 10;
+/// The number of rows that Page Up and Page Down skip.
+const PAGE_KEY_ROWS: usize = 10;
 
 /// Returns the cell that a key moves the cursor to; `None` for other keys.
 fn cell_after_key(
@@ -253,8 +253,8 @@ fn cell_after_key(
         "ArrowDown" => ((row + 1).min(last_row), column),
         "ArrowLeft" => (row, column.saturating_sub(1)),
         "ArrowRight" => (row, (column + 1).min(last_column)),
-        "PageUp" => (row.saturating_sub(PAGE_KEY_CELLS), column),
-        "PageDown" => ((row + PAGE_KEY_CELLS).min(last_row), column),
+        "PageUp" => (row.saturating_sub(PAGE_KEY_ROWS), column),
+        "PageDown" => ((row + PAGE_KEY_ROWS).min(last_row), column),
         "Home" => (row, 0),
         "End" => (row, last_column),
         _ => return None,
@@ -340,7 +340,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         }
     });
     let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
-        let why_origin = props
+        let asked_origin = props
             .asked
             .filter(|(node, _)| *node == row.id)
             .map(|(_, origin)| origin);
@@ -352,7 +352,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
                 {dispatch}
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
-                {why_origin}
+                {asked_origin}
                 cursor_column={(cursor.row == index).then_some(cursor.column)}
                 is_selected={props.selected == Some(row.id)}
                 is_highlighted={highlights.has_node(row.id)}
@@ -393,7 +393,7 @@ struct TableRowProps {
     /// The keyboard's column.
     cursor_column: Option<usize>,
     /// The origin (column) of the cell that "Why?" was asked about, if it is in this row.
-    why_origin: Option<NodeId>,
+    asked_origin: Option<NodeId>,
     is_selected: bool,
     is_highlighted: bool,
     /// The origins (columns) of the highlighted cells.
@@ -412,7 +412,7 @@ fn TableRow(props: &TableRowProps) -> Html {
         let class = classes!(
             cell.name(),
             is_cursor.then_some("cursor"),
-            (props.why_origin == Some(column.id)).then_some("asked"),
+            (props.asked_origin == Some(column.id)).then_some("asked"),
             props
                 .highlighted_origins
                 .contains(&column.id)

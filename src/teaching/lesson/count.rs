@@ -130,9 +130,9 @@ impl Count {
                 wording.plural
             }
         });
-        let others = other_node_count(run);
+        let other_count = other_node_count(run);
         let number = match self {
-            Self::Heard | Self::Know | Self::Owners => format!("{number} of {others}"),
+            Self::Heard | Self::Know | Self::Owners => format!("{number} of {other_count}"),
             _ => grouped(number),
         };
         (number, words)
@@ -191,8 +191,8 @@ fn other_node_count(run: &Simulation) -> u64 {
 
 /// Returns how often a node has accused another that was up.
 fn false_alarm_count(accuser: &NodeEntry) -> u64 {
-    let (_, wrongly) = accuser.accused;
-    wrongly.into()
+    let (_, wrong_count) = accuser.accused;
+    wrong_count.into()
 }
 
 /// Returns the nodes that are not dead and know the newest favourite of the node named `about`, with that node itself, sorted by ID.
@@ -237,9 +237,9 @@ pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
         }
     }
     if filled.contains("{missing}") {
-        let others = other_node_count(run);
-        let missing = others.saturating_sub(Count::Heard.number(run, about));
-        filled = filled.replace("{missing}", &grouped(missing));
+        let other_count = other_node_count(run);
+        let missing_count = other_count.saturating_sub(Count::Heard.number(run, about));
+        filled = filled.replace("{missing}", &grouped(missing_count));
     }
     filled.replace("{time}", &format_run_time(run))
 }
@@ -268,13 +268,13 @@ fn mutually_dead_pair_count(run: &Simulation) -> u64 {
         let members = observer.node.membership().members();
         members.is_some_and(|members| members.thinks(accused, Liveness::Dead))
     };
-    let mut pairs = 0;
+    let mut pair_count = 0;
     for (index, (id, entry)) in up_nodes.iter().enumerate() {
         let others = up_nodes[index + 1..].iter();
         let apart = others.filter(|(other_id, other_entry)| {
             thinks_dead(entry, *other_id) && thinks_dead(other_entry, *id)
         });
-        pairs += apart.count() as u64;
+        pair_count += apart.count() as u64;
     }
-    pairs
+    pair_count
 }

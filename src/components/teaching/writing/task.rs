@@ -70,7 +70,7 @@ pub(super) fn exercise_step_pane(
     let first_hint_index = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();
     let rows =
-        rows.map(|(index, result)| result_item(dispatch, result, Some(index) == first_hint_index));
+        rows.map(|(index, row)| result_item(dispatch, row, Some(index) == first_hint_index));
     let next_label_and_action = match (step_number < step_count, view.is_done) {
         (true, true) => Some(("Next step", WriteAction::Step(next_index))),
         (true, false) => Some(("Skip this step", WriteAction::Step(next_index))),

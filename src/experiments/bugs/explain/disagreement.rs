@@ -165,8 +165,8 @@ impl<'a> Explainer<'a> {
         let (replay, steps) = (self.replay, &self.replay.steps);
         let Gap { news, lacking, .. } = missing.first_gap();
         let first_calm_step = replay.last_fault_step().max(first_step);
-        let critical = self.find_critical_condition(missing, first_step, first_calm_step);
-        let critical_step = critical.as_ref().map(|critical| critical.step);
+        let condition = self.find_critical_condition(missing, first_step, first_calm_step);
+        let critical_step = condition.as_ref().map(|condition| condition.step);
         let undelivered = self
             .messages_with_news(news, lacking)
             .find(|message| message.is_undelivered());
@@ -189,18 +189,18 @@ impl<'a> Explainer<'a> {
         self.narrate_stale_reply(gap, critical_step);
 
         // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
-        let first_step_after_loss = undelivered
+        let first_candidate_step = undelivered
             .map_or(replay.last_interception_step(), |message| {
                 first_step.max(message.sending_step + 1)
             });
-        let candidate_steps = (first_step_after_loss..steps.len())
+        let candidate_steps = (first_candidate_step..steps.len())
             .filter(|index| missing.concerns(&steps[*index], replay));
         let change = self
             .what_if
             .harmful_change(candidate_steps, &|simulation| gap.is_closed(simulation));
         match (
             change.filter(|change| Some(change.step) != critical_step),
-            critical,
+            condition,
         ) {
             (Some(change), _) => {
                 let outcome_without_change = format!(
@@ -210,7 +210,7 @@ impl<'a> Explainer<'a> {
                 );
                 self.narrate_harmful_change(&change, &outcome_without_change);
             }
-            (None, Some(critical)) => self.narrate_critical_condition(gap, &critical),
+            (None, Some(condition)) => self.narrate_critical_condition(gap, &condition),
             (None, None) => self.narrate_steady_state(gap, first_calm_step),
         }
         self.narrate_wrong_row(gap);
@@ -276,7 +276,7 @@ impl<'a> Explainer<'a> {
     fn missing_news_sentence(
         &self,
         Gap { news, lacking, .. }: Gap,
-        has_known: bool,
+        has_forgotten: bool,
         waited: Span,
         other_favourite_count: u64,
     ) -> String {
@@ -295,7 +295,7 @@ impl<'a> Explainer<'a> {
                     self.versioned_title(news)
                 )
             }
-            None if has_known => {
+            None if has_forgotten => {
                 format!("{name} has forgotten that {likes}, and never learns it again")
             }
             None => format!("{name} never learns that {likes}"),
@@ -334,10 +334,10 @@ impl<'a> Explainer<'a> {
         };
         let lead_up_clause = self.narrate_lead_up(step, lacking, 1);
         let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, news) = (self.node_name(lacking), self.title_with_origin(news));
+        let (name, title) = (self.node_name(lacking), self.title_with_origin(news));
         self.sentences.insert(
             Slot::Effect.in_step(step),
-            format!("{lead_up_clause}, {name} forgets {news}{citation}."),
+            format!("{lead_up_clause}, {name} forgets {title}{citation}."),
         );
         self.decisive_step = step;
         step + 1
@@ -457,13 +457,13 @@ impl<'a> Explainer<'a> {
                     .message_replied_to(message)
                     .is_some_and(|earlier| earlier.sending_step < learning_step)
         };
-        let stale = replay
+        let stale_replies = replay
             .messages
             .values()
             .filter(is_stale)
             .take(CHAIN_MESSAGES_MAX);
         let harmful_steps = self.what_if.harmful_arrival_steps(
-            stale.filter_map(SentMessage::arrival_step),
+            stale_replies.filter_map(SentMessage::arrival_step),
             None,
             &|simulation| gap.is_closed(simulation),
         );
