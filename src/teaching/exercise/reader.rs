@@ -245,7 +245,7 @@ struct Reader {
     bug_search_text: Option<String>,
     block: CodeBlock,
     /// The indentation of the block's first line of code.
-    code_indent: Option<usize>,
+    block_indent: Option<usize>,
     latest_keyed_line: Option<LatestKeyedLine>,
     /// The number of the latest line of code.
     latest_code_line_number: Option<usize>,
@@ -277,7 +277,7 @@ impl Reader {
                     && self
                         .latest_code_line_number
                         .is_some_and(|latest_number| latest_number + 2 == line.number)
-                    && self.code_indent.is_some()
+                    && self.block_indent.is_some()
                 {
                     self.current_step(Key::StarterCode)?.begin.push('\n');
                 }
@@ -318,7 +318,7 @@ impl Reader {
         );
         // Below code with the documented indentation, a line with less is a remark.
         let is_indented =
-            line.indent > 1 && self.code_indent.is_none_or(|indent| indent < CODE_INDENT);
+            line.indent > 1 && self.block_indent.is_none_or(|indent| indent < CODE_INDENT);
         self.block != CodeBlock::None && (line.is_surely_code() || follows_code_key && is_indented)
     }
 
@@ -503,12 +503,12 @@ impl Reader {
     }
 
     fn begin_block(&mut self, block: CodeBlock) {
-        (self.block, self.code_indent) = (block, None);
+        (self.block, self.block_indent) = (block, None);
     }
 
     /// Adds a line to the current block. It keeps its indentation beyond that of the block.
     fn add_code(&mut self, text: &str, indent: usize) -> Result<(), String> {
-        let margin = *self.code_indent.get_or_insert(indent.min(CODE_INDENT));
+        let block_indent = *self.block_indent.get_or_insert(indent.min(CODE_INDENT));
         let code = match self.block {
             CodeBlock::None | CodeBlock::Helpers => &mut self.helpers,
             CodeBlock::StarterCode if text.starts_with("expect(") => {
@@ -525,7 +525,7 @@ impl Reader {
                     .code
             }
         };
-        *code += &format!("{}{text}\n", " ".repeat(indent.saturating_sub(margin)));
+        *code += &format!("{}{text}\n", " ".repeat(indent.saturating_sub(block_indent)));
         Ok(())
     }
 
@@ -556,8 +556,8 @@ impl Reader {
                 ));
             }
         }
-        let is_empty = |step: &&Task| step.checks.is_empty() && step.rooms.is_empty();
-        if let Some(step) = self.steps.iter().find(is_empty) {
+        let is_untested = |step: &&Task| step.checks.is_empty() && step.rooms.is_empty();
+        if let Some(step) = self.steps.iter().find(is_untested) {
             let title = printable(&step.title);
             return Err(format!(
                 "the step {title} has neither a # check: nor a # room:"
@@ -589,16 +589,16 @@ fn parse_room(text: &str) -> Result<TestRoom, String> {
     const WITHIN: &str = "within ";
     let (title, commands) = split_at_arrow(text).unwrap_or((text, ""));
     let title = single_spaced(title);
-    let time_offset = title
+    let time_byte_index = title
         .to_ascii_lowercase()
         .rfind(WITHIN)
         .ok_or(ROOM_ADVICE)?
         + WITHIN.len();
-    let time = title[time_offset..].trim_end_matches('.').replace(' ', "");
+    let time = title[time_byte_index..].trim_end_matches('.').replace(' ', "");
     let within = Span::parse(&time)
-        .map_err(|_| format!("{} is not a time; {ROOM_ADVICE}", &title[time_offset..]))?;
-    for piece in statements(commands) {
-        parse(piece.text).map_err(|error| format!("{}: {error}", printable(piece.text.trim())))?;
+        .map_err(|_| format!("{} is not a time; {ROOM_ADVICE}", &title[time_byte_index..]))?;
+    for statement in statements(commands) {
+        parse(statement.text).map_err(|error| format!("{}: {error}", printable(statement.text.trim())))?;
     }
     Ok(TestRoom {
         title,

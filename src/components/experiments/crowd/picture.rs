@@ -93,13 +93,13 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         let (on_select, hovered) = (props.on_select.clone(), hovered.clone());
         let (spread, rings) = (Rc::clone(spread), Rc::clone(&rings));
         move |event: KeyboardEvent| {
-            let current = selected.unwrap_or_else(|| origin_index(&spread));
+            let current_node = selected.unwrap_or_else(|| origin_index(&spread));
             let target = match &*event.key() {
-                "ArrowRight" => rings.beside(current, true),
-                "ArrowLeft" => rings.beside(current, false),
-                "ArrowDown" => spread.told_by(current).first().copied().unwrap_or(current),
-                "ArrowUp" => spread.from[current] as usize,
-                "Enter" | " " => current,
+                "ArrowRight" => rings.beside(current_node, true),
+                "ArrowLeft" => rings.beside(current_node, false),
+                "ArrowDown" => spread.told_by(current_node).first().copied().unwrap_or(current_node),
+                "ArrowUp" => spread.from[current_node] as usize,
+                "Enter" | " " => current_node,
                 _ => return,
             };
             consume_event(&event);
@@ -111,14 +111,14 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
     let sender_lines = use_memo(
         (Rc::clone(spread), current_round),
         |(spread, current_round)| {
-            let rounds_with_lines = heard_by_round
+            let sparse_round_count = heard_by_round
                 .iter()
                 .take(current_round + 1)
                 .take_while(|count| **count <= SPARSE_ROUND_HEARD_MAX)
                 .count();
-            let informed =
-                (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < rounds_with_lines);
-            let sender_lines = informed
+            let nodes_with_lines =
+                (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < sparse_round_count);
+            let sender_lines = nodes_with_lines
                 .map(|node| segment(position_of(spread.from[node] as usize), position_of(node)));
             AttrValue::from(sender_lines.collect::<String>())
         },

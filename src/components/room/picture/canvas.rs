@@ -105,8 +105,8 @@ impl SpriteSheet {
 
     /// Copies the sprite at an index to a position, which is its centre, enlarged by `scale`.
     pub(super) fn draw(&self, context: &Context, index: usize, x: f64, y: f64, scale: f64) {
-        let sprite_size_px = self.sprite_size_px * scale;
-        let half_side = sprite_size_px / 2.0;
+        let scaled_size_px = self.sprite_size_px * scale;
+        let half_size_px = scaled_size_px / 2.0;
         let source_x = index as f64 * self.sprite_size_device_px;
         // This fails only for a sheet without a size.
         let _ = context
@@ -116,10 +116,10 @@ impl SpriteSheet {
                 0.0,
                 self.sprite_size_device_px,
                 self.sprite_size_device_px,
-                x - half_side,
-                y - half_side,
-                sprite_size_px,
-                sprite_size_px,
+                x - half_size_px,
+                y - half_size_px,
+                scaled_size_px,
+                scaled_size_px,
             );
     }
 }

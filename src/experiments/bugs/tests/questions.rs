@@ -48,17 +48,17 @@ fn replaced(code: &str, from: &str, to: &str) -> String {
 
 #[test]
 fn the_usual_faults_depend_on_the_question() {
-    let usual = |question| Faults::default().resolved(question).to_string();
+    let usual_faults_text = |question| Faults::default().resolved(question).to_string();
     assert_eq!(
-        usual(None),
+        usual_faults_text(None),
         "loss,duplicate,reorder,partition,freeze,restart"
     );
     assert_eq!(
-        usual(Some(Question::Sum)),
+        usual_faults_text(Some(Question::Sum)),
         "loss,duplicate,reorder,partition,freeze"
     );
     assert_eq!(
-        usual(Some(Question::Members)),
+        usual_faults_text(Some(Question::Members)),
         "loss,duplicate,reorder,crash,join"
     );
     let all = Faults::parse("all")
@@ -144,7 +144,7 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
 }
 
 #[test]
-fn a_dead_member_that_comes_back_is_told_with_the_line_that_takes_it_in() {
+fn a_dead_member_that_comes_back_is_explained_with_the_line_that_takes_it_in() {
     let expiry_code = "this.heard[this.port] = now();
     for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
     let resurrecting = replaced(HEARTBEATS, "this.heard[this.port] = now();", expiry_code);
@@ -182,7 +182,7 @@ fn the_line_that_first_lists_a_dead_member_is_not_blamed() {
 }
 
 #[test]
-fn a_timeout_that_is_too_short_is_told_as_flapping() {
+fn a_timeout_that_is_too_short_is_explained_as_flapping() {
     let code = HEARTBEATS.replace("this.answer().filter", "this.heard.keys().filter");
     for timeout in ["700", "850"] {
         let explanation =
@@ -203,15 +203,15 @@ fn the_rounds_of_a_script_with_a_question_keep_their_length() {
 }
 
 #[test]
-fn a_message_without_a_kind_is_shown_with_its_fields_and_equal_times_are_told() {
-    let by_time = r#"const QUESTION = "sum";
+fn a_message_without_a_kind_is_shown_with_its_fields_and_equal_times_are_mentioned() {
+    let keyed_by_time = r#"const QUESTION = "sum";
         fn on_start(book) { this.added = #{}; }
         fn on_request(request) { this.added[`${now()}`] = request.value; send(this.peers[0], #{ at: now(), add: request.value }); }
         fn on_message(m, from) { this.added[`${m.at}`] = m.add; }
         fn answer() { this.added.values().reduce(|sum, value| sum + value, 0) }"#;
     let scenario =
         "new 2; message 1 of 8001 -> 8002 delay 1s; at 1s request 8001 4; at 1s request 8002 4";
-    let explanation = bug_in(by_time, scenario).to_string();
+    let explanation = bug_in(keyed_by_time, scenario).to_string();
     for part in [
         "Kiran sends Ivo #{ add: 4, at: 1000 }",
         "Ivo gets the request 4 at the same instant.",
@@ -221,7 +221,7 @@ fn a_message_without_a_kind_is_shown_with_its_fields_and_equal_times_are_told() 
 }
 
 #[test]
-fn a_mistake_in_the_answer_is_told_with_its_line() {
+fn a_mistake_in_the_answer_is_explained_with_its_line() {
     let bug = bug_in(
         &replaced(COUNTER, "sum + count", "sum + count.value"),
         "new 2; request 8001 7",
@@ -231,9 +231,9 @@ fn a_mistake_in_the_answer_is_told_with_its_line() {
 
 #[test]
 fn lateness_counts_from_the_end_of_the_last_fault() {
-    let delayed = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
+    let delay_scenario = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
     assert_eq!(
-        check_scenario(COUNTER, &format!("{delayed}\n# expect: no bug within 3s")),
+        check_scenario(COUNTER, &format!("{delay_scenario}\n# expect: no bug within 3s")),
         Ok(None)
     );
     let crash_expecting_no_bug_within = "new 3; at 9s kill 8003\n# expect: no bug within";

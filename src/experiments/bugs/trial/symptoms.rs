@@ -12,7 +12,7 @@ impl Trial {
     pub(super) fn first_failure(&mut self, state_failure: Option<Failure>) -> Option<Failure> {
         let failures = [
             self.process_new_entries(),
-            self.broken_invariant_or_claim(),
+            self.earliest_invariant_failure(),
             state_failure,
             self.in_flight_limit_failure(),
             self.busy_timers_failure(),
@@ -29,7 +29,7 @@ impl Trial {
     pub(super) fn check_states(&mut self) -> Option<Failure> {
         let symptom = self
             .update_tables_and_find_older_row()
-            .or_else(|| self.broken_rule())?;
+            .or_else(|| self.broken_rust_rule())?;
         Some(symptom.into_failure_at(self.room.now()))
     }
 
@@ -40,30 +40,30 @@ impl Trial {
             .map(Symptom::OlderVersion)
     }
 
-    fn broken_rule(&self) -> Option<Symptom> {
+    fn broken_rust_rule(&self) -> Option<Symptom> {
         // A rule is about nodes, and the first commands come before there are any.
         if self.room.members().is_empty() {
             return None;
         }
-        let broken = self.subject.broken_rule(&self.room)?;
-        Some(Symptom::BrokenRustRule(broken.name.clone()))
+        let rule = self.subject.broken_rule(&self.room)?;
+        Some(Symptom::BrokenRustRule(rule.name.clone()))
     }
 
     /// Returns the earliest breach of a script's invariant, or of the rules of flooding if it claims them.
-    fn broken_invariant_or_claim(&self) -> Option<Failure> {
+    fn earliest_invariant_failure(&self) -> Option<Failure> {
         self.room.script()?;
         let finding = self.room.broken_invariant();
-        let invariant_failure =
+        let script_failure =
             finding.map(|finding| Symptom::BrokenScriptInvariant.into_failure_at(finding.at));
-        let claim_failures = [Invariant::Ttl, Invariant::Floods]
+        let flooding_failures = [Invariant::Ttl, Invariant::Floods]
             .into_iter()
             .filter_map(|rule| {
                 let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
                 Some(Symptom::BrokenFloodingRule(rule).into_failure_at(*at))
             });
-        invariant_failure
+        script_failure
             .into_iter()
-            .chain(claim_failures)
+            .chain(flooding_failures)
             .min_by_key(|failure| failure.at)
     }
 
@@ -72,8 +72,8 @@ impl Trial {
         if let Some(finding) = self.room.answer_mistake() {
             return Some(Symptom::AnswerMistake.into_failure_at(finding.at));
         }
-        let (at, wrong) = self.room.first_bug()?;
-        Some(Symptom::ImpossibleAnswer(wrong.clone()).into_failure_at(*at))
+        let (at, wrong_answer) = self.room.first_bug()?;
+        Some(Symptom::ImpossibleAnswer(wrong_answer.clone()).into_failure_at(*at))
     }
 
     fn busy_timers_failure(&self) -> Option<Failure> {

@@ -75,7 +75,7 @@ pub(super) enum Limit {
     ValueBytes,
     TextBytes,
     ListItems,
-    ValueNesting,
+    ValueDepth,
     StackLevels,
 }
 
@@ -103,7 +103,7 @@ impl Limit {
                 "a list has more than {} items; forget old ones",
                 grouped(LIST_ITEMS_MAX as u64)
             ),
-            Self::ValueNesting => format!(
+            Self::ValueDepth => format!(
                 "a value is nested more than {VALUE_DEPTH_MAX} deep; does it contain copies of itself?"
             ),
             Self::StackLevels => format!(
@@ -152,7 +152,7 @@ pub(super) struct Meter {
     /// The levels of nesting in all functions that have not returned.
     stack_levels: Cell<u64>,
     /// The number of steps.
-    steps: Cell<u64>,
+    step_count: Cell<u64>,
     /// Rhai's number of the latest step.
     latest_step_number: Cell<u64>,
     /// The most bytes that a callback can allocate without a probe, with the values seen so far.
@@ -185,7 +185,7 @@ impl Meter {
             growth_bytes: self
                 .allocated_bytes
                 .take()
-                .saturating_add(STEP_GROWTH_BYTES_MAX * self.steps.take()),
+                .saturating_add(STEP_GROWTH_BYTES_MAX * self.step_count.take()),
             limit_mistake: self.exceeded_limit.take().map(to_mistake),
             end_position: self.stop_position.take().unwrap_or(self.position.take()),
             pending_book_writes: self.pending_book_writes.take(),
@@ -234,7 +234,7 @@ impl Meter {
 
     /// Charges the step with that number. Rhai forgets the steps of a callback, so that the numbers begin again for the next.
     pub(super) fn charge_step(&self, number: u64) -> RhaiResult<()> {
-        self.steps.set(self.steps.get() + 1);
+        self.step_count.set(self.step_count.get() + 1);
         if number <= self.latest_step_number.replace(number) {
             self.charge_allocation(self.callback_bytes.get())?;
             self.charge_work(CALLBACK_WORK + self.callback_work.get())?;
@@ -251,7 +251,7 @@ impl Meter {
     /// callback.
     pub(super) fn charge_passes(&self, value: &Dynamic, times: u64) -> RhaiResult<ValueCost> {
         let cost = self.measure(value);
-        self.check(Limit::ValueNesting, cost.depth <= VALUE_DEPTH_MAX)?;
+        self.check(Limit::ValueDepth, cost.depth <= VALUE_DEPTH_MAX)?;
         self.check(Limit::ValueBytes, cost.bytes <= VALUE_BYTES_MAX)?;
         self.check(Limit::TextBytes, cost.longest_text_bytes <= TEXT_BYTES_MAX)?;
         self.check(Limit::ListItems, cost.longest_list_items <= LIST_ITEMS_MAX)?;
@@ -338,7 +338,7 @@ impl Meter {
         let is_within = depth <= VALUE_DEPTH_MAX;
         is_within
             .then_some(bytes)
-            .ok_or_else(|| Limit::ValueNesting.sentence())
+            .ok_or_else(|| Limit::ValueDepth.sentence())
     }
 
     /// Returns the cost of a value, which includes keys, curried arguments and streams of characters.
@@ -384,10 +384,10 @@ impl Meter {
             }
         } else if let Some(pointer) = value.read_lock::<FnPtr>() {
             self.add_pointer_cost(&pointer, level, cost);
-        } else if let Some(bytes) = value.read_lock::<Blob>() {
-            cost.bytes += EMPTY_LIST_BYTES + bytes.len() as u64;
-            cost.work += bytes.len() as u64;
-            cost.longest_text_bytes = cost.longest_text_bytes.max(bytes.len());
+        } else if let Some(blob) = value.read_lock::<Blob>() {
+            cost.bytes += EMPTY_LIST_BYTES + blob.len() as u64;
+            cost.work += blob.len() as u64;
+            cost.longest_text_bytes = cost.longest_text_bytes.max(blob.len());
         } else if value.is_variant() && value.type_name().ends_with("CharsStream") {
             // Its length cannot be read.
             cost.bytes += CHAR_BYTES * TEXT_BYTES_MAX as u64;
