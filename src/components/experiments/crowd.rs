@@ -439,7 +439,7 @@ fn results_table(rooms: &[RoomResult]) -> Html {
 
 /// The controls that change the rooms.
 fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) -> Html {
-    let restart_with = |change: fn(&mut CrowdConditions, usize)| {
+    let rerun_with = |change: fn(&mut CrowdConditions, usize)| {
         dispatch.reform(move |index| {
             let mut conditions = conditions;
             change(&mut conditions, index);
@@ -459,10 +459,10 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
         seed: conditions.seed + 1,
         ..conditions
     };
-    let on_fanout = restart_with(|conditions, index| conditions.fanout = FANOUTS[index]);
-    let on_loss = restart_with(|conditions, index| conditions.loss = LOSS_PERCENTS[index]);
-    let on_split = restart_with(|conditions, index| conditions.split = SPLIT_ROUNDS[index]);
-    let on_crash = restart_with(|conditions, index| conditions.has_crash = index == 1);
+    let on_fanout = rerun_with(|conditions, index| conditions.fanout = FANOUTS[index]);
+    let on_loss = rerun_with(|conditions, index| conditions.loss = LOSS_PERCENTS[index]);
+    let on_split = rerun_with(|conditions, index| conditions.split = SPLIT_ROUNDS[index]);
+    let on_crash = rerun_with(|conditions, index| conditions.has_crash = index == 1);
     let (fanout_index, loss_index) = (
         index_or_zero(FANOUTS, conditions.fanout),
         index_or_zero(LOSS_PERCENTS, conditions.loss),
@@ -487,12 +487,12 @@ fn room_commands(
     conditions: CrowdConditions,
     room_index: usize,
 ) -> Html {
-    let room = &SIZES[room_index];
+    let size = &SIZES[room_index];
     html! {
         <details>
-            <summary>{ format!("Commands of the room of {}", grouped(room.nodes.into())) }</summary>
-            <pre>{ conditions.commands(room) }</pre>
-            if room.nodes <= NODES_MAX {
+            <summary>{ format!("Commands of the room of {}", grouped(size.nodes.into())) }</summary>
+            <pre>{ conditions.commands(size) }</pre>
+            if size.nodes <= NODES_MAX {
                 <button type="button" onclick={send_on_click(dispatch, Action::Crowd(CrowdAction::Open(room_index)))}>
                     { "Open this run" }
                 </button>

@@ -152,8 +152,8 @@ impl Action {
             Self::Repick(_) | Self::Heal => self,
             Self::Join(peer) => Self::Join(new_index(peer)?),
             Self::Request(node, value) => Self::Request(new_index(node)?, value),
-            Self::SlowLink((from, to), latency) => {
-                Self::SlowLink((new_index(from)?, new_index(to)?), latency)
+            Self::SlowLink((from, to), latency_ms) => {
+                Self::SlowLink((new_index(from)?, new_index(to)?), latency_ms)
             }
             Self::NewFavourite(node, title_index) => {
                 Self::NewFavourite(new_index(node)?, title_index)
@@ -208,13 +208,13 @@ impl Case {
 
     /// Returns the number of lines of its scenario that shrinking might remove.
     pub(super) fn removable_line_count(&self) -> usize {
-        let setup = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
-        setup + self.setup_command_indices.len() + self.actions.len()
+        let setup_line_count = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
+        setup_line_count + self.setup_command_indices.len() + self.actions.len()
     }
 
     /// Returns its commands. The last ones are those of its actions.
     pub(super) fn plan(&self, subject: &Subject) -> Plan {
-        let settings = self
+        let subject_setup = self
             .setup_command_indices
             .iter()
             .map(|index| subject.setup_commands[*index].clone());
@@ -223,7 +223,7 @@ impl Case {
             count: self.node_count.into(),
             join: None,
         };
-        let setup = settings.chain((self.topology_index != 0).then_some(topology));
+        let setup = subject_setup.chain((self.topology_index != 0).then_some(topology));
         let setup = setup
             .chain([create_nodes])
             .map(|command| (SimTime::ZERO, command));
@@ -242,18 +242,18 @@ impl Case {
     }
 
     /// Returns the commands of an action.
-    pub(super) fn commands_of(&self, index: usize, subject: &Subject) -> Vec<Command> {
+    pub(super) fn commands_of(&self, action_index: usize, subject: &Subject) -> Vec<Command> {
         let target = |node| Target::Node(node_ref(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
             memory,
         };
-        vec![match self.actions[index].action {
+        vec![match self.actions[action_index].action {
             Action::Join(peer) => {
-                return self.join_commands(&self.actions[..index], peer, subject);
+                return self.join_commands(&self.actions[..action_index], peer, subject);
             }
-            Action::SlowLink(ends, latency) => {
-                return self.slow_link_commands(ends, Span::from_millis(latency));
+            Action::SlowLink(ends, latency_ms) => {
+                return self.slow_link_commands(ends, Span::from_millis(latency_ms));
             }
             Action::NewFavourite(node, title_index) => Command::Book {
                 target: target(node),
@@ -319,14 +319,14 @@ impl Case {
             ),
         };
         // A link to a dead node is refused. The first node is always linked: if its crash was not refused, this join is.
-        let has_not_crashed = |node: &NodeIndex| {
+        let should_link = |node: &NodeIndex| {
             *node == 0
                 || earlier_actions
                     .iter()
                     .all(|timed| timed.action != Action::Kill(*node))
         };
         let peers = if subject.has_members_question() {
-            (0..newcomer).filter(has_not_crashed).collect()
+            (0..newcomer).filter(should_link).collect()
         } else {
             vec![peer]
         };

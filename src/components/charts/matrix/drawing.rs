@@ -164,7 +164,7 @@ fn ranking(matrix: &Matrix) -> Html {
     let texts = TopicTexts::of(matrix.topic);
     let mut ranked: Vec<_> = matrix.rows.iter().filter(|row| row.lag > 0).collect();
     sort::sort_by_key(&mut ranked, |row| std::cmp::Reverse(row.lag));
-    let unlisted = ranked.len().saturating_sub(RANKING_ROWS_MAX);
+    let unlisted_count = ranked.len().saturating_sub(RANKING_ROWS_MAX);
     let rows = ranked.iter().take(RANKING_ROWS_MAX);
     let rows = rows.map(|row| number_row(row.name.to_string(), [row.lag.to_string()]));
     html! {
@@ -177,7 +177,7 @@ fn ranking(matrix: &Matrix) -> Html {
                     <thead><tr><th scope="col">{ "Node" }</th><th scope="col">{ texts.score_label }</th></tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
-                if unlisted > 0 { { paragraph("more", format!("and {unlisted} more")) } }
+                if unlisted_count > 0 { { paragraph("more", format!("and {unlisted_count} more")) } }
             }
         </div>
     }
@@ -185,17 +185,17 @@ fn ranking(matrix: &Matrix) -> Html {
 
 /// Returns the number of rows between two numbers on the edge of the drawing; `None` if not even one interval fits.
 fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
-    let steps = [10, 20, 50, 100, 200, 500, 1_000];
-    let smallest_fitting = steps
+    let intervals = [10, 20, 50, 100, 200, 500, 1_000];
+    let smallest_fitting = intervals
         .into_iter()
-        .find(|step| *step as f64 * cell_px >= TICK_SPACING_MIN_PX);
-    smallest_fitting.filter(|step| *step <= node_count)
+        .find(|interval| *interval as f64 * cell_px >= TICK_SPACING_MIN_PX);
+    smallest_fitting.filter(|interval| *interval <= node_count)
 }
 
 /// The row and column numbers on the left and upper edge.
 fn ticks(node_count: usize, cell_px: f64) -> Html {
-    let step = tick_interval(node_count, cell_px).unwrap_or(node_count.max(1));
-    let tick_labels = (step..=node_count).step_by(step).map(|number| {
+    let interval = tick_interval(node_count, cell_px).unwrap_or(node_count.max(1));
+    let tick_labels = (interval..=node_count).step_by(interval).map(|number| {
         let offset = format!("{:.1}px", (number as f64 - 0.5) * cell_px);
         html! {
             <>

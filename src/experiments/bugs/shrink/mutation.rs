@@ -95,21 +95,21 @@ fn shift_and_jitter(timed: &mut TimedAction, shift_ms: u64, round_ms: u64, draws
     let is_jittered = draws.one_in(2);
     let mut jittered =
         |value: u64, spread: u64| (value + draws.between(0, 2 * spread)).saturating_sub(spread);
-    let step_ms = if round_ms >= 500 { 50 } else { 1 };
+    let granularity_ms = if round_ms >= 500 { 50 } else { 1 };
     match &mut timed.action {
         Action::Intercept(fault) if is_jittered => {
             fault.first = jittered(fault.first, 1 + fault.first / 4).max(1);
             fault.count = jittered(fault.count, 1 + fault.count / 2).max(1);
             if let Interception::Delayed(delay_ms) = &mut fault.interception {
                 *delay_ms = jittered(*delay_ms, round_ms)
-                    .next_multiple_of(step_ms)
-                    .max(step_ms);
+                    .next_multiple_of(granularity_ms)
+                    .max(granularity_ms);
             }
         }
         Action::Intercept(_) | Action::SlowLink(..) => {}
         _ if is_jittered => {
-            timed.at_ms = jittered(timed.at_ms + shift_ms, round_ms / 2).next_multiple_of(step_ms);
+            timed.at_ms = jittered(timed.at_ms + shift_ms, round_ms / 2).next_multiple_of(granularity_ms);
         }
-        _ => timed.at_ms = (timed.at_ms + shift_ms).next_multiple_of(step_ms),
+        _ => timed.at_ms = (timed.at_ms + shift_ms).next_multiple_of(granularity_ms),
     }
 }

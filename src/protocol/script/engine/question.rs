@@ -121,14 +121,14 @@ impl Program {
             .first()
             .map(|sent| sent.place)
             .or(turn.timers.first().map(|timer| timer.place));
-        let result = returned.and_then(|Returned { value, place: end }| match effect_place {
+        let result = returned.and_then(|Returned { value, place: return_place }| match effect_place {
             Some(place) => Err(Mistake::new(
                 place,
                 "the function answer only reads; send and wake belong into the other functions",
             )),
             None => read_answer(question, &value, port).map_err(|returned_description| {
                 Mistake::new(
-                    end,
+                    return_place,
                     &format!(
                         "the function answer has to return {}, and it returned {returned_description}",
                         expected_answer_description(question)

@@ -69,10 +69,10 @@ fn every_way_to_change_the_books_is_seen_at_once() {
         "set(this, \"books\", #{ \"8001\": this.books[\"8001\"] });",
         "this[\"books\"].remove(\"8002\");",
     ] {
-        let text = format!(
+        let code = format!(
             "fn without() {{ remove(this, \"8002\"); }} fn on_news() {{ {forgetting_code} }} fn on_timer() {{ }}"
         );
-        let mut run = scripted_room(1, "mine", &text, "new 2\nrun 8s");
+        let mut run = scripted_room(1, "mine", &code, "new 2\nrun 8s");
         run.tell("run 1s").expect("time passes");
         assert_eq!(
             checked_row_counts(&run),
@@ -134,8 +134,8 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
 #[test]
 fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
     let events_and_violation = |invariant_body: &str| {
-        let text = format!("fn invariant() {{\n{invariant_body}\n}}\n{SOLUTION}");
-        let mut run = scripted_room(1, "mine", &text, "new 3");
+        let code = format!("fn invariant() {{\n{invariant_body}\n}}\n{SOLUTION}");
+        let mut run = scripted_room(1, "mine", &code, "new 3");
         run.tell("run 8s").expect("time passes");
         let entries = run
             .journal()
@@ -166,14 +166,14 @@ fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
             2,
         ),
     ] {
-        let (events_with_invariant, violation) = events_and_violation(invariant_body);
+        let (events_with_violation, violation) = events_and_violation(invariant_body);
         let Finding { node, at, mistake } = violation.expect(invariant_body);
         assert!(
             mistake.sentence.starts_with(expected) && mistake.place.line == line,
             "{invariant_body}: {mistake}"
         );
         assert!(
-            events_with_invariant == events && node.port().is_some() && at.as_micros() < 4_000_000,
+            events_with_violation == events && node.port().is_some() && at.as_micros() < 4_000_000,
             "{invariant_body}"
         );
     }
@@ -185,29 +185,29 @@ fn the_invariants_of_flooding_are_checked_only_for_scripts_that_claim_them() {
     let code_that_repeats = SOLUTION
         .replace("if m.uuid in this.seen { return; }", "")
         .replace("ttl: 8", "ttl: 4");
-    for (text, invariant) in [
+    for (code, invariant) in [
         (code_that_keeps_ttl, Invariant::Ttl),
         (code_that_repeats, Invariant::Floods),
     ] {
-        for (name, claim_code) in [
+        for (protocol_name, claim_code) in [
             ("mine", ""),
             ("mine", "const FLOODS = true;"),
             ("flooding", ""),
         ] {
             let mut run = scripted_room(
                 1,
-                name,
-                &format!("{claim_code}{text}"),
+                protocol_name,
+                &format!("{claim_code}{code}"),
                 "set topology complete\nnew 4",
             );
             run.tell("run 4s").expect("time passes");
             let standing = run.invariants().standing(invariant);
-            let is_claimed = name != "mine" || !claim_code.is_empty();
+            let is_claimed = protocol_name != "mine" || !claim_code.is_empty();
             let actual = (standing.violation.is_some(), standing.excuse.is_some());
             assert_eq!(
                 actual,
                 (is_claimed, !is_claimed),
-                "{invariant:?} {name} {claim_code}"
+                "{invariant:?} {protocol_name} {claim_code}"
             );
         }
     }
@@ -215,9 +215,9 @@ fn the_invariants_of_flooding_are_checked_only_for_scripts_that_claim_them() {
 
 #[test]
 fn a_timer_carries_any_value_and_each_copy_of_a_run_its_own() {
-    let text = r#"fn on_start(b) { wake(300, #{ to: ["a"] }); wake(200, "ping"); wake(100, -1); wake(400); }
+    let code = r#"fn on_start(b) { wake(300, #{ to: ["a"] }); wake(200, "ping"); wake(100, -1); wake(400); }
         fn on_wake(what) { print([what]); }"#;
-    let mut run = scripted_room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", code, "new 1");
     run.tell("run 150ms").expect("time passes");
     let mut copy = (*run).clone();
     run.tell("run 1s").expect("time passes");
@@ -231,23 +231,23 @@ fn a_timer_carries_any_value_and_each_copy_of_a_run_its_own() {
 
 #[test]
 fn the_values_of_timers_count_as_memory() {
-    let text =
+    let code =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { wake(99999, a); } }";
-    let mut run = scripted_room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", code, "new 1");
     run.tell("run 9s").expect("time passes");
-    let last_sentence = run.latest_mistake().expect("too much").sentence;
+    let mistake_sentence = run.latest_mistake().expect("too much").sentence;
     assert!(
-        last_sentence.ends_with("give wake smaller values"),
-        "{last_sentence}"
+        mistake_sentence.ends_with("give wake smaller values"),
+        "{mistake_sentence}"
     );
 }
 
 #[test]
 fn shuffle_gives_every_order_about_equally_often() {
-    let text = r#"fn on_start(b) { let all = #{};
+    let code = r#"fn on_start(b) { let all = #{};
         for i in 0..600 { let a = [1, 2, 3]; a.shuffle(); all[`${a}`] = (all[`${a}`] ?? 0) + 1; }
         print([all.len(), all.values().all(|n| n > 65), shuffle([parse_int(" -7"), -7]), parse_int("ff", 16)]); }"#;
-    let mut run = scripted_room(1, "mine", text, "new 1");
+    let mut run = scripted_room(1, "mine", code, "new 1");
     run.tell("run 1s").expect("time passes");
     assert_eq!(logged_notes(&run), ["[6, true, [-7, -7], 255]"]);
 }

@@ -46,10 +46,10 @@ fn grade_fully(exercise: &Exercise, code: &str) -> Grading {
 fn assert_all_pass(name: &str, solutions: [&str; 3]) {
     for code in solutions {
         let grading = grade_fully(&shortened_challenge(name), code);
-        let report = grading
+        let failure = grading
             .first_failure()
             .map(|(item, report)| (&item.title, &report.explanation));
-        assert_eq!((report, grading.warnings()), (None, &[][..]), "{code}");
+        assert_eq!((failure, grading.warnings()), (None, &[][..]), "{code}");
     }
 }
 
@@ -60,8 +60,8 @@ struct WrongSolution {
     replacement: &'static str,
     /// The step that it fails, from 1.
     failing_step_number: usize,
-    /// Texts that the hint has to contain.
-    hint_parts: [&'static str; 2],
+    /// Texts that the explanation of the failure has to contain.
+    explanation_parts: [&'static str; 2],
 }
 
 fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
@@ -71,17 +71,17 @@ fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
              original,
              replacement,
              failing_step_number,
-             hint_parts,
+             explanation_parts,
          }| {
             assert!(base_code.contains(original), "{original}");
             let mut exercise = shortened_challenge(name);
             exercise.steps = vec![exercise.steps.swap_remove(failing_step_number - 1)];
             let grading = grade_fully(&exercise, &base_code.replacen(original, replacement, 1));
-            let hint = grading
+            let explanation = grading
                 .first_failure()
                 .map_or("it passes", |(_, report)| &report.explanation);
-            (!hint_parts.iter().all(|part| hint.contains(part)))
-                .then(|| format!("{replacement}: {hint}"))
+            (!explanation_parts.iter().all(|part| explanation.contains(part)))
+                .then(|| format!("{replacement}: {explanation}"))
         },
     );
     assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
@@ -123,7 +123,7 @@ fn a_script_for_another_question_does_not_run() {
     let flooding = Exercise::read(crate::teaching::exercise::BUILT_IN).expect("the exercise");
     assert!(
         reason_nothing_runs_in(&flooding)
-            .is_some_and(|(hint, has_mistake)| hint.contains("Choose a challenge") && !has_mistake)
+            .is_some_and(|(explanation, has_mistake)| explanation.contains("Choose a challenge") && !has_mistake)
     );
 }
 
@@ -153,56 +153,56 @@ fn wrong_counters_get_true_hints() {
                 original: "+ request.value",
                 replacement: "+ 0",
                 failing_step_number: 1,
-                hint_parts: ["answers 0, but the sum is", "itself. Does on_request keep"],
+                explanation_parts: ["answers 0, but the sum is", "itself. Does on_request keep"],
             },
             WrongSolution {
                 base_code: counts,
                 original: "+ request.value",
                 replacement: "+ 1",
                 failing_step_number: 1,
-                hint_parts: ["answers 10, but the sum is", "itself. Does on_request keep"],
+                explanation_parts: ["answers 10, but the sum is", "itself. Does on_request keep"],
             },
             WrongSolution {
                 base_code: MAX_OF_SUMS_COUNTER,
                 original: "",
                 replacement: "",
                 failing_step_number: 2,
-                hint_parts: ["but the sum is", "higher of two sums"],
+                explanation_parts: ["but the sum is", "higher of two sums"],
             },
             WrongSolution {
                 base_code: counts,
                 original: "max(this.counts[port] ?? 0, m.counts[port])",
                 replacement: "m.counts[port]",
                 failing_step_number: 3,
-                hint_parts: ["its answer fell from", "an old message overwrite"],
+                explanation_parts: ["its answer fell from", "an old message overwrite"],
             },
             WrongSolution {
                 base_code: counts,
                 original: "random_peers(1)",
                 replacement: "[]",
                 failing_step_number: 2,
-                hint_parts: ["but the sum is", "Nobody sent any message"],
+                explanation_parts: ["but the sum is", "Nobody sent any message"],
             },
             WrongSolution {
                 base_code: log,
                 original: "if id in this.log { return; }",
                 replacement: "",
                 failing_step_number: 2,
-                hint_parts: ["add up to only", "counted again"],
+                explanation_parts: ["add up to only", "counted again"],
             },
             WrongSolution {
                 base_code: log,
                 original: "entries[id] = this.log[id];",
                 replacement: "entries[id] = this.log[id]; this.confirmed[peer + id] = true;",
                 failing_step_number: 4,
-                hint_parts: ["but the sum is", "does it try again"],
+                explanation_parts: ["but the sum is", "does it try again"],
             },
             WrongSolution {
                 base_code: counts,
                 original: "fn on_timer() {",
                 replacement: "fn on_timer() { if now() > 20000 { return; }",
                 failing_step_number: 4,
-                hint_parts: ["but the sum is", "lost"],
+                explanation_parts: ["but the sum is", "lost"],
             },
         ],
     );
@@ -220,42 +220,42 @@ fn wrong_broadcasts_get_true_hints() {
                 original: "for peer in this.peers {",
                 replacement: loop_over_non_peers,
                 failing_step_number: 1,
-                hint_parts: ["sent a message to", "who is not its peer"],
+                explanation_parts: ["sent a message to", "who is not its peer"],
             },
             WrongSolution {
                 base_code: batches,
                 original: "this.values.values()",
                 replacement: "this.values.values() + [0]",
                 failing_step_number: 1,
-                hint_parts: ["the value 0, which nobody", "request.value?"],
+                explanation_parts: ["the value 0, which nobody", "request.value?"],
             },
             WrongSolution {
                 base_code: batches,
                 original: "now() - sent.at > 500",
                 replacement: "false",
                 failing_step_number: 2,
-                hint_parts: ["lacks the value", "until its peer has it"],
+                explanation_parts: ["lacks the value", "until its peer has it"],
             },
             WrongSolution {
                 base_code: repair,
                 original: "wake(80)",
                 replacement: "wake(1)",
                 failing_step_number: 3,
-                hint_parts: ["has to send fewer than 40", "Could one message"],
+                explanation_parts: ["has to send fewer than 40", "Could one message"],
             },
             WrongSolution {
                 base_code: repair,
                 original: "wake(80)",
                 replacement: "wake(900)",
                 failing_step_number: 3,
-                hint_parts: ["and its 2 s are over", "about 150 ms at each node"],
+                explanation_parts: ["and its 2 s are over", "about 150 ms at each node"],
             },
             WrongSolution {
                 base_code: repair,
                 original: "values: this.values.keys()",
                 replacement: "values: { let all = this.values.keys().map(|key| parse_int(key)); all.sort(); all.extract(-40) }",
                 failing_step_number: 3,
-                hint_parts: ["lacks the value", "not only the latest"],
+                explanation_parts: ["lacks the value", "not only the latest"],
             },
         ],
     );
@@ -274,21 +274,21 @@ fn wrong_detectors_get_true_hints() {
                 original: "for port in m.known { this.meet(port); }",
                 replacement: "",
                 failing_step_number: 1,
-                hint_parts: ["does not list", "whom its sender knows"],
+                explanation_parts: ["does not list", "whom its sender knows"],
             },
             WrongSolution {
                 base_code: heartbeats,
                 original: "12000",
                 replacement: "12",
                 failing_step_number: 1,
-                hint_parts: ["does not list", "now() counts milliseconds"],
+                explanation_parts: ["does not list", "now() counts milliseconds"],
             },
             WrongSolution {
                 base_code: heartbeats,
                 original: "12000",
                 replacement: "40000",
                 failing_step_number: 2,
-                hint_parts: [
+                explanation_parts: [
                     "who is dead, and its 30 s are over",
                     "leave out the silent ones, and soon enough?",
                 ],
@@ -298,7 +298,7 @@ fn wrong_detectors_get_true_hints() {
                 original: "fn on_timer() {",
                 replacement: forgetting_timer_code,
                 failing_step_number: 2,
-                hint_parts: ["who is dead", "and then took it back"],
+                explanation_parts: ["who is dead", "and then took it back"],
             },
             WrongSolution {
                 base_code: heartbeats,
@@ -306,14 +306,14 @@ fn wrong_detectors_get_true_hints() {
                 replacement: "if this.port != \"8001\" { targets = [\"8001\"]; } \
                 targets.shuffle();",
                 failing_step_number: 3,
-                hint_parts: ["who is alive", "No message has come to"],
+                explanation_parts: ["who is alive", "No message has come to"],
             },
             WrongSolution {
                 base_code: all_to_all,
                 original: "> 8",
                 replacement: "> 2",
                 failing_step_number: 4,
-                hint_parts: ["dropped", "wait long enough"],
+                explanation_parts: ["dropped", "wait long enough"],
             },
         ],
     );
