@@ -53,12 +53,12 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         VISIBLE_TABS.len(),
     );
     let onkeydown = send_on_key(dispatch, move |event| {
-        let target = match event.key().as_str() {
+        let target_index = match event.key().as_str() {
             "ArrowRight" => selected_index + 1,
             "ArrowLeft" => selected_index + tab_count - 1,
             _ => return None,
         };
-        Some(Action::Tab(VISIBLE_TABS[target % tab_count]))
+        Some(Action::Tab(VISIBLE_TABS[target_index % tab_count]))
     });
     let tabs = VISIBLE_TABS.into_iter().map(|tab| {
         let is_selected = tab == selected_tab;

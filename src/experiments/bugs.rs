@@ -141,8 +141,8 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if it cannot be compiled.
-    pub fn of_script(code: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        Self::of_script_with_settings(None, code, faults, runs, seed)
+    pub fn of_script(code: &str, faults: Faults, run_count: u64, seed: Seed) -> Result<Self, String> {
+        Self::of_script_with_settings(None, code, faults, run_count, seed)
     }
 
     /// The same with these commands before the script. Without any, a script with a question has the rounds of the challenges.
@@ -150,7 +150,7 @@ impl Search {
         settings: Option<&str>,
         code: &str,
         faults: Faults,
-        runs: u64,
+        run_count: u64,
         seed: Seed,
     ) -> Result<Self, String> {
         // The line of a mistake is that in the script, not that in the scenario.
@@ -163,7 +163,7 @@ impl Search {
             Some(settings) => format!("{settings}\n{script}"),
             None => script.to_string(),
         };
-        Self::of_scenario(&scenario, faults, runs, seed)
+        Self::of_scenario(&scenario, faults, run_count, seed)
     }
 
     /// Returns a script's program, or its first mistake.
@@ -175,8 +175,8 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid, or its protocol cannot be searched.
-    pub fn of_scenario(text: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        Self::of_subject(Subject::default(), text, faults, runs, seed)
+    pub fn of_scenario(text: &str, faults: Faults, run_count: u64, seed: Seed) -> Result<Self, String> {
+        Self::of_subject(Subject::default(), text, faults, run_count, seed)
     }
 
     /// The same for a protocol in Rust, with rules of its own.
@@ -184,10 +184,10 @@ impl Search {
         subject: Subject,
         text: &str,
         faults: Faults,
-        runs: u64,
+        run_count: u64,
         seed: Seed,
     ) -> Result<Self, String> {
-        Self::from_parameters(Parameters::new(text, faults, runs, seed)?, subject)
+        Self::from_parameters(Parameters::new(text, faults, run_count, seed)?, subject)
     }
 
     /// The same for a scenario that has been read, so that errors have its lines.
@@ -195,7 +195,7 @@ impl Search {
     pub(crate) fn of_file(
         file: &ScenarioFile,
         faults: Faults,
-        runs: u64,
+        run_count: u64,
         seed: Seed,
     ) -> Result<Self, String> {
         if file.steps.is_empty() {
@@ -205,7 +205,7 @@ impl Search {
             );
         }
         Self::from_scenario_file(
-            Parameters::new(&file.lines(), faults, runs, seed)?,
+            Parameters::new(&file.lines(), faults, run_count, seed)?,
             Subject::default(),
             file,
         )
@@ -280,14 +280,14 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if they are too few or too many.
-    pub(crate) fn with_nodes_max(mut self, nodes: u32) -> Result<Self, String> {
-        if !(2..=subject::NODES_MAX).contains(&nodes) {
+    pub(crate) fn with_nodes_max(mut self, nodes_max: u32) -> Result<Self, String> {
+        if !(2..=subject::NODES_MAX).contains(&nodes_max) {
             return Err(format!(
                 "its largest room has 2 to {} nodes",
                 subject::NODES_MAX
             ));
         }
-        self.subject.nodes_max = nodes as u8;
+        self.subject.nodes_max = nodes_max as u8;
         self.parameters.nodes = Some(self.subject.nodes_max);
         Ok(self)
     }
@@ -382,25 +382,25 @@ impl Search {
         }
     }
 
-    fn case(&self, run: u64) -> Case {
+    fn case(&self, run_number: u64) -> Case {
         generator::case_of_run(
             &self.subject,
             self.parameters.faults,
             self.parameters.seed,
-            run,
+            run_number,
         )
     }
 }
 
 impl Parameters {
-    fn new(scenario: &str, faults: Faults, runs: u64, seed: Seed) -> Result<Self, String> {
-        if !(1..=RUNS_MAX).contains(&runs) {
+    fn new(scenario: &str, faults: Faults, run_count: u64, seed: Seed) -> Result<Self, String> {
+        if !(1..=RUNS_MAX).contains(&run_count) {
             return Err(format!("a search has 1 to {RUNS_MAX} runs"));
         }
         Ok(Self {
             scenario: scenario.to_owned(),
             faults,
-            runs: 0..runs,
+            runs: 0..run_count,
             seed,
             nodes: None,
             time_limit_us: None,

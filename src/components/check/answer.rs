@@ -100,7 +100,7 @@ fn problem_items(answer: &Answer) -> Vec<Html> {
     // The headline has one of these reasons already.
     let is_in_headline = |sentence: &str| sentence == answer.reason;
     let warning_item = |class: &'static str, label: &'static str, warning: &Warning| {
-        let sentence = if is_in_headline(&warning.sentence) {
+        let text_after_label = if is_in_headline(&warning.sentence) {
             ". ".to_owned()
         } else {
             format!(": {}. ", warning.sentence)
@@ -108,7 +108,7 @@ fn problem_items(answer: &Answer) -> Vec<Html> {
         html! {
             <li {class}>
                 <strong>{ label }</strong>
-                { sentence }
+                { text_after_label }
                 if !warning.source.is_empty() {
                     <a href={warning.source.clone()} target="_blank" rel="noopener noreferrer">{ "Source" }</a>
                 }

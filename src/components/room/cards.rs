@@ -34,7 +34,7 @@ pub struct CardsProps {
     pub selected: Option<NodeId>,
     /// The size of the cards; `None` chooses one that fits.
     pub density: Option<Density>,
-    /// The text size; 1 is the default.
+    /// The factor by which the text is scaled; 1 is the default size.
     pub text: f64,
     /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,

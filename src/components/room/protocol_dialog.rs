@@ -184,11 +184,11 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         state_setter(selection).reform(move |word_index| selection_with(word_index, number));
     let on_number = state_setter(selection).reform(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let changed = selection_with(word_index, input.value().trim().parse().unwrap_or(number));
+        let new_selection = selection_with(word_index, input.value().trim().parse().unwrap_or(number));
         // The field shows the number that was accepted.
-        let (_, accepted) = changed.config.option(entry.layer, index);
-        input.set_value(&accepted.to_string());
-        changed
+        let (_, accepted_number) = new_selection.config.option(entry.layer, index);
+        input.set_value(&accepted_number.to_string());
+        new_selection
     });
     let has_word_choice = option.words.len() > 1;
     let words = option.words.iter().map(|word| (*word).into()).collect();

@@ -122,9 +122,9 @@ fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
         "unlink 8001 8002",
         "hold 8001 -> 8002",
     ] {
-        let verdict = check_scenario(&mended_puzzle(), &format!("{LINE_OF_THREE}; {fault}"));
+        let result = check_scenario(&mended_puzzle(), &format!("{LINE_OF_THREE}; {fault}"));
         assert!(
-            verdict.is_err_and(|why| why.starts_with("cannot tell")),
+            result.is_err_and(|why| why.starts_with("cannot tell")),
             "{fault}"
         );
     }
@@ -206,13 +206,13 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
         run_as_random(MEMORY_HOG, "new 8").1,
         Verdict::Failed(_)
     ));
-    for wrong in [
+    for faulty_script in [
         "fn on_timer() { loop { } }",
         "fn on_timer() { print(1 + ()); }",
     ] {
         assert!(
-            matches!(run_as_random(wrong, "new 13").1, Verdict::Failed(_)),
-            "{wrong}"
+            matches!(run_as_random(faulty_script, "new 13").1, Verdict::Failed(_)),
+            "{faulty_script}"
         );
     }
 }
@@ -237,13 +237,13 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
             .ends_with("6,000 fire in a row, less than 2ms apart."),
         "{bug}"
     );
-    let slower = format!(
+    let slower_script = format!(
         "{}\n{}",
         code.replace("wake(1,", "wake(2,"),
         include_str!("../../../protocols/anti-entropy.rhai")
     );
     let mut room = crate::scenario::room::Room::new(1);
-    room.tell(&format!("script mine\n```\n{slower}\n```\nnew 1; run 13s"))
+    room.tell(&format!("script mine\n```\n{slower_script}\n```\nnew 1; run 13s"))
         .expect("a run");
     assert_eq!(room.protocol_status().busy_node, None);
 }
@@ -419,8 +419,8 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
 fn the_largest_room_can_be_chosen() {
     let search = Search::of_scenario("protocol anti-entropy", Faults::default(), 150, Seed(1));
     let search = search.expect("a protocol");
-    let ordered = Search::ordered(&search.clone().with_nodes_max(3).expect("three").order());
-    assert_eq!(ordered.expect("an order").finished().tried.nodes, 3);
+    let worker_search = Search::ordered(&search.clone().with_nodes_max(3).expect("three").order());
+    assert_eq!(worker_search.expect("an order").finished().tried.nodes, 3);
     assert!(search.clone().with_nodes_max(1).is_err() && search.with_nodes_max(65).is_err());
 }
 
@@ -465,19 +465,19 @@ fn faults_are_read_and_written() {
 fn workers_find_the_same_bug_in_any_order() {
     let search = Search::of_scenario("protocol infect-and-die", Faults::default(), 20, Seed(1));
     let search = search.expect("a protocol");
-    let by_workers = |search: Search| {
+    let run_on_worker = |search: Search| {
         let mut job = Job::of(search);
         let worker = job_runner(job.order()).expect("an order");
-        let pieces: Vec<u64> = (0..).take_while(|number| job.work.needs(*number)).collect();
-        for number in pieces.into_iter().rev() {
+        let piece_numbers: Vec<u64> = (0..).take_while(|number| job.work.needs(*number)).collect();
+        for number in piece_numbers.into_iter().rev() {
             job.bring(number, &worker.make(number)).expect("an outcome");
         }
         assert!(job.is_over(), "all pieces are there");
         job.work
     };
-    let shrinking = by_workers(search.clone()).shrinking();
+    let shrink_job = run_on_worker(search.clone()).shrinking();
     let (from_workers, from_this_thread) = (
-        by_workers(shrinking.expect("a failed run")),
+        run_on_worker(shrink_job.expect("a failed run")),
         search.finished(),
     );
     assert_eq!(

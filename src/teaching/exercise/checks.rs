@@ -140,18 +140,18 @@ fn failed_result(failure: Failure) -> CheckResult {
 /// Returns the learner's code with other names for functions that would replace those of the checks. Their first letter becomes a
 /// capital, so that lines and columns stay.
 fn without_name_clashes(code: &str, helpers: &str) -> String {
-    let reserved: Vec<_> = defined_functions(helpers).chain(ENGINE_FUNCTIONS).collect();
-    let mut renamed = code.to_owned();
-    for (name, _) in defined_functions(code).filter(|function| reserved.contains(function)) {
+    let reserved_functions: Vec<_> = defined_functions(helpers).chain(ENGINE_FUNCTIONS).collect();
+    let mut new_code = code.to_owned();
+    for (name, _) in defined_functions(code).filter(|function| reserved_functions.contains(function)) {
         for offset in word_offsets(code, name) {
             if code[offset + name.len()..].trim_start().starts_with('(')
-                && let Some(first_letter) = renamed.get_mut(offset..=offset)
+                && let Some(first_letter) = new_code.get_mut(offset..=offset)
             {
                 first_letter.make_ascii_uppercase();
             }
         }
     }
-    renamed
+    new_code
 }
 
 /// Returns the functions that some code defines: their names, and the number of their parameters.
