@@ -40,7 +40,7 @@ pub struct SweepWindow {
     pub address: String,
     /// Whether the sweep is repeated with ever smaller steps until the limit is found.
     pub finds: bool,
-    /// The result on display.
+    /// The gauge whose results are shown.
     pub outcome: Gauge,
     /// The id of the run that the sweep is based on, and that run's number of commands.
     pub of: (u32, usize),
@@ -181,7 +181,7 @@ fn limit_note(
     second_value: &str,
 ) -> Html {
     let sweep = job.grid.sweep();
-    let name = sweep.axes[0].name;
+    let setting_name = sweep.axes[0].name;
     let is_narrowest = job.closer().is_none();
     // There is a value between the two, but the runs could not tell on which side of the limit it is.
     let precision_note = if is_narrowest && between(first_value, second_value).is_some() {
@@ -195,8 +195,8 @@ fn limit_note(
     html! {
         <p class="option">
             <span>
-                { format!("The limit is between {name} {first_value} and {second_value}: only on one side of it do at least {:.0}% of \
-                    the runs reach agreement.{precision_note}", SAFE * 100.0) }
+                { format!("The limit is between {setting_name} {first_value} and {second_value}: only on one side of it do at least \
+                    {:.0}% of the runs reach agreement.{precision_note}", SAFE * 100.0) }
             </span>
             if !is_narrowest { { button(dispatch, "", "Find the limit", Action::Sweep(SweepAction::Find)) } }
         </p>
@@ -255,11 +255,11 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
         .iter()
         .map(|(value, numbers)| (&**value, *numbers));
     let results_by_value: Vec<SweepPoint<'_>> = results_by_value.collect();
-    let (name, format_result) = (gauge_name(gauge), |number| gauge.write(number));
+    let (gauge_label, format_result) = (gauge_name(gauge), |number| gauge.write(number));
     let (drawing, line_label, band_label) = match gauge {
         Gauge::Share => (
             up_to(1.0, &results_by_value, &format_result, size),
-            name,
+            gauge_label,
             "95% confidence interval",
         ),
         Gauge::Measure(_) => (
@@ -275,7 +275,7 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
                 class="chart-drawing"
                 viewBox={format!("0 0 {width} {height}")}
                 role="img"
-                aria-label={format!("{name}, by {setting_name}; the table below has the same numbers")}
+                aria-label={format!("{gauge_label}, by {setting_name}; the table below has the same numbers")}
             >
                 { shape_elements(&drawing) }
             </svg>

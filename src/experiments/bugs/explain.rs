@@ -35,7 +35,7 @@ mod words;
 /// The most messages of a chain that get a sentence.
 const CHAIN_MESSAGES_MAX: usize = 3;
 /// How often the run of a protocol in Rust is repeated, to see whether it stays the same.
-const DETERMINISM_CHECKS: u32 = 8;
+const DETERMINISM_CHECK_COUNT: u32 = 8;
 /// A pause between two sentences is mentioned if it lasts so many rounds, each counted as at least a second.
 const PAUSE_ROUNDS: u64 = 5;
 
@@ -115,6 +115,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         lead_up_position: None,
     };
     let conclusion = explainer.explain_symptom(failure, subject);
+    explainer.narrate_blocked_messages();
     explainer.narrate_commands();
     let mut opening = vec![explainer.room_sentence()];
     // Often it is the cause, as with a misspelt field.
@@ -126,7 +127,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
     }
     // Only a protocol in Rust can be nondeterministic.
     if subject.new_rust_simulation.is_some()
-        && (0..DETERMINISM_CHECKS).any(|_| !replay_to_failure().has_same_messages(&replay))
+        && (0..DETERMINISM_CHECK_COUNT).any(|_| !replay_to_failure().has_same_messages(&replay))
     {
         opening.push(NONDETERMINISM_ADVICE.to_owned());
     }
@@ -223,14 +224,14 @@ impl Explainer<'_> {
         match &failure.symptom {
             Symptom::Mistake { entry_number } => self.explain_mistake(*entry_number),
             Symptom::Panic(text) => {
-                let place = subject
+                let location = subject
                     .latest_panic_location
                     .and_then(|latest_location| latest_location());
-                let place = place
-                    .map(|place| format!(" at {place}"))
+                let location_phrase = location
+                    .map(|location| format!(" at {location}"))
                     .unwrap_or_default();
                 format!(
-                    "{}, the code panics{place}: {text}.",
+                    "{}, the code panics{location_phrase}: {text}.",
                     self.narrate_last_event(None)
                 )
             }
@@ -254,7 +255,7 @@ impl Explainer<'_> {
             Symptom::BrokenFloodingRule(rule) => self.explain_broken_flooding_rule(*rule),
             Symptom::Disagreement(waited) => self.explain_disagreement(*waited),
             Symptom::WrongAnswers(waited) => self.explain_wrong_answers(*waited),
-            Symptom::ImpossibleAnswer(wrong) => self.explain_impossible_answer(wrong),
+            Symptom::ImpossibleAnswer(answer) => self.explain_impossible_answer(answer),
             Symptom::AnswerMistake => self.explain_answer_mistake(),
             Symptom::Late(time_limit) if subject.question.is_some() => {
                 self.explain_late_answer(*time_limit)
@@ -359,20 +360,20 @@ impl Explainer<'_> {
             let has_learned = |step: &Step| {
                 step.node == Some(node) && step.learned_news().any(|learned| learned == news)
             };
-            let Some(step) = self.replay.steps[..before_step]
+            let Some(step_index) = self.replay.steps[..before_step]
                 .iter()
                 .rposition(has_learned)
             else {
                 return;
             };
-            let Some(message) = self.replay.steps[step]
+            let Some(message) = self.replay.steps[step_index]
                 .arrived_number
                 .and_then(|message_number| self.replay.original_message(message_number))
             else {
                 return;
             };
             self.narrate_message(message.flight.number, 0);
-            (node, before_step) = (message.from, step);
+            (node, before_step) = (message.from, step_index);
         }
     }
 

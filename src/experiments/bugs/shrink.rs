@@ -26,7 +26,7 @@ mod mutation;
 mod smaller;
 
 /// The effort of a run is its work in the simulation plus this much.
-const EFFORT_PER_RUN: u64 = 500;
+const EFFORT_OVERHEAD_PER_RUN: u64 = 500;
 /// The effort that random changes may take since the last success, for each part (an action or a node) that could go.
 const MUTATION_EFFORT_PER_PART: u64 = 1_200_000;
 /// More parts than these earn no more effort.
@@ -69,7 +69,7 @@ const PASSES: [Pass; 7] = [
 #[derive(Debug)]
 pub(super) struct Shrinker {
     subject: Subject,
-    faults: Vec<FaultKind>,
+    fault_kinds: Vec<FaultKind>,
     original: Case,
     best: Option<FailedCase>,
     /// How many times longer than usual a run waits for agreement.
@@ -123,7 +123,7 @@ pub(super) enum ShrinkResult {
 struct Size {
     node_count: NodeIndex,
     line_count: usize,
-    intercepted_messages: u64,
+    intercepted_count: u64,
     topology_index: usize,
     /// The sum of its times and other numbers.
     sum_of_numbers: u64,
@@ -141,7 +141,7 @@ impl Size {
             size.sum_of_numbers += timed.at_ms;
             match timed.action {
                 Action::Intercept(fault) => {
-                    size.intercepted_messages += fault.count;
+                    size.intercepted_count += fault.count;
                     size.sum_of_numbers += fault.first;
                     if let Interception::Delayed(delay_ms) = fault.interception {
                         size.sum_of_numbers += delay_ms;
@@ -149,8 +149,8 @@ impl Size {
                 }
                 // A penalty: two single favourites are easier to follow.
                 Action::Repick(1..) => {
-                    (size.line_count, size.intercepted_messages) =
-                        (size.line_count + 1, size.intercepted_messages + 1);
+                    (size.line_count, size.intercepted_count) =
+                        (size.line_count + 1, size.intercepted_count + 1);
                 }
                 _ => {}
             }
@@ -173,7 +173,7 @@ impl Shrinker {
     pub(super) fn new(subject: &Subject, faults: Faults, case: Case) -> Self {
         Self {
             subject: subject.clone(),
-            faults: faults.kinds().collect(),
+            fault_kinds: faults.kinds().collect(),
             original: case.clone(),
             best: None,
             patience_factor: 1,
@@ -235,7 +235,7 @@ impl Shrinker {
     }
 
     fn count_effort(&mut self) {
-        let effort = EFFORT_PER_RUN + self.attempt.trial.room.work();
+        let effort = EFFORT_OVERHEAD_PER_RUN + self.attempt.trial.room.work();
         self.effort.total += effort;
         if self.current_pass() == Some(Pass::Mutate) {
             self.effort.on_mutations += effort;
@@ -294,12 +294,12 @@ impl Shrinker {
             let best = self.best.as_ref()?;
             if self.current_pass() == Some(Pass::Mutate) && self.may_mutate(&best.case) {
                 // A draw that was tried before costs something too, so that this ends.
-                self.effort.on_mutations_since_success += EFFORT_PER_RUN / 2;
+                self.effort.on_mutations_since_success += EFFORT_OVERHEAD_PER_RUN / 2;
                 self.candidates.extend(random_candidate(
                     &best.case,
                     best.kind,
                     &self.subject,
-                    &self.faults,
+                    &self.fault_kinds,
                     &mut self.draws,
                 ));
             } else {
@@ -311,12 +311,12 @@ impl Shrinker {
     }
 
     fn may_mutate(&self, best: &Case) -> bool {
-        let parts =
+        let excess_part_count =
             (best.removable_line_count() + usize::from(best.node_count)).saturating_sub(PARTS_MIN);
         self.effort.total <= COSTLY_PASSES_EFFORT_MAX
             && self.effort.on_mutations < MUTATION_EFFORT_MAX
             && self.effort.on_mutations_since_success
-                < MUTATION_EFFORT_PER_PART * parts.min(MUTATION_PARTS_MAX) as u64
+                < MUTATION_EFFORT_PER_PART * excess_part_count.min(MUTATION_PARTS_MAX) as u64
     }
 
     fn candidates_of(

@@ -21,8 +21,8 @@ struct FavouritesSentence {
 }
 
 impl Explainer<'_> {
-    /// Narrates the commands, the new favourites that matter, and the messages that faults have hit.
-    pub(super) fn narrate_commands(&mut self) {
+    /// Narrates the messages that partitions and crashes have stopped, if there are only a few.
+    pub(super) fn narrate_blocked_messages(&mut self) {
         let replay = self.replay;
         let blocked = replay
             .messages
@@ -31,6 +31,11 @@ impl Explainer<'_> {
         if blocked.clone().count() <= NARRATED_BLOCKED_MAX {
             blocked.for_each(|message| self.narrate_message(message.flight.number, 0));
         }
+    }
+
+    /// Narrates the commands with the messages that they intercept, and the new favourites that matter.
+    pub(super) fn narrate_commands(&mut self) {
+        let replay = self.replay;
         let mut last_favourites_sentence = None;
         for (step_index, step) in replay.steps.iter().enumerate() {
             if let Some(news) = step
@@ -40,7 +45,7 @@ impl Explainer<'_> {
                 last_favourites_sentence =
                     Some(self.narrate_new_favourite(step_index, news, last_favourites_sentence));
             } else if let Some(command) = &step.command {
-                self.narrate_intercepted(command);
+                self.narrate_intercepted_messages(command);
                 if let Some(sentence) = self.command_sentence(command, step_index) {
                     self.sentences
                         .insert(Slot::Trigger.in_step(step_index), sentence);
@@ -52,11 +57,11 @@ impl Explainer<'_> {
     /// Narrates a new favourite; in one sentence with the `earlier` ones of its node, if no other sentence is between them.
     fn narrate_new_favourite(
         &mut self,
-        step: usize,
+        step_index: usize,
         news: News,
         earlier: Option<FavouritesSentence>,
     ) -> FavouritesSentence {
-        let (position, node) = (Slot::Trigger.in_step(step), news.origin);
+        let (position, node) = (Slot::Trigger.in_step(step_index), news.origin);
         let previous_position = self
             .sentences
             .range(..position)
@@ -82,7 +87,7 @@ impl Explainer<'_> {
         }
     }
 
-    fn narrate_intercepted(&mut self, command: &Command) {
+    fn narrate_intercepted_messages(&mut self, command: &Command) {
         let [first, later @ ..] = &self.replay.intercepted_by(command)[..] else {
             return;
         };

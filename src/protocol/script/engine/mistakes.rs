@@ -134,10 +134,10 @@ pub(super) fn explain_runtime_error(
             Some(site.explain_index_into_nothing())
         }
         Error::ErrorMismatchDataType(expected, actual, _) if expected == "bool" => {
-            let misspelt = site
+            let misspelt_field_mistake = site
                 .explain_misspelt_field("a condition")
                 .filter(|_| actual == "()");
-            misspelt.or_else(|| {
+            misspelt_field_mistake.or_else(|| {
                 site.explain_foreign_idiom(&[
                     "default",
                     &format!("condition {actual}"),
@@ -306,8 +306,8 @@ impl<'a> ErrorSite<'a> {
                 format!(" yet: write Fn(\"{name}\") instead of {name}")
             }
             _ => {
-                let earlier = (0..index.min(tokens.all.len())).rev();
-                let variable_indices = earlier.filter(|earlier| {
+                let earlier_indices = (0..index.min(tokens.all.len())).rev();
+                let variable_indices = earlier_indices.filter(|earlier| {
                     tokens.all[*earlier].is_name() && tokens.text_before(*earlier) != "."
                 });
                 let suggestion =
@@ -352,16 +352,16 @@ impl<'a> ErrorSite<'a> {
         warnings: &[Mistake],
     ) -> Option<Mistake> {
         let (index, name) = (self.token_index, call.name);
-        let (token_text, is_first_unit) = (self.tokens.text(index), call.first_type() == "()");
+        let (token_text, is_first_argument_unit) = (self.tokens.text(index), call.first_type() == "()");
         if call.is_operator && name != "!" && call.argument_types.contains(&"()") {
             // A probe's warning on this line names the operand best, unless Rhai got here through another operator, like `+=`.
             let warning = warnings
                 .iter()
                 .rfind(|warning| warning.place.line == self.place.line);
             return Some(
-                match warning.filter(|_| token_text == name || !is_first_unit) {
+                match warning.filter(|_| token_text == name || !is_first_argument_unit) {
                     Some(warning) => warning.clone(),
-                    None if is_first_unit => {
+                    None if is_first_argument_unit => {
                         self.explain_missing_value(index.wrapping_sub(1), token_text)
                     }
                     None => {
@@ -371,10 +371,10 @@ impl<'a> ErrorSite<'a> {
             );
         }
         // The value of a method ends before the dot, two tokens back.
-        if is_first_unit && call.is_method {
+        if is_first_argument_unit && call.is_method {
             return Some(self.explain_missing_value(index.wrapping_sub(2), &format!(".{name}")));
         }
-        if is_first_unit && name == "contains" && matches!(token_text, "in" | "!") {
+        if is_first_argument_unit && name == "contains" && matches!(token_text, "in" | "!") {
             let container_index = index + 1 + usize::from(token_text == "!");
             return Some(
                 self.explain_missing_value(self.last_token_of_value(container_index), "in"),
