@@ -15,7 +15,7 @@ use crate::components::inspector::Inspector;
 use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{greeting, story_caption};
-use crate::components::room::command_bar::CommandLine;
+use crate::components::room::command_bar::CommandBar;
 use crate::components::room::context::RoomContext;
 use crate::components::room::node_actions;
 use crate::components::room::node_menu::NodeMenu;
@@ -518,14 +518,14 @@ impl Component for App {
                         />
                     }
                     if self.mode.has_command_bar() && has_controls {
-                        <CommandLine
+                        <CommandBar
                             {dispatch}
                             text={self.bar.text.clone()}
                             echo={self.bar.echo.clone()}
                             {completions}
                             is_open={self.bar.is_open}
                             can_undo={self.strip.can_undo}
-                            before={self.strip.before.clone()}
+                            previous_run_label={self.strip.before.clone()}
                             can_redo={self.strip.can_redo}
                         />
                     }

@@ -58,7 +58,7 @@ pub mod components {
     pub mod charts {
         pub mod curves {
             pub use crate::components::charts::curves::{
-                CurvesView, CurvesViewProps, Seeds, rumor_select as rumor_choice,
+                CurvesView, CurvesViewProps, SeedRunsStatus, rumor_select as rumor_choice,
             };
         }
         pub mod infection_tree {
@@ -76,7 +76,9 @@ pub mod components {
             pub use crate::components::inspector::history::history_panel;
         }
         pub mod panel {
-            pub use crate::components::inspector::panel::{Draft, InspectorProps, Panel};
+            pub use crate::components::inspector::panel::{
+                InspectorProps, MessageDraft, PanelData,
+            };
         }
         pub mod run {
             pub use crate::components::inspector::run::run_panel;
@@ -87,7 +89,7 @@ pub mod components {
             pub use crate::components::room::card::{Card, CardProps};
         }
         pub mod command_bar {
-            pub use crate::components::room::command_bar::{CommandLine, CommandLineProps, Echo};
+            pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
         }
         pub mod node_menu {
             pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};
@@ -236,7 +238,7 @@ pub mod scenario {
 
 pub mod teaching {
     pub mod lesson {
-        pub use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS, fill};
+        pub use crate::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS, fill_placeholders};
     }
 }
 

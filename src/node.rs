@@ -395,7 +395,7 @@ impl Node {
     fn change_protocols(&mut self, now: SimTime, around: &NodeEnv<'_>, out: &mut Outbox) {
         if let Some(believed) = self.me.believed.take() {
             for (origin, _) in believed.iter().chain(self.me.books().iter()) {
-                out.findings()
+                out.event_report()
                     .note_row_change(origin, believed.get(origin).copied());
             }
         }

@@ -171,7 +171,7 @@ impl BugSearch {
     /// If the scenario is invalid or cannot be judged, or if the diagram cannot be saved.
     #[track_caller]
     pub fn run_scenario(&self, scenario: &str) -> Result<Tried, Box<Bug>> {
-        self.finish(|subject| Search::checking_with_subject(subject, &self.lines, scenario))
+        self.finish(|subject| Search::of_single_run_with_subject(subject, &self.lines, scenario))
     }
 
     /// Searches, and fails a test if it finds a bug.
@@ -203,12 +203,16 @@ impl BugSearch {
         &self,
         begin: impl FnOnce(Subject) -> Result<Search, String>,
     ) -> Result<Tried, Box<Bug>> {
-        let search = match quietly(|| begin(self.subject.clone()).map(Search::finished)) {
+        let search = match quietly(|| begin(self.subject.clone()).map(Search::run_to_end)) {
             Ok(search) => search,
             Err(why) => panic!("the search cannot begin: {why}"),
         };
         let Some(bug) = search.bug.clone() else {
-            assert!(search.tried.is_telling(), "cannot tell: {}", search.tried);
+            assert!(
+                search.tried.is_conclusive(),
+                "cannot tell: {}",
+                search.tried
+            );
             return Ok(search.tried);
         };
         if let Some(path) = &self.diagram {

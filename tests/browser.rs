@@ -16,20 +16,22 @@ use watercooler::base::rng::Seed;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::command::{Statement, parse};
 use watercooler::components::inspector::Inspector;
-use watercooler::components::stage::{Charts, ComparisonView, Scene, stage};
+use watercooler::components::stage::{Charts, ComparisonData, Scene, stage};
 use watercooler::internal::analysis::prediction::predict;
 use watercooler::internal::analysis::spread::{Rumors, Spread};
 use watercooler::internal::components::charts::curves::{
-    CurvesView, CurvesViewProps, Seeds, rumor_choice,
+    CurvesView, CurvesViewProps, SeedRunsStatus, rumor_choice,
 };
 use watercooler::internal::components::charts::infection_tree::{TreeView, TreeViewProps};
 use watercooler::internal::components::charts::lanes::{LanesView, LanesViewProps};
 use watercooler::internal::components::charts::matrix::{MatrixView, MatrixViewProps};
 use watercooler::internal::components::inspector::history::history_panel;
-use watercooler::internal::components::inspector::panel::{Draft, InspectorProps, Panel};
+use watercooler::internal::components::inspector::panel::{
+    InspectorProps, MessageDraft, PanelData,
+};
 use watercooler::internal::components::inspector::run::run_panel;
 use watercooler::internal::components::room::card::{Card, CardProps};
-use watercooler::internal::components::room::command_bar::{CommandLine, CommandLineProps, Echo};
+use watercooler::internal::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
 use watercooler::internal::components::room::node_menu::{NodeMenu, NodeMenuProps};
 use watercooler::internal::components::room::picture::Picture;
 use watercooler::internal::components::share::{ShareData, share_dialog};
@@ -374,13 +376,13 @@ async fn an_empty_room_offers_buttons_to_add_nodes() {
         following: None,
         charts: Charts {
             curves: &Rc::new(Curves::default()),
-            seeds: &Seeds::None,
+            seeds: &SeedRunsStatus::None,
             tree: &Rc::new(Tree::default()),
             offered: &Rc::default(),
             across: Across::Hops,
             retold: None,
         },
-        beside: ComparisonView {
+        beside: ComparisonData {
             comparison: &Rc::default(),
             other: None,
             refused: &AttrValue::default(),
@@ -704,7 +706,7 @@ async fn charts_share_a_crosshair_and_have_tables_and_files() {
     let props = CurvesViewProps {
         dispatch: bench.dispatch(),
         curves: Rc::new(curves.clone()),
-        seeds: Seeds::None,
+        seeds: SeedRunsStatus::None,
         retold: None,
         following: Some(spread.rumor),
         now: run.now(),
@@ -1076,17 +1078,17 @@ async fn a_run_is_shared_as_a_link_a_code_a_frame_and_a_file() {
 /// Shows the command bar with a misspelt line.
 async fn command_bar(echo: Echo) -> Bench {
     let bench = Bench::new();
-    let props = CommandLineProps {
+    let props = CommandBarProps {
         is_open: false,
         dispatch: bench.dispatch(),
         text: "kil ada".to_owned(),
         echo,
         completions: vec!["kill".into()],
         can_undo: true,
-        before: None,
+        previous_run_label: None,
         can_redo: false,
     };
-    bench.show::<CommandLine>(props).await;
+    bench.show::<CommandBar>(props).await;
     bench
 }
 
@@ -1193,7 +1195,7 @@ async fn inspector(tab: Tab) -> Bench {
 }
 
 /// Shows the Send tab.
-async fn sending(selected: Option<NodeId>, draft: Draft) -> Bench {
+async fn sending(selected: Option<NodeId>, draft: MessageDraft) -> Bench {
     let bench = Bench::new();
     let mut props = inspector_props(&bench, Tab::Send);
     (props.selected, props.draft) = (selected, draft);
@@ -1210,15 +1212,15 @@ fn inspector_props(bench: &Bench, tab: Tab) -> InspectorProps {
         tab,
         snapshot: see(&simulation),
         strip: Rc::default(),
-        panel: Panel {
+        panel: PanelData {
             detail: Snapshotter::default().detail(&simulation, NodeId(8002)),
             log: Rc::new(snapshot::log(&simulation, &LogFilter::default(), 40)),
             flights: Rc::new(flights),
             flights_total,
-            ..Panel::default()
+            ..PanelData::default()
         },
         selected: Some(NodeId(8002)),
-        draft: Draft::default(),
+        draft: MessageDraft::default(),
         title: String::new(),
         story: Vec::new(),
         switched: Vec::new(),
@@ -1281,7 +1283,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
     };
     let rehearsal =
         snapshot::preview(&simulation, NodeId(8001), &send).expect("a message that ada receives");
-    let draft = Draft {
+    let draft = MessageDraft {
         about: None,
         text: "…".into(),
         notes: Rc::new(parsed.notes),
@@ -1319,7 +1321,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
         snapshot::happened(&simulation, &after, NodeId(8001)).expect("a node of the run");
     let again =
         snapshot::preview(&after, NodeId(8001), &send).expect("a message that ada receives");
-    let draft = Draft {
+    let draft = MessageDraft {
         outcome: Some(Ok(Rc::new(again))),
         delivered: Some((after.now(), Rc::new(happened))),
         ..draft
@@ -1338,9 +1340,9 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
 
 #[wasm_bindgen_test]
 async fn a_message_that_cannot_be_delivered_shows_the_reason() {
-    let draft = Draft {
+    let draft = MessageDraft {
         outcome: Some(Err("choose a node to deliver it to".into())),
-        ..Draft::default()
+        ..MessageDraft::default()
     };
     let bench = sending(None, draft).await;
     assert_eq!(bench.text(".refused"), "choose a node to deliver it to");

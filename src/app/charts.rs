@@ -12,7 +12,7 @@ use crate::analysis::spread::{Rumors, Spread, in_flight};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::components::charts::curves::Seeds;
+use crate::components::charts::curves::SeedRunsStatus;
 use crate::components::stage;
 use crate::display::band::{Band, ResilienceCurve};
 use crate::display::chart::tree::Across;
@@ -46,7 +46,7 @@ pub(super) struct ChartState {
     tree_of: Option<(u64, Option<RumorKey>)>,
     /// The rumors in the selection list, the latest first.
     pub(super) offered: Rc<Vec<(u64, String)>>,
-    pub(super) seeds: Seeds,
+    pub(super) seeds: SeedRunsStatus,
     pub(super) across: Across,
     /// Whether the latest rumor is shown when none is followed; at first the charts show all news.
     shows_latest: bool,
@@ -182,7 +182,7 @@ impl App {
         }
         if charts.job.is_none() {
             // A refused job may be possible now.
-            charts.seeds = Seeds::None;
+            charts.seeds = SeedRunsStatus::None;
         }
         let wanted = ChartInputs {
             live,
@@ -322,9 +322,9 @@ impl App {
                 if job.is_over() {
                     self.charts.job = None;
                     self.charts.band = None;
-                    self.charts.seeds = Seeds::None;
+                    self.charts.seeds = SeedRunsStatus::None;
                 } else {
-                    self.charts.seeds = Seeds::Stopped(job.done());
+                    self.charts.seeds = SeedRunsStatus::Stopped(job.done());
                 }
             }
             self.refresh();
@@ -351,13 +351,13 @@ impl App {
                 Ok(job) => self.charts.job = Some((purposed, Job::of(job))),
                 Err(why) => {
                     self.say(format!("Other seeds cannot be compared: {why}."));
-                    self.charts.seeds = Seeds::Refused(why);
+                    self.charts.seeds = SeedRunsStatus::Refused(why);
                     return;
                 }
             }
         }
         let done = self.charts.job.as_ref().map_or(0, |(_, job)| job.done());
-        self.charts.seeds = Seeds::Going(done);
+        self.charts.seeds = SeedRunsStatus::Going(done);
         self.say("Other seeds are being computed.");
     }
 
@@ -378,14 +378,14 @@ impl App {
     pub(super) fn show_seeds(&mut self, is_over: bool) {
         let charts = &mut self.charts;
         let Some((_, job)) = &charts.job else {
-            charts.seeds = Seeds::None;
+            charts.seeds = SeedRunsStatus::None;
             return;
         };
         charts.band = Some(Rc::new(job.work.band())).filter(|band| !band.points.is_empty());
         charts.seeds = if is_over {
-            Seeds::Done
+            SeedRunsStatus::Done
         } else {
-            Seeds::Going(job.done())
+            SeedRunsStatus::Going(job.done())
         };
         self.refresh_charts();
         if is_over {

@@ -6,7 +6,7 @@ use super::{App, browser};
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::components::check::{SafetyWindow, share_check_dialog};
+use crate::components::check::{CheckPageState, share_check_dialog};
 use crate::experiments::job::Job;
 use crate::page::action::{Place, SafetyAction};
 
@@ -14,7 +14,7 @@ impl App {
     pub(super) fn open_check(&mut self) {
         self.experiments.frame_ms = 0.0;
         self.experiments.safety.get_or_insert_with(|| {
-            let mut window = SafetyWindow::default();
+            let mut window = CheckPageState::default();
             window.question.given.nodes = Conditions::ANY_SIZE;
             window
         });
@@ -71,7 +71,7 @@ impl App {
         let check = check.and_then(|read| SafetyCheck::plan(read, question.given, within));
         let link = question.link_within(within);
         self.experiments.detect_within = within;
-        self.experiments.safety = Some(SafetyWindow {
+        self.experiments.safety = Some(CheckPageState {
             address: format!("{}#{LINK}{link}", browser::address()),
             question,
             read: read.ok(),

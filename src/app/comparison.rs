@@ -157,9 +157,9 @@ impl Other {
 
 impl ComparedRuns {
     /// Returns the parts that the page shows.
-    pub(super) fn seen(&self) -> stage::ComparisonView<'_> {
+    pub(super) fn seen(&self) -> stage::ComparisonData<'_> {
         let other = self.other.as_ref();
-        stage::ComparisonView {
+        stage::ComparisonData {
             comparison: &self.comparison,
             other: other.map(|other| (&other.snapshot, &other.moving)),
             refused: &self.refused,
@@ -263,7 +263,7 @@ impl App {
                 let ours = (&*current.name, history.simulation());
                 let follower = &other.follower;
                 let theirs = (&*follower.run().name, follower.simulation());
-                let compared = lesson.compared([ours, theirs]);
+                let compared = lesson.comparison_sentence([ours, theirs]);
                 comparison.sentences.splice(0..0, compared);
             }
             comparison.measures = other.measures(history);

@@ -7,11 +7,11 @@ use super::browser::{self, Area};
 use super::state::Revision;
 use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
-use crate::components::check::SafetyWindow;
+use crate::components::check::CheckPageState;
 use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
-use crate::components::experiments::sweep::{SweepWindow, sweep_page};
+use crate::components::experiments::sweep::{SweepPageState, sweep_page};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
@@ -36,8 +36,8 @@ pub(super) struct Experiments {
     pub(super) contest: Option<Job<ProtocolComparison>>,
     /// The title of the room in which the protocols are compared.
     contest_room: String,
-    pub(super) sweep: Option<SweepWindow>,
-    pub(super) safety: Option<SafetyWindow>,
+    pub(super) sweep: Option<SweepPageState>,
+    pub(super) safety: Option<CheckPageState>,
     /// The time in which the checked system has to notice a crash.
     pub(super) detect_within: Option<Span>,
     pub(super) crowd: Option<CrowdPageState>,

@@ -3,7 +3,7 @@
 
 use super::App;
 use super::browser::Stopwatch;
-use crate::components::charts::curves::Seeds;
+use crate::components::charts::curves::SeedRunsStatus;
 use crate::page::action::View;
 
 /// The interval between updates of a progress display, in milliseconds.
@@ -59,7 +59,7 @@ impl App {
             (has_curves && charts.looking_back.is_some(), Work::Beginning),
             (has_curves && charts.is_trying_failures(), Work::Failures),
             (
-                has_curves && matches!(charts.seeds, Seeds::Going(_)),
+                has_curves && matches!(charts.seeds, SeedRunsStatus::Going(_)),
                 Work::Seeds,
             ),
         ];

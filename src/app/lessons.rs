@@ -21,8 +21,10 @@ use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::writing::Writing;
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::is_exercise;
-use crate::teaching::lesson::lint::problems;
-use crate::teaching::lesson::{Count, LESSONS, Lesson, heard, is_lesson, named, node};
+use crate::teaching::lesson::lint::describe_problems;
+use crate::teaching::lesson::{
+    Count, LESSONS, Lesson, find_built_in, find_node, informed_nodes, is_lesson,
+};
 
 /// Returns the name of the node that the lesson is about.
 fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
@@ -32,7 +34,7 @@ fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
 impl App {
     /// Opens the built-in lesson of this name, if there is one.
     pub(super) fn open_named_lesson(&mut self, slug: Option<&str>) {
-        if let Some((series, at)) = slug.and_then(named) {
+        if let Some((series, at)) = slug.and_then(find_built_in) {
             self.open_lesson(OpenLesson::built_in(series, at));
         }
     }
@@ -45,7 +47,7 @@ impl App {
             }
             return true;
         }
-        let problems = problems(text);
+        let problems = describe_problems(text);
         if !is_lesson(text) {
             // It opens as a scenario, which takes a while, and then says why it is no lesson.
             self.lesson.misspelt = problems.into_iter().next();
@@ -143,7 +145,7 @@ impl App {
                             self.session.playback.speed = speed;
                             self.show_view(View::Picture);
                             self.selection.node =
-                                node(self.session.run(), lesson_about(&self.lesson.open));
+                                find_node(self.session.run(), lesson_about(&self.lesson.open));
                         }
                         Err(why) => self.refuse(why),
                     }
@@ -306,7 +308,7 @@ impl App {
         let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
         let about = lesson.and_then(|lesson| lesson.about.as_deref());
         Highlights {
-            nodes: heard(self.session.run(), about),
+            nodes: informed_nodes(self.session.run(), about),
             ..Highlights::default()
         }
     }

@@ -14,7 +14,7 @@ use crate::page::action::{Place, WriteAction};
 use crate::page::experiment::ExperimentPage;
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::mode::Mode;
-use crate::teaching::lesson::LINK as LESSON;
+use crate::teaching::lesson::LINK_PREFIX as LESSON;
 
 /// What an address says: a place, and the name of a built-in lesson or the page of an experiment if one is open.
 type Route = (Place, Option<&'static str>, Option<&'static ExperimentPage>);

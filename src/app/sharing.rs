@@ -30,8 +30,8 @@ use crate::scenario::loader::{
 };
 use crate::scenario::storage::SavedRun;
 use crate::scenario::storage::backend::Storage as _;
-use crate::teaching::lesson::link::file_of_link;
-use crate::teaching::lesson::{LINK as LESSON, link_of_text, recognise};
+use crate::teaching::lesson::link::open_link_body;
+use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body, restore_failure_story};
 
 /// The quiet time before the address and the storage are updated, in milliseconds. Browsers block a page
 /// that changes its address a few times a second.
@@ -82,7 +82,7 @@ impl App {
             return;
         }
         if let Some(lesson) = link.strip_prefix(LESSON) {
-            return match file_of_link(lesson) {
+            return match open_link_body(lesson) {
                 Ok((text, warning)) => {
                     self.open_lesson_file("the link", &text);
                     if let Some(warning) = warning {
@@ -301,7 +301,7 @@ impl App {
     pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, place: Option<StoredAt>) {
         // A lesson would cover it with its own captions.
         self.leave_lesson_for(0);
-        recognise(&mut opened);
+        restore_failure_story(&mut opened);
         let selected = opened.selected;
         let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
@@ -368,7 +368,7 @@ impl App {
     fn shared_link(&self, extent: Extent) -> String {
         match (&self.lesson.open, self.sweep_in_sight()) {
             (Some(lesson), _) if lesson.slug().is_some() => String::new(),
-            (Some(lesson), _) => format!("{LESSON}{}", link_of_text(&lesson.lesson().text)),
+            (Some(lesson), _) => format!("{LESSON}{}", encode_link_body(&lesson.lesson().text)),
             (None, Some(sweep)) => self.session.link_to_sweep(sweep),
             (None, None) => self.session.link(extent, self.selection.node),
         }

@@ -11,7 +11,7 @@ use super::browser::Stopwatch;
 use super::storage::StoredAt;
 use crate::base::time::SimTime;
 use crate::command::Completion;
-use crate::components::inspector::panel::{Draft, Panel};
+use crate::components::inspector::panel::{MessageDraft, PanelData};
 use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
 use crate::display::geometry::Density;
@@ -178,14 +178,14 @@ pub(super) struct Stage {
 pub(super) struct InspectorState {
     pub(super) tab: Tab,
     pub(super) is_open: bool,
-    pub(super) panel: Panel,
+    pub(super) panel: PanelData,
     pub(super) log: LogState,
 }
 
 /// The message that the user writes.
 #[derive(Default)]
 pub(super) struct SendState {
-    pub(super) draft: Draft,
+    pub(super) draft: MessageDraft,
     /// The last delivery of the draft: its run, time and effect.
     pub(super) delivered: Option<(RunId, SimTime, Rc<Preview>)>,
 }

@@ -17,8 +17,8 @@ use crate::page::writing::Writing;
 use crate::page::writing::bug_hunt::BugHunt;
 use crate::page::writing::drafts::Drafts;
 use crate::scenario::loader::LoadedRun;
-use crate::teaching::exercise::NAME;
-use crate::teaching::lesson::{LINK, link_of_text};
+use crate::teaching::exercise::PROTOCOL_NAME;
+use crate::teaching::lesson::{LINK_PREFIX, encode_link_body};
 use crate::teaching::trace::trace;
 
 /// The note on a run with a script, outside Write.
@@ -166,7 +166,7 @@ impl App {
             return self.play();
         }
         let script = Command::Script {
-            name: NAME.to_owned(),
+            name: PROTOCOL_NAME.to_owned(),
             text,
         };
         let line = format!("watercooler {script}");
@@ -174,7 +174,7 @@ impl App {
         // The editor shows the script better.
         let said = self.bar.echo.text();
         if let Some(rest) = said.strip_prefix(&line) {
-            let said = format!("watercooler script {NAME} …{rest}").into();
+            let said = format!("watercooler script {PROTOCOL_NAME} …{rest}").into();
             self.bar.echo = match self.bar.echo {
                 Echo::Refused(_) => Echo::Refused(said),
                 _ => Echo::Done(said),
@@ -239,9 +239,9 @@ impl App {
                 return self.saved(&name, outcome);
             }
             DraftsAction::CopyLink => {
-                let link = link_of_text(drafts.exercise_file().unwrap_or_default());
+                let link = encode_link_body(drafts.exercise_file().unwrap_or_default());
                 self.writing.is_copying = true;
-                let address = format!("{}#{LINK}{link}", browser::address());
+                let address = format!("{}#{LINK_PREFIX}{link}", browser::address());
                 return self.dispatch.emit(Action::Copy(address));
             }
         };

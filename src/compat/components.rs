@@ -4,10 +4,14 @@ pub mod answer {
     pub use crate::components::inspector::why::answer_section as answer;
 }
 pub mod as_table {
-    pub use crate::components::charts::as_table::{AsTable, AsTableProps};
+    pub use crate::components::charts::as_table::{
+        ChartDataSection as AsTable, ChartDataSectionProps as AsTableProps,
+    };
 }
 pub mod budget_view {
-    pub use crate::components::inspector::traffic::{BudgetView, BudgetViewProps};
+    pub use crate::components::inspector::traffic::{
+        TrafficTables as BudgetView, TrafficTablesProps as BudgetViewProps,
+    };
 }
 pub mod caption {
     pub use crate::components::room::caption::caption;
@@ -46,13 +50,15 @@ pub mod crowd_dialog {
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{
-        CurvesView, CurvesViewProps, Seeds, replay_progress as retelling_part,
+        CurvesView, CurvesViewProps, SeedRunsStatus as Seeds, replay_progress as retelling_part,
         rumor_select as rumor_choice,
     };
 }
 pub mod dialogs {
     pub use crate::compat::frame::display_dialog;
-    pub use crate::components::widgets::dialogs::{Window, WindowProps};
+    pub use crate::components::widgets::dialogs::{
+        ModalDialog as Window, ModalDialogProps as WindowProps,
+    };
     pub use crate::components::widgets::help::help_dialog;
 }
 pub mod dials {
@@ -77,7 +83,9 @@ pub mod lanes_view {
     pub use crate::components::charts::lanes::{LanesView, LanesViewProps};
 }
 pub mod lesson_panel {
-    pub use crate::components::teaching::lesson::{lesson_header, lesson_panel};
+    pub use crate::components::teaching::lesson::{
+        lesson_page as lesson_panel, toolbar_without_printing as lesson_header,
+    };
 }
 pub mod links_panel {
     pub use crate::components::inspector::links::{LinksPanel, LinksPanelProps};
@@ -139,18 +147,23 @@ pub mod menu {
     pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};
 }
 pub mod nemesis_panel {
-    pub use crate::components::inspector::scheduled_faults::{NemesisPanel, NemesisPanelProps};
+    pub use crate::components::inspector::scheduled_faults::{
+        ScheduledFaultsPanel as NemesisPanel, ScheduledFaultsPanelProps as NemesisPanelProps,
+    };
 }
 pub mod node_faults {
     pub use crate::components::inspector::node_faults::{
-        NodeFaults, NodeFaultsProps, node_fault_selects as node_faults,
+        NodeFaultSelects as NodeFaults, NodeFaultSelectsProps as NodeFaultsProps,
+        node_fault_selects as node_faults,
     };
 }
 pub mod node_panel {
     pub use crate::components::inspector::node::{node_panel, variables_table as variables};
 }
 pub mod panel {
-    pub use crate::components::inspector::panel::{Draft, InspectorProps, Panel};
+    pub use crate::components::inspector::panel::{
+        InspectorProps, MessageDraft as Draft, PanelData as Panel,
+    };
 }
 pub mod papers_dialog {
     pub use crate::compat::frame::papers_dialog;
@@ -172,7 +185,7 @@ pub mod run_panel {
 }
 pub mod safety_dialog {
     pub use crate::compat::frame::safety_dialog;
-    pub use crate::components::check::SafetyWindow;
+    pub use crate::components::check::CheckPageState as SafetyWindow;
 }
 pub mod send_panel {
     pub use crate::components::inspector::send::send_panel;
@@ -187,7 +200,7 @@ pub mod share_dialog {
 }
 pub mod sweep_dialog {
     pub use crate::compat::frame::sweep_dialog;
-    pub use crate::components::experiments::sweep::SweepWindow;
+    pub use crate::components::experiments::sweep::SweepPageState as SweepWindow;
 }
 pub mod timeline {
     pub use crate::components::time::timeline::{Timeline, TimelineProps};
@@ -204,7 +217,7 @@ pub mod tree_view {
 pub mod verbs {
     pub use self::frequent as at_hand;
     pub use crate::components::room::node_actions::{
-        Verb, fault_actions as troubles, freeze_or_thaw_command as freeze_or_thaw,
+        NodeAction as Verb, fault_actions as troubles, freeze_or_thaw_command as freeze_or_thaw,
         frequent_actions as frequent, general_actions as all,
         kill_or_restart_command as kill_or_restart,
     };
@@ -214,6 +227,7 @@ pub mod writing_panel {
 }
 pub mod ailments {
     pub use crate::components::inspector::node_faults::{
-        NodeFaults as Ailments, NodeFaultsProps as AilmentsProps, node_fault_selects as ailments,
+        NodeFaultSelects as Ailments, NodeFaultSelectsProps as AilmentsProps,
+        node_fault_selects as ailments,
     };
 }

@@ -4,17 +4,17 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::components::check::{SafetyWindow, check_page};
+use crate::components::check::{CheckPageState, check_page};
 use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
-use crate::components::experiments::sweep::{SweepWindow, sweep_page};
+use crate::components::experiments::sweep::{SweepPageState, sweep_page};
 use crate::components::page_header::PageHeader;
-use crate::components::room::command_bar::{CommandLine, Echo};
+use crate::components::room::command_bar::{self, Echo};
 use crate::components::room::sliders::Sliders;
 use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::teaching::learn::failure_gallery;
-use crate::components::widgets::dialogs::{Window, display_preferences_dialog};
+use crate::components::widgets::dialogs::{ModalDialog, display_preferences_dialog};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
 use crate::experiments::job::Job;
@@ -120,14 +120,14 @@ pub struct CommandBarProps {
 #[component]
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     html! {
-        <CommandLine
+        <command_bar::CommandBar
             dispatch={&props.dispatch}
             text={props.text.clone()}
             echo={props.echo.clone()}
             completions={props.completions.clone()}
             is_open={props.is_open}
             can_undo={props.can_undo}
-            before={props.before.clone()}
+            previous_run_label={props.before.clone()}
             can_redo={props.can_redo}
         />
     }
@@ -166,17 +166,19 @@ pub fn display_dialog(
 
 /// The published results, in a dialog.
 pub fn papers_dialog(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
-    html! { <Window {dispatch} title="Published results">{ papers_page(dispatch, job) }</Window> }
+    html! { <ModalDialog {dispatch} title="Published results">{ papers_page(dispatch, job) }</ModalDialog> }
 }
 
 /// The comparison of all protocols, in a dialog.
 pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<ProtocolComparison>) -> Html {
-    html! { <Window {dispatch} title="Compare all protocols">{ protocol_comparison_page(dispatch, job) }</Window> }
+    html! {
+        <ModalDialog {dispatch} title="Compare all protocols">{ protocol_comparison_page(dispatch, job) }</ModalDialog>
+    }
 }
 
 /// The sweep, in a dialog.
-pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepWindow) -> Html {
-    html! { <Window {dispatch} title="Try many settings">{ sweep_page(dispatch, window) }</Window> }
+pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepPageState) -> Html {
+    html! { <ModalDialog {dispatch} title="Try many settings">{ sweep_page(dispatch, window) }</ModalDialog> }
 }
 
 /// The rumor in a crowd, in a dialog.
@@ -187,16 +189,20 @@ pub fn crowd_dialog(
     is_still: bool,
 ) -> Html {
     html! {
-        <Window {dispatch} title="A rumor among 100,000">{ crowd_page(dispatch, window, is_dark, is_still) }</Window>
+        <ModalDialog {dispatch} title="A rumor among 100,000">
+            { crowd_page(dispatch, window, is_dark, is_still) }
+        </ModalDialog>
     }
 }
 
 /// The real failures, in a dialog.
 pub fn failures_dialog(dispatch: &Callback<Action>) -> Html {
-    html! { <Window {dispatch} title="Real failures">{ failure_gallery(dispatch, &[]) }</Window> }
+    html! { <ModalDialog {dispatch} title="Real failures">{ failure_gallery(dispatch, &[]) }</ModalDialog> }
 }
 
 /// The check of settings, in a dialog.
-pub fn safety_dialog(dispatch: &Callback<Action>, window: &SafetyWindow) -> Html {
-    html! { <Window {dispatch} title="Is my setting safe?">{ check_page(dispatch, window, None, None) }</Window> }
+pub fn safety_dialog(dispatch: &Callback<Action>, window: &CheckPageState) -> Html {
+    html! {
+        <ModalDialog {dispatch} title="Is my setting safe?">{ check_page(dispatch, window, None, None) }</ModalDialog>
+    }
 }

@@ -1,5 +1,6 @@
 //! Released methods, variants and trait implementations that the crate itself does not use. The methods call their successors.
 
+use std::collections::BTreeSet;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::analysis::measures::Values;
@@ -10,6 +11,10 @@ use crate::check::safety::SafetyCheck;
 use crate::command::{Command, Moment, Nemesis, NodeFault, Setting, Sweep, Target, Until};
 use crate::directory::Directory;
 use crate::display::infection_tree::Tree;
+use crate::display::lanes::{Lanes, Plan};
+use crate::display::snapshot::{Change, Preview};
+use crate::display::svg::Shape;
+use crate::experiments::bugs::Tried;
 use crate::experiments::job::{Job, JobSpec};
 use crate::experiments::lab::{Outcome, Trial};
 use crate::experiments::sweep::{Gauge, Grid, GridPoint, RunResult, SweptRun};
@@ -23,18 +28,19 @@ use crate::network::{Flights, Links, Network, NetworkEvent, Packed};
 use crate::node::Node;
 use crate::node_map::NodeMap;
 use crate::page::action::{Dialog, Side};
+use crate::protocol::script::{Call, Program};
 use crate::protocol::{
     Books, Context, Dissemination, DrawKey, MemberView, Membership, ProtocolTimer, Records,
     SeenCache,
 };
 use crate::recording::Recording;
-use crate::scenario::file::ScenarioParser;
+use crate::scenario::file::{ScenarioFile, ScenarioParser};
 use crate::scenario::loader::{LoadProgress, Loader};
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun, StopReason};
 use crate::settings::{SettingId, SettingInfo};
 use crate::simulation::{CompactRun, Goal, Simulation};
-use crate::teaching::exercise::RoomAttempt;
-use crate::teaching::lesson::BuiltIn;
+use crate::teaching::exercise::{Exercise, ExerciseStep, Failure, RoomAttempt, TestRoom};
+use crate::teaching::lesson::{BuiltInLesson, Count, Lesson};
 
 #[expect(deprecated, reason = "programs have to be able to name it")]
 pub use super::run_figures::RunFigures;
@@ -85,6 +91,16 @@ earlier! {
     Simulation::why_in_vain(goal: Goal) -> Option<String> = why_unreachable;
     CompactRun::weight_beside(other: Option<&Self>) -> usize = heap_bytes_beside;
     CompactRun::weight_of_room() -> usize = heap_bytes_of_room;
+    BuiltInLesson::script() -> ScenarioFile = scenario;
+    BuiltInLesson::whose() -> &'static str = reported_for;
+    Exercise::file(room: &TestRoom, code: &str, seed: u64) -> String = scenario_text;
+    ExerciseStep::failure(code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> = first_failure;
+    Lesson::compared(runs: [(&str, &Simulation); 2]) -> Option<String> = comparison_sentence;
+    Preview::changes() -> Vec<Change> = comparisons;
+    Program::has(hook: &str) -> bool = has_hook;
+    Program::lines(call: &Call) -> BTreeSet<usize> = executed_lines;
+    Program::watched(action: impl FnOnce()) -> Vec<Call> = record_calls;
+    Tried::is_telling() -> bool = is_conclusive;
 }
 
 earlier! {
@@ -129,6 +145,9 @@ earlier! {
 earlier! {
     Self:
     Narrator<'_>::foretold(entry: &Entry) -> String = predicted;
+    Count::of(run: &Simulation, about: Option<&str>) -> (String, &'static str) = format_value;
+    Plan::across() -> f64 = px_per_thousandth;
+    Plan::times(lanes: &Lanes, y: f64) -> Vec<Shape> = time_labels;
 }
 
 #[doc(hidden)]
@@ -325,7 +344,7 @@ impl Journal {
 }
 
 #[doc(hidden)]
-impl BuiltIn {
+impl BuiltInLesson {
     /// Returns the command that fixes a real failure.
     #[deprecated(note = "use the `tries` of `lesson()`")]
     #[must_use]

@@ -21,7 +21,9 @@ pub(crate) mod command {
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components_stage {
-    pub use crate::components::stage::ComparisonView as Beside;
+    pub use crate::components::stage::{
+        ComparisonData as Beside, ComparisonData as ComparisonView,
+    };
 }
 
 pub(crate) mod invariants {
@@ -84,6 +86,17 @@ pub(crate) mod protocol {
         ProtocolInfo as About, ProtocolOption as Choosing, ProtocolTimer as Alarm,
         Reason as Grounds, SuspicionHistory as Doubt,
     };
+}
+
+pub(crate) mod protocol_script {
+    pub use crate::protocol::script::{
+        CODE_BYTES_MAX as BYTES_MAX, CallState as Turn, UncheckedMessage as Outgoing,
+        UnmetExpectation as Unmet,
+    };
+}
+
+pub(crate) mod protocol_script_values {
+    pub use crate::protocol::script::values::json_text as written;
 }
 
 pub(crate) mod recording {

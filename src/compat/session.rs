@@ -34,7 +34,8 @@ pub mod encoding {
 }
 pub mod exercise {
     pub use crate::teaching::exercise::{
-        BUILT_IN, Check, Exercise, Failure, NAME, RoomAttempt as Attempt, SEEDS, Task,
+        BUILT_IN_EXERCISE as BUILT_IN, Check, DEFAULT_SEED_COUNT as SEEDS, Exercise,
+        ExerciseStep as Task, Failure, PROTOCOL_NAME as NAME, RoomAttempt as Attempt,
         TestRoom as Trial, is_exercise,
     };
 }
@@ -59,9 +60,11 @@ pub mod keeping {
 }
 pub mod lesson {
     pub use crate::teaching::lesson::{
-        BuiltIn, CommandButton as Order, Count, FAILURES, IncidentReport as Account, LESSONS, LINK,
-        Lesson, Stop, Try, fill, heard, is_lesson, link_of_text, named, node, recognise,
-        text_of_link,
+        BuiltInLesson as BuiltIn, CommandButton as Order, Count, FAILURES,
+        IncidentReport as Account, LESSONS, LINK_PREFIX as LINK, Lesson, Stop, Try,
+        decode_link_body as text_of_link, encode_link_body as link_of_text,
+        fill_placeholders as fill, find_built_in as named, find_node as node,
+        informed_nodes as heard, is_lesson, restore_failure_story as recognise,
     };
 }
 pub mod opening {
@@ -139,5 +142,7 @@ pub mod workshop {
     pub use crate::worker::job_runner as workbench;
 }
 pub mod incidents {
-    pub use crate::teaching::lesson::{BuiltIn as Incident, FAILURES as INCIDENTS, recognise};
+    pub use crate::teaching::lesson::{
+        BuiltInLesson as Incident, FAILURES as INCIDENTS, restore_failure_story as recognise,
+    };
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::widgets::controls::paragraph;
-use super::widgets::dialogs::Window;
+use super::widgets::dialogs::ModalDialog;
 use crate::base::time::Span;
 use crate::check::safety::{Question, SafetyCheck};
 use crate::check::systems::Configuration;
@@ -21,7 +21,7 @@ use copy::CopyButton;
 
 /// The state of the page. Its names are public API.
 #[derive(Debug, Default)]
-pub struct SafetyWindow {
+pub struct CheckPageState {
     /// The question.
     pub question: Question,
     /// The URL of a link to the question.
@@ -37,7 +37,7 @@ pub struct SafetyWindow {
 /// The page. `detection_goal` is the time in which a crash has to be noticed, and `copy_result` tells whether the last copying worked.
 pub(crate) fn check_page(
     dispatch: &Callback<Action>,
-    state: &SafetyWindow,
+    state: &CheckPageState,
     detection_goal: Option<Span>,
     copy_result: Option<Result<(), ()>>,
 ) -> Html {
@@ -80,11 +80,11 @@ pub(crate) fn check_page(
 /// The Share dialog of this page.
 pub(crate) fn share_check_dialog(
     dispatch: &Callback<Action>,
-    state: &SafetyWindow,
+    state: &CheckPageState,
     copy_result: Option<Result<(), ()>>,
 ) -> Html {
     html! {
-        <Window {dispatch} title="Share">
+        <ModalDialog {dispatch} title="Share">
             if state.job.is_some() {
                 { paragraph("note", "The link has the system, the circumstances and the values of the gossip settings. \
                     It has no text of your configuration.") }
@@ -108,6 +108,6 @@ pub(crate) fn share_check_dialog(
             } else {
                 <p>{ "There is no answer to share yet. Paste a configuration, or choose a system." }</p>
             }
-        </Window>
+        </ModalDialog>
     }
 }

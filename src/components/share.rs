@@ -4,7 +4,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
 use super::widgets::controls::{button, paragraph, send_on_click, toggle_button};
-use super::widgets::dialogs::Window;
+use super::widgets::dialogs::ModalDialog;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind};
 use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
@@ -87,7 +87,7 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
         ""
     };
     html! {
-        <Window {dispatch} title="Share">
+        <ModalDialog {dispatch} title="Share">
             { intro }
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
@@ -130,19 +130,19 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
                         edit. To open a file, drop it on the page, or use the scenario menu.") }
                 </div>
             </div>
-        </Window>
+        </ModalDialog>
     }
 }
 
 /// The dialog that shows nothing but the QR code.
 pub fn qr_code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     html! {
-        <Window {dispatch} class="code" title="Scan to open this on your phone">
+        <ModalDialog {dispatch} class="code" title="Scan to open this on your phone">
             { qr_code(&share.address) }
             if let Some(address) = typeable_address(&share.address) { <p class="code-address">{ address }</p> }
             { button(dispatch, "off-projector", "Copy link", Action::Copy(share.address.clone())) }
             <p class="copied" role="status">{ copy_status(share) }</p>
-        </Window>
+        </ModalDialog>
     }
 }
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::charts::curves::{CurvesView, Seeds};
+use super::charts::curves::{CurvesView, SeedRunsStatus};
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
@@ -75,11 +75,11 @@ pub struct Scene<'a> {
     /// The charts and the tree; updated only while they are shown.
     pub charts: Charts<'a>,
     /// The comparison; updated only while it is shown.
-    pub beside: ComparisonView<'a>,
+    pub beside: ComparisonData<'a>,
 }
 
 /// The comparison of two runs.
-pub struct ComparisonView<'a> {
+pub struct ComparisonData<'a> {
     /// Their differences, as sentences and as curves.
     pub comparison: &'a Rc<Comparison>,
     /// The other run, if there is one.
@@ -93,7 +93,7 @@ pub struct Charts<'a> {
     /// The charts.
     pub curves: &'a Rc<Curves>,
     /// The state of the runs with other seeds.
-    pub seeds: &'a Seeds,
+    pub seeds: &'a SeedRunsStatus,
     /// The tree.
     pub tree: &'a Rc<Tree>,
     /// The rumors to choose from, latest first.
@@ -265,7 +265,7 @@ impl Scene<'_> {
             is_dark,
             ..
         } = *self;
-        let ComparisonView {
+        let ComparisonData {
             comparison,
             other,
             refused,

@@ -22,7 +22,7 @@ use shrink::{ShrinkResult, Shrinker};
 use trial::{Patience, Trial};
 use verdict::Verdict;
 
-pub(crate) use expectation::Expectation;
+pub(crate) use expectation::NoBugExpectation;
 pub use faults::Faults;
 #[cfg(any(test, not(target_arch = "wasm32")))]
 pub(crate) use report::Vacuity;
@@ -102,7 +102,7 @@ struct FailedRun {
     kind: BugKind,
 }
 
-/// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrinking) makes the [`Bug`] of it.
+/// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrink_job) makes the [`Bug`] of it.
 #[derive(Clone, Debug)]
 pub struct Search {
     parameters: Parameters,
@@ -141,7 +141,12 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if it cannot be compiled.
-    pub fn of_script(code: &str, faults: Faults, run_count: u64, seed: Seed) -> Result<Self, String> {
+    pub fn of_script(
+        code: &str,
+        faults: Faults,
+        run_count: u64,
+        seed: Seed,
+    ) -> Result<Self, String> {
         Self::of_script_with_settings(None, code, faults, run_count, seed)
     }
 
@@ -175,7 +180,12 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid, or its protocol cannot be searched.
-    pub fn of_scenario(text: &str, faults: Faults, run_count: u64, seed: Seed) -> Result<Self, String> {
+    pub fn of_scenario(
+        text: &str,
+        faults: Faults,
+        run_count: u64,
+        seed: Seed,
+    ) -> Result<Self, String> {
         Self::of_subject(Subject::default(), text, faults, run_count, seed)
     }
 
@@ -215,19 +225,19 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid.
-    pub fn checking(text: &str) -> Result<Self, String> {
-        Self::checking_with_subject(Subject::default(), "", text)
+    pub fn of_single_run(text: &str) -> Result<Self, String> {
+        Self::of_single_run_with_subject(Subject::default(), "", text)
     }
 
     /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
-    pub(crate) fn checking_with_subject(
+    pub(crate) fn of_single_run_with_subject(
         subject: Subject,
         settings: &str,
         text: &str,
     ) -> Result<Self, String> {
         let parameters = Parameters {
             stage: Stage::Checking,
-            time_limit_us: Expectation::find(text)?
+            time_limit_us: NoBugExpectation::find(text)?
                 .and_then(|expectation| expectation.time_limit)
                 .map(Span::as_micros),
             ..Parameters::new(text, Faults::default(), 1, Seed(0))?
@@ -271,7 +281,7 @@ impl Search {
 
     /// Returns the search with only these of its runs.
     #[must_use]
-    pub fn only(mut self, runs: Range<u64>) -> Self {
+    pub fn with_runs(mut self, runs: Range<u64>) -> Self {
         self.parameters.runs = runs;
         self
     }
@@ -337,7 +347,7 @@ impl Search {
 
     /// Returns the job that shrinks the run that has failed, if one has.
     #[must_use]
-    pub fn shrinking(&self) -> Option<Self> {
+    pub fn shrink_job(&self) -> Option<Self> {
         let mut next = self.clone();
         next.parameters.stage = Stage::Shrinking(next.failed_run.take()?);
         next.merged_piece_count = 0;
@@ -352,7 +362,7 @@ impl Search {
 
     /// Computes all pieces on this thread, and shrinks what they find.
     #[must_use]
-    pub fn finished(mut self) -> Self {
+    pub fn run_to_end(mut self) -> Self {
         while self.needs(self.merged_piece_count) {
             let mut piece = self.begin(self.merged_piece_count);
             let outcome = loop {
@@ -362,14 +372,14 @@ impl Search {
             };
             self.take(outcome);
         }
-        self.shrinking().map_or(self, Self::finished)
+        self.shrink_job().map_or(self, Self::run_to_end)
     }
 
     /// Returns the bug that a checked case shows, if it shows one.
     #[cfg(any(test, not(target_arch = "wasm32")))]
     fn find_bug(self) -> Result<Option<Bug>, String> {
-        let finished = self.finished();
-        if finished.bug.is_some() || finished.tried.is_telling() {
+        let finished = self.run_to_end();
+        if finished.bug.is_some() || finished.tried.is_conclusive() {
             Ok(finished.bug)
         } else {
             Err(format!(
@@ -447,7 +457,7 @@ impl JobSpec for Search {
         match state {
             PieceState::Run(trial) => {
                 let verdict = trial.advance()?;
-                outcome.tried = trial.tally(&verdict);
+                outcome.tried = trial.count_tried(&verdict);
                 match (verdict, &self.plan_to_check) {
                     (Verdict::Failed(failure), Some(plan)) => {
                         outcome.bug = Some(explain::explain_failure(&self.subject, plan, &failure));
@@ -492,7 +502,7 @@ impl Bug {
                 code.trim_end().clone_into(text);
             }
         }
-        let time_limit = Expectation::find(&self.scenario)
+        let time_limit = NoBugExpectation::find(&self.scenario)
             .ok()
             .flatten()
             .and_then(|expectation| expectation.time_limit);
@@ -500,7 +510,7 @@ impl Bug {
             &file.title,
             file.seed,
             &file.lines(),
-            Expectation { time_limit },
+            NoBugExpectation { time_limit },
         )
     }
 
@@ -511,9 +521,9 @@ impl Bug {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn in_run(
         recording: &crate::recording::Recording,
-        expectation: Expectation,
+        expectation: NoBugExpectation,
     ) -> Result<Option<Self>, String> {
-        Search::checking(&format!("{}\n{expectation}", recording.to_script()))?.find_bug()
+        Search::of_single_run(&format!("{}\n{expectation}", recording.to_script()))?.find_bug()
     }
 }
 

@@ -7,7 +7,8 @@ use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};
 use crate::teaching::lesson::{
-    BuiltIn, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill, format_run_time,
+    BuiltInLesson, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill_placeholders,
+    format_run_time,
 };
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -59,7 +60,7 @@ pub enum Cue {
 #[derive(Clone, Debug)]
 pub(crate) enum Series {
     /// Built-in ones, which are read when they are opened.
-    BuiltIn(&'static [BuiltIn]),
+    BuiltIn(&'static [BuiltInLesson]),
     /// Those of a file.
     File(Arc<[Lesson]>),
 }
@@ -188,11 +189,11 @@ pub struct LessonView {
 impl OpenLesson {
     /// Opens a built-in lesson of this series.
     #[must_use]
-    pub fn built_in(series: &'static [BuiltIn], at: usize) -> Self {
+    pub fn built_in(series: &'static [BuiltInLesson], at: usize) -> Self {
         Self::new(Series::BuiltIn(series), at)
     }
 
-    /// Opens a real failure. Not inlined for the same reason as [`named`](crate::teaching::lesson::named).
+    /// Opens a real failure. Not inlined for the same reason as [`find_built_in`](crate::teaching::lesson::find_built_in).
     #[inline(never)]
     #[must_use]
     pub fn failure(at: usize) -> Self {
@@ -248,7 +249,7 @@ impl OpenLesson {
 
     fn titles(&self) -> Vec<String> {
         match &self.series {
-            Series::BuiltIn(all) => all.iter().map(BuiltIn::title).collect(),
+            Series::BuiltIn(all) => all.iter().map(BuiltInLesson::title).collect(),
             Series::File(all) => all.iter().map(|lesson| lesson.title.clone()).collect(),
         }
     }
@@ -459,7 +460,7 @@ impl OpenLesson {
         let place = self.towards.unwrap_or(self.place);
         let at = places.iter().position(|other| *other == place);
         let is_paused = self.towards.is_none();
-        let summary = |it: &BuiltIn| {
+        let summary = |it: &BuiltInLesson| {
             let answer = it.lesson().answer;
             let terms: Vec<&str> = answer.split('*').skip(1).step_by(2).collect();
             (it.title(), terms.join(", "))
@@ -505,7 +506,7 @@ impl OpenLesson {
     #[must_use]
     pub fn view(&self, run: &Simulation) -> LessonView {
         let lesson = self.lesson();
-        let filled = |text: &str| fill(text, run, lesson.about.as_deref());
+        let filled = |text: &str| fill_placeholders(text, run, lesson.about.as_deref());
         let right = lesson.guesses.get(lesson.right).map_or("", String::as_str);
         let is_question = self.place == Place::Question && self.towards.is_none();
         let is_trying = matches!(self.towards.unwrap_or(self.place), Place::Tried(_));
@@ -579,7 +580,7 @@ impl OpenLesson {
             count: lesson
                 .count
                 .filter(|_| !is_recap && self.place != Place::Story)
-                .map(|count: Count| count.of(run, lesson.about.as_deref())),
+                .map(|count: Count| count.format_value(run, lesson.about.as_deref())),
             tries: tries.filter(|_| is_done).collect(),
             can_go_back: self.at > 0 || self.towards.is_some() || self.place != self.first(),
             next: next.to_owned(),

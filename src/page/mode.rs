@@ -3,7 +3,7 @@
 use super::experiment::ExperimentPage;
 use crate::page::action::{Dialog, Theme, View};
 use crate::scenario::file::SCENARIOS;
-use crate::teaching::lesson::{LESSONS, named};
+use crate::teaching::lesson::{LESSONS, find_built_in};
 
 /// The controls of an embedded page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -74,7 +74,7 @@ impl Mode {
             );
             match (name, value) {
                 ("lesson", slug) => {
-                    mode.lesson = named(slug).map(|(series, at)| series[at].slug);
+                    mode.lesson = find_built_in(slug).map(|(series, at)| series[at].slug);
                     if mode.lesson.is_none() {
                         let slugs: Vec<&str> = LESSONS.iter().map(|lesson| lesson.slug).collect();
                         wrong(&format!("one of {}", slugs.join(", ")));

@@ -10,7 +10,7 @@ use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
 use crate::protocol::script::{EXAMPLES, Mistake, Program};
 use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
-use crate::teaching::exercise::{BUILT_IN, Exercise, Task};
+use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, ExerciseStep};
 use crate::teaching::trace::Trace;
 use report::{CostChart, Problem, Report, ScrollRequest, rows};
 
@@ -91,7 +91,7 @@ pub struct WritingView {
 
 impl Default for Writing {
     fn default() -> Self {
-        Self::of(Exercise::read(BUILT_IN).unwrap_or_default())
+        Self::of(Exercise::read(BUILT_IN_EXERCISE).unwrap_or_default())
     }
 }
 
@@ -186,12 +186,14 @@ impl Writing {
 
     fn go_to(&mut self, step: usize) {
         self.step = step.min(self.exercise.steps.len().saturating_sub(1));
-        let begin = self.exercise.steps.get(self.step).map(|task| &task.begin);
+        let begin = self.exercise.steps.get(self.step).map(|step| &step.begin);
         let begin = begin.cloned().unwrap_or_default();
         self.check();
         // The beginning of the step's code, unless its function is there already, or the code does without it.
         let function = begin.split(['(', '\n']).next().unwrap_or_default();
-        if !function.is_empty() && !self.code.contains(function) && !self.grading.passes(self.step)
+        if !function.is_empty()
+            && !self.code.contains(function)
+            && !self.grading.passes_step(self.step)
         {
             let before = match self.code.trim_end() {
                 "" => String::new(),
@@ -259,7 +261,7 @@ impl Writing {
     pub fn failed_room(&self, room: usize) -> Option<String> {
         let test_room = self.exercise.steps.get(self.step)?.rooms.get(room)?;
         let seed = failed_seed(self.fault_in_room(room)?.1);
-        Some(self.exercise.file(test_room, &self.code, seed))
+        Some(self.exercise.scenario_text(test_room, &self.code, seed))
     }
 
     /// Returns a room of the step as a file, with the code, if the exercise has a question: the first that has failed, or else the first.
@@ -273,7 +275,7 @@ impl Writing {
             .filter(|_| self.exercise.question.is_some())?
             .rooms;
         let failed = (0..rooms.len()).find_map(|room| self.failed_room(room));
-        let first = || Some(self.exercise.file(rooms.first()?, &self.code, 1));
+        let first = || Some(self.exercise.scenario_text(rooms.first()?, &self.code, 1));
         failed
             .or_else(first)
             .filter(|_| self.grading.reason_nothing_runs().is_none())
@@ -425,8 +427,8 @@ impl Writing {
     /// Returns what the panel shows.
     #[must_use]
     pub fn view(&self) -> WritingView {
-        let no_task = Task::default();
-        let task = self.exercise.steps.get(self.step).unwrap_or(&no_task);
+        let no_step = ExerciseStep::default();
+        let exercise_step = self.exercise.steps.get(self.step).unwrap_or(&no_step);
         let items = self.grading.items();
         let hint = match &self.room_mistake {
             Some(mistake) => Some(format!("{}.", capital(&mistake.to_string()))),
@@ -455,7 +457,7 @@ impl Writing {
                 self.exercise.steps.len().min(self.step + 1),
                 self.exercise.steps.len(),
             ),
-            task: (task.title.clone(), task.text.clone()),
+            task: (exercise_step.title.clone(), exercise_step.text.clone()),
             checks: self.items_of_step().filter(is_check).map(check).collect(),
             rooms: self.items_of_step().filter_map(room).collect(),
             hint,

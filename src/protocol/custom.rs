@@ -86,7 +86,7 @@ impl Protocol for State {
         if self.timers.since_pause >= Budget::TIMER_FIRINGS_UNTIL_BUSY {
             cx.out.protocol_status.busy_node.get_or_insert(cx.me.id());
         }
-        if self.timers.at_instant > Budget::TIMERS_PER_INSTANT_MAX {
+        if self.timers.at_instant > Budget::TIMER_FIRINGS_PER_INSTANT_MAX {
             cx.out.protocol_status.latest_dropped_timer = Some((cx.me.id(), cx.now));
             return;
         }

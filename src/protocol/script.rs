@@ -12,16 +12,20 @@ use super::{
     Arrival, Context, CustomProtocol, DrawKey, Forwarding, Host, KnownBook, Report, Verdict,
 };
 use crate::base::heap::RC_OVERHEAD;
+pub use crate::compat::renamed::protocol_script::*;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
 use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
-pub use engine::{BYTES_MAX, Call, HOOKS, Mistake, Outgoing, Program, STEPS_MAX, Turn, Unmet};
+pub use engine::{
+    CODE_BYTES_MAX, Call, CallState, HOOKS, Mistake, Program, STEPS_MAX, UncheckedMessage,
+    UnmetExpectation,
+};
 pub(crate) use engine::{CallTrace, ConditionResult, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
-pub(crate) use findings::{Finding, Findings};
+pub(crate) use findings::{EventReport, Finding};
 use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
@@ -163,7 +167,7 @@ impl CustomProtocol for Script {
     fn timer(&mut self, timer_id: u32, node: &mut Host<'_, '_>) {
         // A request arrives as a timer without an ID of the script.
         if let Some(value) = node.request.take() {
-            node.cx.out.findings().request_value = Some(value);
+            node.cx.out.event_report().request_value = Some(value);
             let request = map_of([("value", i64::from(value).into())]);
             return self.handle_non_message_event(ON_REQUEST, vec![request], node);
         }
@@ -183,7 +187,7 @@ impl CustomProtocol for Script {
             Some(rumor) => self.handle_rumor(*rumor, sender, node),
             None if node.cx.out.protocol_status.is_stopped => {}
             None => {
-                node.cx.out.budget.work += MESSAGE_BYTE_WORK * packet.data.len() as u64;
+                node.cx.out.budget.work_done += MESSAGE_BYTE_WORK * packet.data.len() as u64;
                 let to_send = self.run_hook(
                     "on_message",
                     vec![json::parse_lossy(&packet.data), sender],
@@ -286,15 +290,17 @@ impl Script {
         peers_draw_key: Option<DrawKey>,
         cx: &mut Context<'_>,
     ) -> PreparedMessages {
-        if !self.program.has(hook) || cx.out.protocol_status.is_stopped {
+        if !self.program.has_hook(hook) || cx.out.protocol_status.is_stopped {
             return Vec::new();
         }
         self.update_peers(cx);
-        let turn = self.next_turn(peers_draw_key, cx);
-        let (mut turn, result) = self.program.call(hook, arguments, &mut self.state, turn);
-        self.apply_unbudgeted_effects(&mut turn, cx);
+        let call_state = self.next_call_state(peers_draw_key, cx);
+        let (mut call_state, result) =
+            self.program
+                .call(hook, arguments, &mut self.state, call_state);
+        self.apply_unbudgeted_effects(&mut call_state, cx);
         let mut mistakes = Vec::new();
-        let to_send = self.apply_budgeted_effects(&mut turn, &mut mistakes, cx);
+        let to_send = self.apply_budgeted_effects(&mut call_state, &mut mistakes, cx);
         mistakes.extend(result.err());
         let to_send = to_send.unwrap_or_else(|LimitExceeded { reason, place }| {
             cx.out.protocol_status.is_stopped = true;
@@ -315,13 +321,13 @@ impl Script {
     }
 
     /// Returns the environment of the next call: its random draws, peers, message IDs and time.
-    fn next_turn(&mut self, peers_draw_key: Option<DrawKey>, cx: &Context<'_>) -> Turn {
+    fn next_call_state(&mut self, peers_draw_key: Option<DrawKey>, cx: &Context<'_>) -> CallState {
         self.call_count += 1;
-        Turn {
+        CallState {
             draws: Some(
                 cx.draws(
                     self.program
-                        .reference_protocol_number()
+                        .reference_protocol_index()
                         .unwrap_or(cx.protocol),
                 ),
             ),
@@ -337,32 +343,33 @@ impl Script {
                 next_number: cx.me.uuids_drawn,
             }),
             now: cx.now,
-            ..Turn::default()
+            ..CallState::default()
         }
     }
 
     /// Applies those effects of a call that are not charged to the room's budget: changed books, warnings, used IDs and printed lines. Also
     /// trims `this.seen`.
-    fn apply_unbudgeted_effects(&mut self, turn: &mut Turn, cx: &mut Context<'_>) {
-        if let Some(writes) = turn.pending_book_writes.take() {
+    fn apply_unbudgeted_effects(&mut self, call_state: &mut CallState, cx: &mut Context<'_>) {
+        if let Some(writes) = call_state.pending_book_writes.take() {
             writes.merge_into(&mut self.pending_book_writes);
             self.favourite_in_own_row = None;
         }
-        turn.warnings.extend(
-            self.growth_watch
-                .measure_if_due(&self.state, &self.program, cx.now),
-        );
-        add_warnings(std::mem::take(&mut turn.warnings), cx);
+        call_state.warnings.extend(self.growth_watch.measure_if_due(
+            &self.state,
+            &self.program,
+            cx.now,
+        ));
+        add_warnings(std::mem::take(&mut call_state.warnings), cx);
         cx.out.protocol_status.has_dropped_seen_ids |=
             self.forget_old_ids(cx.around.rules.cache() as usize);
         // The node skips the IDs that the call has used.
-        while turn
+        while call_state
             .id_source
             .is_some_and(|id_source| cx.me.uuids_drawn < id_source.next_number)
         {
             cx.mint();
         }
-        for text in &turn.printed {
+        for text in &call_state.printed {
             let text = text.as_str().into();
             cx.report(Report::Noted { text, place: None });
         }
@@ -371,26 +378,26 @@ impl Script {
     /// Charges a call to the room's budget, sets its timers and returns its messages. Invalid messages are added to `mistakes`.
     fn apply_budgeted_effects(
         &mut self,
-        turn: &mut Turn,
+        call_state: &mut CallState,
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
-        let last_timer_place = turn.timers.last().map(|timer| timer.place);
-        let last_effect_place = turn
+        let last_timer_place = call_state.timers.last().map(|timer| timer.place);
+        let last_effect_place = call_state
             .sent
             .last()
             .map(|outgoing| outgoing.place)
             .or(last_timer_place);
         cx.out
             .budget
-            .add_work(turn.work, cx.now)
+            .add_work(call_state.work, cx.now)
             .map_err(LimitExceeded::at(last_effect_place))?;
         let mut timers_to_set = Vec::new();
         for TimerRequest {
             after,
             value,
             place,
-        } in turn.timers.drain(..)
+        } in call_state.timers.drain(..)
         {
             let bytes = self
                 .program
@@ -398,7 +405,8 @@ impl Script {
                 .map_err(LimitExceeded::at(Some(place)))?;
             timers_to_set.push((after, self.timers.add(value, bytes)));
         }
-        self.size_guard.note_call(turn.work, turn.growth_bytes);
+        self.size_guard
+            .note_call(call_state.work, call_state.growth_bytes);
         if let Err(reason) = self
             .size_guard
             .check(&self.state, &self.timers, &self.program, cx)
@@ -412,7 +420,7 @@ impl Script {
         }
         Budget::check_timer_count(self.timers.len())
             .map_err(LimitExceeded::at(last_timer_place))?;
-        let to_send = self.prepare_and_charge_messages(&turn.sent, mistakes, cx)?;
+        let to_send = self.prepare_and_charge_messages(&call_state.sent, mistakes, cx)?;
         for (after, timer_id) in timers_to_set {
             cx.wake(after, 0, cx.me.id(), timer_id);
         }
@@ -422,7 +430,7 @@ impl Script {
     /// Returns messages ready for the network, and counts their cost. Those that cannot be sent are added to the `mistakes`.
     fn prepare_and_charge_messages(
         &self,
-        outgoing_messages: &[Outgoing],
+        outgoing_messages: &[UncheckedMessage],
         mistakes: &mut Vec<Mistake>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
@@ -512,29 +520,29 @@ impl Script {
         let mut state = self.state.clone();
         let have_peers_changed = *self.peer_candidates != *cx.pool();
         write_peers(&mut state, have_peers_changed, cx);
-        let turn = Turn {
+        let call_state = CallState {
             now: cx.now,
-            ..Turn::default()
+            ..CallState::default()
         };
-        let (turn, violation) = self.program.check_invariant(state, turn);
+        let (call_state, violation) = self.program.check_invariant(state, call_state);
         let is_first_check = cx.out.protocol_status.invariant == InvariantState::Untried;
         cx.out.protocol_status.invariant = if violation.is_some() {
             InvariantState::Failed
         } else {
             InvariantState::Holds
         };
-        let findings = cx.out.findings();
-        findings.invariant_work += turn.work;
+        let event_report = cx.out.event_report();
+        event_report.invariant_work += call_state.work;
         // A script may be older than invariants, and have a helper of that name.
         let helper_warning = violation
             .as_ref()
             .filter(|_| is_first_check)
             .and_then(|_| self.program.helper_invariant_warning());
         if let Some(warning) = helper_warning {
-            findings.warnings.push(warning);
+            event_report.warnings.push(warning);
         } else {
-            findings.warnings.extend(turn.warnings);
-            findings.invariant_violation = violation;
+            event_report.warnings.extend(call_state.warnings);
+            event_report.invariant_violation = violation;
         }
     }
 
@@ -635,7 +643,7 @@ fn forwarding_of(
 /// Adds warnings to the findings of the current event.
 fn add_warnings(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
     if !warnings.is_empty() {
-        cx.out.findings().warnings.extend(warnings);
+        cx.out.event_report().warnings.extend(warnings);
     }
 }
 

@@ -81,7 +81,7 @@ impl Room {
         };
         let (node, most) = (
             self.directory().label(node),
-            grouped(Budget::TIMERS_PER_INSTANT_MAX.into()),
+            grouped(Budget::TIMER_FIRINGS_PER_INSTANT_MAX.into()),
         );
         let sentence = format!(
             "at {at}, {most} timers of {node} fired while no time passed, and the next was dropped; set longer timers"

@@ -3,7 +3,7 @@
 use super::Simulation;
 use crate::invariants::Invariant;
 use crate::message::{BookId, NodeId};
-use crate::protocol::script::{Finding, Findings, ProtocolStatus};
+use crate::protocol::script::{EventReport, Finding, ProtocolStatus};
 
 /// The most warnings that are kept. Later ones come up when these are mended.
 const WARNINGS_MAX: usize = 20;
@@ -42,11 +42,11 @@ impl Simulation {
         self.invariants.excuse(rule, self.network.now(), because);
     }
 
-    /// Takes over the findings of an input to a node.
-    pub(super) fn take_findings(&mut self, node: NodeId, findings: Findings) {
+    /// Takes over what the script has reported during an input to a node.
+    pub(super) fn take_event_report(&mut self, node: NodeId, event_report: EventReport) {
         let at = self.now();
         let finding = |mistake| Finding { node, at, mistake };
-        for warning in findings.warnings {
+        for warning in event_report.warnings {
             let known = &mut self.script_warnings;
             let is_new = known
                 .iter()
@@ -55,13 +55,13 @@ impl Simulation {
                 known.push(finding(warning));
             }
         }
-        if let (Some(broken), None) = (findings.invariant_violation, &self.broken_invariant) {
+        if let (Some(broken), None) = (event_report.invariant_violation, &self.broken_invariant) {
             self.broken_invariant = Some(Box::new(finding(broken)));
         }
-        if let Some(value) = findings.request_value {
+        if let Some(value) = event_report.request_value {
             self.count_request(node, value);
         }
-        for (origin, before) in findings.previous_rows {
+        for (origin, before) in event_report.previous_rows {
             let source = self.members.get(origin).filter(|_| !self.is_recounting);
             let Some((book, version)) =
                 source.map(|member| (member.node.favourite(), member.node.version()))

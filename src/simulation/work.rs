@@ -88,12 +88,12 @@ impl Simulation {
     pub(super) fn take_budget_back(&mut self, id: NodeId, outputs: &mut Outbox) {
         /// The work of a script that costs one unit.
         const WORK_PER_UNIT: u64 = 200;
-        self.work += (outputs.budget.work - self.budget.work) / WORK_PER_UNIT;
+        self.work += (outputs.budget.work_done - self.budget.work_done) / WORK_PER_UNIT;
         self.budget = outputs.budget;
         self.protocol_status = outputs.protocol_status;
-        if let Some(findings) = outputs.findings.take() {
-            self.work += findings.invariant_work / WORK_PER_UNIT;
-            self.take_findings(id, *findings);
+        if let Some(event_report) = outputs.event_report.take() {
+            self.work += event_report.invariant_work / WORK_PER_UNIT;
+            self.take_event_report(id, *event_report);
         }
     }
 

@@ -28,11 +28,11 @@ mod room;
 mod traffic;
 
 /// The exercise of the page.
-pub const BUILT_IN: &str = include_str!("../../lessons/write-it-yourself.txt");
+pub const BUILT_IN_EXERCISE: &str = include_str!("../../lessons/write-it-yourself.txt");
 /// The name of the learner's protocol.
-pub const NAME: &str = "mine";
+pub const PROTOCOL_NAME: &str = "mine";
 /// The number of seeds with which each room is run, unless the exercise says otherwise.
-pub const SEEDS: u64 = 20;
+pub const DEFAULT_SEED_COUNT: u64 = 20;
 
 /// An exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub struct Exercise {
     /// The commands of the file, with which every room begins.
     setup: String,
     /// Its steps, in order.
-    pub steps: Vec<Task>,
+    pub steps: Vec<ExerciseStep>,
     /// The question that a solution has to declare with `const QUESTION`; `None` if it spreads favourites.
     pub(crate) question: Option<Question>,
     /// The instructions of an extra last step in the page, which is passed if the search for bugs finds none.
@@ -53,7 +53,7 @@ pub struct Exercise {
 
 /// A step of an exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Task {
+pub struct ExerciseStep {
     /// Its title.
     pub title: String,
     /// What to write.
@@ -88,7 +88,7 @@ pub struct TestRoom {
     commands: String,
     /// A hint if it fails.
     pub hint: String,
-    /// The number of seeds, if it is not [`SEEDS`].
+    /// The number of seeds, if it is not [`DEFAULT_SEED_COUNT`].
     seed_count: Option<u64>,
     /// Whether the [rules of forwarding](forwarding) apply.
     has_forwarding_rules: bool,
@@ -183,9 +183,9 @@ impl Exercise {
 
     /// Returns the text of a scenario file that runs a room with the learner's protocol.
     #[must_use]
-    pub fn file(&self, room: &TestRoom, code: &str, seed: u64) -> String {
+    pub fn scenario_text(&self, room: &TestRoom, code: &str, seed: u64) -> String {
         let script = Command::Script {
-            name: NAME.to_owned(),
+            name: PROTOCOL_NAME.to_owned(),
             text: code.to_owned(),
         };
         let commands = statements(&room.commands).map(|piece| piece.text.trim());
@@ -199,7 +199,12 @@ impl Exercise {
     /// # Errors
     /// A mistake in the protocol or in the room's commands.
     pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
-        RoomAttempt::start(&self.file(room, code, seed), room, self.question, seed)
+        RoomAttempt::start(
+            &self.scenario_text(room, code, seed),
+            room,
+            self.question,
+            seed,
+        )
     }
 
     /// Runs a room with the learner's protocol to its end.
@@ -226,17 +231,17 @@ fn setup_commands(text: &str, seed: Option<Seed>) -> String {
     Vec::from_iter(names_command.as_deref().into_iter().chain(commands)).join("\n")
 }
 
-impl Task {
+impl ExerciseStep {
     /// Runs the checks, and returns the index of the first that fails, and why. Code that does not compile fails at index 0. Adds what the
     /// script prints up to there to `printed`.
     #[must_use]
-    pub fn failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
-        if let Err(mistake) = Program::compile(NAME, code) {
+    pub fn first_failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
+        if let Err(mistake) = Program::compile(PROTOCOL_NAME, code) {
             return Some((0, Failure::Mistake(mistake)));
         }
         let mut results = checks::run_all(&self.checks, code).enumerate();
         results.find_map(|(index, result)| {
-            printed.extend(result.printed);
+            printed.extend(result.printed_lines);
             Some((index, result.failure?))
         })
     }
@@ -245,7 +250,7 @@ impl Task {
 impl TestRoom {
     /// Returns the number of seeds with which it is tried.
     pub(crate) fn seed_count(&self) -> u64 {
-        self.seed_count.unwrap_or(SEEDS)
+        self.seed_count.unwrap_or(DEFAULT_SEED_COUNT)
     }
 }
 

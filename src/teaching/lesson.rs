@@ -12,10 +12,10 @@ use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 use crate::teaching::comments::{comment_text, split_at_arrow};
 
-pub use built_in::{BuiltIn, FAILURES, LESSONS, named, recognise};
+pub use built_in::{BuiltInLesson, FAILURES, LESSONS, find_built_in, restore_failure_story};
 pub(crate) use count::format_run_time;
-pub use count::{Count, fill, heard, node};
-pub use link::{LINK, link_of_text, text_of_link};
+pub use count::{Count, fill_placeholders, find_node, informed_nodes};
+pub use link::{LINK_PREFIX, decode_link_body, encode_link_body};
 
 mod built_in;
 mod count;
@@ -195,35 +195,35 @@ fn strip_words<'a>(text: &'a str, words: &str) -> Option<&'a str> {
 
 /// The part of a file that holds one lesson.
 #[derive(Default)]
-struct LessonSource {
+struct RawLesson {
     /// The number of lines of the file before it.
     lines_before: usize,
     text: String,
 }
 
 /// Splits a file at its `# lesson:` lines.
-fn split_into_lessons(file: &str) -> Vec<LessonSource> {
-    let mut sources = vec![LessonSource::default()];
+fn split_into_lessons(file: &str) -> Vec<RawLesson> {
+    let mut raw_lessons = vec![RawLesson::default()];
     for (number, line) in (1..).zip(file.lines()) {
         if KeyedLine::parse(line).is_some_and(|line| line.key == "lesson") {
-            sources.push(LessonSource {
+            raw_lessons.push(RawLesson {
                 lines_before: number,
                 text: String::new(),
             });
-        } else if let Some(source) = sources.last_mut() {
-            source.text += line;
-            source.text.push('\n');
+        } else if let Some(raw_lesson) = raw_lessons.last_mut() {
+            raw_lesson.text += line;
+            raw_lesson.text.push('\n');
         }
     }
-    sources.retain(|source| !source.text.trim().is_empty());
-    sources
+    raw_lessons.retain(|raw_lesson| !raw_lesson.text.trim().is_empty());
+    raw_lessons
 }
 
 /// Returns the text of the first lesson of a file that has several; `None` if it has only one.
 #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
-pub(crate) fn first_of_several(text: &str) -> Option<String> {
-    let mut sources = split_into_lessons(text);
-    (sources.len() > 1 && is_lesson(text)).then(|| sources.swap_remove(0).text)
+pub(crate) fn first_lesson_if_several(text: &str) -> Option<String> {
+    let mut raw_lessons = split_into_lessons(text);
+    (raw_lessons.len() > 1 && is_lesson(text)).then(|| raw_lessons.swap_remove(0).text)
 }
 
 impl Lesson {
@@ -232,19 +232,19 @@ impl Lesson {
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read_all(text: &str) -> Result<Vec<Self>, String> {
-        let sources = split_into_lessons(text);
-        let lessons = sources
+        let raw_lessons = split_into_lessons(text);
+        let lessons = raw_lessons
             .iter()
-            .map(|source| Self::read(&source.text, source.lines_before));
+            .map(|raw_lesson| Self::read(&raw_lesson.text, raw_lesson.lines_before));
         lessons.collect()
     }
 
     /// Returns a sentence that compares the lesson's number in two runs, each given with its name. `None` if the lesson counts nothing.
     #[must_use]
-    pub fn compared(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
+    pub fn comparison_sentence(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
         let count = self.count?;
         let [first, second] = runs.map(|(name, run)| {
-            let (number, words) = count.of(run, self.about.as_deref());
+            let (number, words) = count.format_value(run, self.about.as_deref());
             format!("{number} {words} in {name}")
         });
         Some(format!("{first}, {second}."))
@@ -598,10 +598,11 @@ mod tests {
             about: Some("ada".to_owned()),
             ..Lesson::default()
         };
-        let comparison = lesson.compared([("A", &before), ("B", &after)]);
+        let comparison = lesson.comparison_sentence([("A", &before), ("B", &after)]);
         let expected = "0 of 1 have heard in A, 1 of 1 has heard in B.";
         assert_eq!(comparison.as_deref(), Some(expected));
-        let captions = [before, after].map(|run| fill("{heard} have heard", &run, Some("ada")));
+        let captions =
+            [before, after].map(|run| fill_placeholders("{heard} have heard", &run, Some("ada")));
         assert_eq!(captions, ["0 have heard", "1 has heard"]);
     }
 
@@ -618,7 +619,7 @@ mod tests {
         for word in presentation::SHOW_WORDS {
             assert!(page.contains(&format!("| `{word}")), "{word}");
         }
-        assert_eq!(lint::problems(example), [""; 0]);
+        assert_eq!(lint::describe_problems(example), [""; 0]);
         for word in Count::keywords().chain(lint::OTHER_PLACEHOLDERS) {
             assert!(page.contains(&format!("`{{{word}}}`")), "{word}");
         }

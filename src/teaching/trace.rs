@@ -99,7 +99,10 @@ pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
     let (at, node) = event.time_and_node(history)?;
     let (script, mut calls) = replay_calls(history, &event, at)?;
     calls.retain(|call| node.is_none() || call.node() == node);
-    let mut lines: Vec<usize> = calls.iter().flat_map(|call| script.lines(call)).collect();
+    let mut lines: Vec<usize> = calls
+        .iter()
+        .flat_map(|call| script.executed_lines(call))
+        .collect();
     sort::sort(&mut lines);
     lines.dedup();
     Some(Trace {
@@ -123,7 +126,7 @@ fn replay_calls(
         let mut has_stepped = false;
         let mut step = || has_stepped = replay.follow(history.current().live()) == Ok(true);
         let calls = match &script {
-            Some(script) => script.watched(step),
+            Some(script) => script.record_calls(step),
             None => {
                 step();
                 Vec::new()

@@ -12,7 +12,9 @@ use super::parallel;
 use super::progress::Progress;
 use crate::base::english::{counted, grouped};
 use crate::base::text::printable;
-use crate::experiments::bugs::{Bug, Expectation, Faults, SCRIPT_NAME, Search, Tried, Vacuity};
+use crate::experiments::bugs::{
+    Bug, Faults, NoBugExpectation, SCRIPT_NAME, Search, Tried, Vacuity,
+};
 use crate::experiments::job::JobSpec as _;
 use crate::scenario::loader::{Content, LoadedRun};
 use crate::simulation::Simulation;
@@ -41,7 +43,7 @@ pub(super) fn find_bug(
     if runs.is_empty() {
         return Err("this shard has no runs; give more runs or fewer shards".to_owned());
     }
-    let search = on_all_cores(program, search.only(runs))?;
+    let search = on_all_cores(program, search.with_runs(runs))?;
     if arguments.json {
         print(&(super::rows::json(&report(&search, arguments)) + "\n"));
     } else if let Some(bug) = &search.bug {
@@ -54,14 +56,14 @@ pub(super) fn find_bug(
             bug.link
         ));
     } else {
-        let result = match (search.tried.is_telling(), search.protocol_name()) {
+        let result = match (search.tried.is_conclusive(), search.protocol_name()) {
             (false, _) => "Cannot tell".to_owned(),
             (true, SCRIPT_NAME) => "No bug found".to_owned(),
             (true, name) => format!("No bug found in {}", printable(name)),
         };
         print(&format!("{result}.\n{}\n", search.tried));
     }
-    if search.bug.is_none() && !search.tried.is_telling() {
+    if search.bug.is_none() && !search.tried.is_conclusive() {
         return Err(of_source(why_cannot_tell(&search.tried)));
     }
     Ok(search.bug.is_none())
@@ -138,10 +140,10 @@ fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, Str
         is_over.store(!search.needs(done), Ordering::Relaxed);
         Ok(search.needs(done))
     })?;
-    if search.shrinking().is_some() {
+    if search.shrink_job().is_some() {
         progress.show(|| "found a bug; making it small".to_owned());
     }
-    let search = search.finished();
+    let search = search.run_to_end();
     progress.clear();
     Ok(search)
 }
@@ -176,12 +178,12 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
 }
 
 /// Returns the line by which a source expects no bug, if it is a scenario that has one.
-pub(super) fn expectation(source: &Source) -> Result<Option<Expectation>, String> {
+pub(super) fn expectation(source: &Source) -> Result<Option<NoBugExpectation>, String> {
     match source {
         Source::File(file) => {
             let found = file
                 .text()
-                .map_or(Ok(None), |read| Expectation::find(&read.text));
+                .map_or(Ok(None), |read| NoBugExpectation::find(&read.text));
             found.map_err(|why| format!("{}: {why}", source.name()))
         }
         Source::Link(_) => Ok(None),
@@ -195,7 +197,7 @@ pub(super) fn expectation(source: &Source) -> Result<Option<Expectation>, String
 pub(super) fn judge(
     program: &'static str,
     run: &Simulation,
-    expectation: Expectation,
+    expectation: NoBugExpectation,
 ) -> Result<bool, String> {
     let Some(bug) = Bug::in_run(&run.recording(), expectation)? else {
         say(program, "this run shows no bug");

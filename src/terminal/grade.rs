@@ -13,7 +13,7 @@ use crate::protocol::script::Program;
 use crate::scenario::loader::is_script;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
-use crate::teaching::exercise::{BUILT_IN, Exercise, NAME};
+use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, PROTOCOL_NAME};
 use report::{Grade, Sheet, is_grades};
 
 pub(super) use crate::scenario::loader::is_script_name as is_protocol;
@@ -40,7 +40,7 @@ pub(super) fn one(
     json: bool,
 ) -> Result<bool, String> {
     let code = submissions::read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
-    let default = match Program::compile(NAME, &code)
+    let default = match Program::compile(PROTOCOL_NAME, &code)
         .ok()
         .and_then(|script| script.question())
     {
@@ -61,7 +61,7 @@ pub(super) fn one(
             );
             challenge.text
         }
-        _ => BUILT_IN,
+        _ => BUILT_IN_EXERCISE,
     };
     let (exercise, scope) = exercise(arguments, default)?;
     let sheet = Sheet::new(&exercise, scope, None);
@@ -97,7 +97,7 @@ pub(super) fn one(
 /// # Errors
 /// One sentence if there are none, the exercise cannot be read, or the CSV file cannot be written.
 pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<bool, String> {
-    let (exercise, scope) = exercise(&arguments.exercise, BUILT_IN)?;
+    let (exercise, scope) = exercise(&arguments.exercise, BUILT_IN_EXERCISE)?;
     let found = submissions::find(&arguments.folders)?;
     let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
     if let Some(output) = &arguments.output {

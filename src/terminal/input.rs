@@ -12,7 +12,7 @@ use crate::protocol::script::Program;
 use crate::scenario::file::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
 use crate::scenario::link;
 use crate::scenario::loader::{Content, check_size};
-use crate::teaching::exercise::NAME;
+use crate::teaching::exercise::PROTOCOL_NAME;
 
 pub(super) use crate::scenario::loader::is_script_name as is_script;
 
@@ -229,7 +229,7 @@ pub(super) fn script_line(name: Option<&str>, path: &str) -> Result<String, Stri
     let text = File::read(path)?.text()?.text;
     let stem = Path::new(path).file_stem().and_then(|stem| stem.to_str());
     let stem = stem.filter(|stem| ProtocolConfig::is_custom_name(stem));
-    let name = name.or(stem).unwrap_or(NAME).to_owned();
+    let name = name.or(stem).unwrap_or(PROTOCOL_NAME).to_owned();
     Program::compile(&name, &text).map_err(|mistake| format!("{path}: {mistake}"))?;
     Ok(Command::Script { name, text }.to_string())
 }

@@ -255,7 +255,7 @@ impl InteractiveRun {
             let mut step = || stepped = self.run.step();
             let calls = script
                 .as_deref()
-                .map(|script| (script, script.watched(&mut step)));
+                .map(|script| (script, script.record_calls(&mut step)));
             if calls.is_none() {
                 step();
             }

@@ -20,8 +20,8 @@ use crate::scenario::scheduled_run::{
     ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
 };
 use crate::simulation::{Goal, Simulation};
-use crate::teaching::lesson::first_of_several;
-use crate::teaching::lesson::lint::problems;
+use crate::teaching::lesson::first_lesson_if_several;
+use crate::teaching::lesson::lint::describe_problems;
 
 /// A run to make.
 pub(super) struct Request {
@@ -292,14 +292,18 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
         Content::Script(reading, notes) => {
             let text = file.text().map(|read| read.text).unwrap_or_default();
             // Each lesson has a room of its own.
-            let first = first_of_several(&text);
+            let first = first_lesson_if_several(&text);
             let script = match &first {
                 Some(first) => ScenarioFile::parse(first),
                 None => reading.finish(),
             };
             let script = script.map_err(|e| format!("{name}: {e}"))?;
             let note = first.map(|_| "all lessons are checked, and the first one runs".to_owned());
-            print_notes(request.program, name, problems(&text).iter().chain(&note));
+            print_notes(
+                request.program,
+                name,
+                describe_problems(&text).iter().chain(&note),
+            );
             (script, notes)
         }
     };

@@ -29,7 +29,7 @@ use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, printable};
 use crate::command::parse;
 use crate::display::snapshot::traffic;
-use crate::experiments::bugs::Expectation;
+use crate::experiments::bugs::NoBugExpectation;
 use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Parameters, Trials, experiment};
 use crate::scenario::link::{Extent, Link};
 
@@ -111,7 +111,7 @@ fn finished(
     arguments: SourceArguments,
     no_log: bool,
     is_for_link: bool,
-) -> Result<(FinishedRun, Option<Expectation>), String> {
+) -> Result<(FinishedRun, Option<NoBugExpectation>), String> {
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
     let expected = expectation(&source)?.filter(|_| arguments.until.is_none());

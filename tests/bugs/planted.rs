@@ -90,7 +90,7 @@ impl Planted {
         match self.protocol {
             Code::Script(code) => {
                 let search = Search::of_script(code, Faults::default(), DEFAULT_RUNS, Seed(seed));
-                search.expect("a script").finished().bug
+                search.expect("a script").run_to_end().bug
             }
             Code::Rust(search) => search().seed(seed).run().err().map(|bug| *bug),
         }

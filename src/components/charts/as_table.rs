@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::components::widgets::disclosure::use_disclosure;
 use crate::components::widgets::toolbar::Toolbar;
 
-/// Properties of [`AsTable`].
+/// Properties of [`ChartDataSection`].
 #[derive(PartialEq, Properties)]
-pub struct AsTableProps {
+pub struct ChartDataSectionProps {
     /// The HTML of the buttons that save the picture or its data as a file. (The names of these properties are public API.)
     pub saves: Html,
     /// The table's accessible name.
@@ -18,7 +18,7 @@ pub struct AsTableProps {
 
 /// A closed section below a picture, with the save buttons and the table.
 #[component]
-pub fn AsTable(props: &AsTableProps) -> Html {
+pub fn ChartDataSection(props: &ChartDataSectionProps) -> Html {
     let details = use_node_ref();
     let disclosure = use_disclosure(&details);
     html! {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::as_table::AsTable;
+use super::as_table::ChartDataSection;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
 use crate::base::time::tenths;
@@ -43,7 +43,7 @@ const NODE_ROWS_MAX: usize = 100;
 
 /// The status of the runs with other seeds, which give the chart its band.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Seeds {
+pub enum SeedRunsStatus {
     /// Not requested.
     #[default]
     None,
@@ -65,7 +65,7 @@ pub struct CurvesViewProps {
     /// The charts' data.
     pub curves: Rc<Curves>,
     /// The state of the runs with other seeds.
-    pub seeds: Seeds,
+    pub seeds: SeedRunsStatus,
     /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
     pub retold: Option<u64>,
     /// The id of the rumor that the user follows.
@@ -214,7 +214,7 @@ pub fn replay_progress(replay_percent: Option<u64>) -> Html {
 }
 
 /// The button that runs other seeds, and their progress.
-fn seeds_controls(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
+fn seeds_controls(dispatch: &Callback<Action>, seeds: &SeedRunsStatus) -> Html {
     let run_button =
         |label: String, should_run| button(dispatch, "small", label, Action::Seeds(should_run));
     let progress = |done: u64| {
@@ -231,15 +231,15 @@ fn seeds_controls(dispatch: &Callback<Action>, seeds: &Seeds) -> Html {
         }
     };
     let content = match seeds {
-        Seeds::None => run_button(format!("Compare with {RUNS} other seeds"), true),
-        Seeds::Going(done) => {
+        SeedRunsStatus::None => run_button(format!("Compare with {RUNS} other seeds"), true),
+        SeedRunsStatus::Going(done) => {
             html! { <>{ run_button("Stop".to_owned(), false) }{ progress(*done) }</> }
         }
-        Seeds::Stopped(done) => {
+        SeedRunsStatus::Stopped(done) => {
             html! { <>{ run_button("Go on".to_owned(), true) }{ progress(*done) }</> }
         }
-        Seeds::Done => run_button("Hide the other seeds".to_owned(), false),
-        Seeds::Refused(reason) => {
+        SeedRunsStatus::Done => run_button("Hide the other seeds".to_owned(), false),
+        SeedRunsStatus::Refused(reason) => {
             html! { <span class="note">{ format!("Other seeds cannot be compared: {reason}.") }</span> }
         }
     };
@@ -477,7 +477,7 @@ fn data_section(
     };
     let curves = Rc::clone(curves);
     let table = Callback::from(move |()| chart_table(&curves, chart));
-    html! { <AsTable saves={save_buttons} label={format!("{title}, as a table")} {table} /> }
+    html! { <ChartDataSection saves={save_buttons} label={format!("{title}, as a table")} {table} /> }
 }
 
 /// The table with a chart's data.

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::as_table::AsTable;
+use super::as_table::ChartDataSection;
 use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
@@ -431,7 +431,7 @@ fn data_section(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
     };
     let tree = Rc::clone(tree);
     let table = Callback::from(move |()| tree_table(&tree));
-    html! { <AsTable saves={save_buttons} label="The tree, as a table" {table} /> }
+    html! { <ChartDataSection saves={save_buttons} label="The tree, as a table" {table} /> }
 }
 
 /// A row for each node that has heard the rumor.

@@ -14,7 +14,7 @@ use crate::components::widgets::controls::{
     button, index_or_zero, labelled_select, paragraph, save_picture_buttons, send_on_click,
     table_head, toggle_button,
 };
-use crate::components::widgets::handlers::{has_modifier, send_on_key, state_setter};
+use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, state_setter};
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::shape_elements;
@@ -371,12 +371,12 @@ fn Diagram(props: &DiagramProps) -> Html {
         let lanes = Rc::clone(lanes);
         move |event: &MouseEvent| {
             let position = (
-                f64::from(event.offset_x()) / geometry.across(),
+                f64::from(event.offset_x()) / geometry.px_per_thousandth(),
                 f64::from(event.offset_y()) / geometry.lane - 0.5,
             );
             let nearest_line = lanes.nearest(
                 position,
-                (geometry.across(), geometry.lane),
+                (geometry.px_per_thousandth(), geometry.lane),
                 HIT_DISTANCE_PX,
             );
             nearest_line.copied()
@@ -483,7 +483,7 @@ fn on_zoom_wheel(
             .cast::<Element>()
             .map(|drawing_area| drawing_area.get_bounding_client_rect().left());
         let x = f64::from(event.client_x()) - left.unwrap_or(0.0);
-        let time = Some(lanes.at(x / geometry.across()));
+        let time = Some(lanes.at(x / geometry.px_per_thousandth()));
         let zoom = if event.delta_y() < 0.0 {
             Zoom::In(time)
         } else {
@@ -501,7 +501,7 @@ fn on_diagram_key(
 ) -> Callback<KeyboardEvent> {
     let lanes = Rc::clone(lanes);
     send_on_key(dispatch, move |event| {
-        if has_modifier(event) {
+        if has_shortcut_modifier(event) {
             return None;
         }
         let nodes: Vec<NodeId> = lanes.lanes.iter().filter_map(|lane| lane.id).collect();
@@ -598,7 +598,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
             let Some((from, _)) = *drag else { return };
             drag.set(None);
             let to = f64::from(event.offset_x());
-            let time_at = |x: f64| lanes.at(x / geometry.across());
+            let time_at = |x: f64| lanes.at(x / geometry.px_per_thousandth());
             dispatch.emit(if (from - to).abs() < DRAG_THRESHOLD_PX {
                 Action::Time(TimeAction::Seek(time_at(to)))
             } else {
@@ -607,7 +607,7 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
         })
     };
     let onpointercancel = state_setter(&drag).reform(|_: PointerEvent| None);
-    let mut axis_shapes = geometry.times(lanes, AXIS_BASELINE_PX);
+    let mut axis_shapes = geometry.time_labels(lanes, AXIS_BASELINE_PX);
     if let Some((from, to)) = *drag {
         let size = ((from - to).abs(), AXIS_HEIGHT_PX);
         axis_shapes.insert(0, Shape::rect("dragged", (from.min(to), 0.0), size));

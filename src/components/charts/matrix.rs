@@ -9,7 +9,7 @@ use crate::components::widgets::controls::{
     foldable_classes, save_picture_buttons, send_on_click, toggle_button, tools_toggle_button,
 };
 use crate::components::widgets::handlers::{
-    consume_event, has_modifier, state_setter, store_on_click,
+    consume_event, has_shortcut_modifier, state_setter, store_on_click,
 };
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::toolbar::Toolbar;
@@ -271,7 +271,7 @@ fn on_matrix_key(
 ) -> Callback<KeyboardEvent> {
     let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
     Callback::from(move |event: KeyboardEvent| {
-        if has_modifier(&event) {
+        if has_shortcut_modifier(&event) {
             return;
         }
         let key = event.key();

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::SafetyWindow;
+use super::CheckPageState;
 use super::copy::CopyButton;
 use super::figures::{PauseChart, figure_cards};
 use crate::base::english::{capital, counted};
@@ -22,7 +22,7 @@ const DOUBTS_MAX: usize = 20;
 /// The answer so far, or the reason why there is none.
 pub(super) fn answer_panel(
     dispatch: &Callback<Action>,
-    state: &SafetyWindow,
+    state: &CheckPageState,
     job_and_answer: Option<&(&Job<SafetyCheck>, Answer)>,
     detection_goal: Option<Span>,
     copy_result: Option<Result<(), ()>>,
@@ -87,7 +87,7 @@ pub(super) fn answer_panel(
             { headline }
             { system_buttons(dispatch, state, detection_goal) }
             if !problems.is_empty() { <ul class="check-problems">{ for problems }</ul> }
-            <PoolPanel {dispatch} {pools} {watchable_fault} longest_pause={job.work.given.pause} {is_over} />
+            <PoolPanel {dispatch} {pools} {watchable_fault} pause_to_survive={job.work.given.pause} {is_over} />
             if !answer.advice.is_empty() {
                 { advice_card(dispatch, &state.question, detection_goal, &answer.advice, copy_result) }
             }
@@ -151,7 +151,7 @@ fn verdict_line(verdict: Verdict, sentence: &str) -> Html {
 /// A button for each system that the configuration could belong to, which reads it as that system's.
 fn system_buttons(
     dispatch: &Callback<Action>,
-    state: &SafetyWindow,
+    state: &CheckPageState,
     detection_goal: Option<Span>,
 ) -> Html {
     let current_question = &state.question;
@@ -252,7 +252,7 @@ struct PoolPanelProps {
     pools: Vec<Pool>,
     /// The kind of run that can be watched.
     watchable_fault: Fault,
-    longest_pause: Span,
+    pause_to_survive: Span,
     /// Whether all runs are done.
     is_over: bool,
 }
@@ -324,7 +324,7 @@ fn PoolPanel(props: &PoolPanelProps) -> Html {
                     <PauseChart
                         user_curve={pool.curve.clone()}
                         default_curve={pool.default_curve.clone()}
-                        longest_pause={props.longest_pause}
+                        pause_to_survive={props.pause_to_survive}
                     />
                     if !notes.is_empty() { { paragraph("note", notes.join(" ")) } }
                 </div>

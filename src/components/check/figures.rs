@@ -30,7 +30,7 @@ pub(super) struct PauseChartProps {
     /// The same with the default settings.
     pub(super) default_curve: Curve,
     /// The longest pause that a node has to survive.
-    pub(super) longest_pause: Span,
+    pub(super) pause_to_survive: Span,
 }
 
 /// Returns a curve in words, for screen readers; `None` if its chance is nowhere zero.
@@ -58,13 +58,13 @@ pub(super) fn PauseChart(props: &PauseChartProps) -> Html {
     let label = format!(
         "{}Your pause: {}.",
         descriptions.collect::<String>(),
-        props.longest_pause
+        props.pause_to_survive
     );
     html! {
         <div class="check-plot" ref={container}>
             <svg class="chart-drawing" role="img" aria-label={label}>
                 if width > 0.0 {
-                    { shape_elements(&pauses([&props.user_curve, &props.default_curve], props.longest_pause, size)) }
+                    { shape_elements(&pauses([&props.user_curve, &props.default_curve], props.pause_to_survive, size)) }
                 }
             </svg>
         </div>

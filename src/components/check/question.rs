@@ -79,7 +79,9 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         None => "Detect".to_owned(),
     };
     let system_names = SYSTEMS.iter().map(|system| AttrValue::from(system.name));
-    let option_labels = std::iter::once(detect_label.into()).chain(system_names).collect();
+    let option_labels = std::iter::once(detect_label.into())
+        .chain(system_names)
+        .collect();
     let system_index = SYSTEMS
         .iter()
         .position(|system| Some(system.name) == chosen_name);
@@ -199,7 +201,12 @@ fn condition_fields(props: &QuestionFormProps) -> Html {
 }
 
 /// A text area with line numbers and marks. An invisible copy of the text gives it its size, so that everything scrolls together.
-fn editor(editor_ref: NodeRef, text: &str, marks: &[LineMark], oninput: Callback<InputEvent>) -> Html {
+fn editor(
+    editor_ref: NodeRef,
+    text: &str,
+    marks: &[LineMark],
+    oninput: Callback<InputEvent>,
+) -> Html {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut numbers = String::new();
     for number in 1..=lines.len() {

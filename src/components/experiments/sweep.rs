@@ -29,7 +29,7 @@ pub(super) const EXAMPLE_SWEEP: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20"
 
 /// The state of the page.
 #[derive(Debug)]
-pub struct SweepWindow {
+pub struct SweepPageState {
     /// The settings to vary, as written after the word `sweep`.
     pub text: String,
     /// The error in the text: a sentence without a full stop.
@@ -46,7 +46,7 @@ pub struct SweepWindow {
     pub of: (u32, usize),
 }
 
-impl Default for SweepWindow {
+impl Default for SweepPageState {
     fn default() -> Self {
         Self {
             text: EXAMPLE_SWEEP.to_owned(),
@@ -61,7 +61,7 @@ impl Default for SweepWindow {
 }
 
 /// The page: the form for the settings to vary, and the results.
-pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepWindow) -> Html {
+pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepPageState) -> Html {
     html! {
         <div class="papers sweep">
             <p>
@@ -113,7 +113,7 @@ fn SweepForm(props: &SweepFormProps) -> Html {
 }
 
 /// The progress of a sweep, its conclusion, its curve and its table.
-fn sweep_results(dispatch: &Callback<Action>, state: &SweepWindow, job: &Job<SweepJob>) -> Html {
+fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<SweepJob>) -> Html {
     let sweep_job = &job.work;
     let (done, total) = sweep_job.progress();
     let gauges = sweep_job.gauges();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::panel::Panel;
+use super::panel::PanelData;
 use crate::display::lanes::RumorColours;
 use crate::display::snapshot::Snapshot;
 
@@ -11,7 +11,7 @@ use crate::display::snapshot::Snapshot;
 pub(crate) struct PageContext {
     pub(crate) snapshot: Rc<Snapshot>,
     /// The inspector's data. Its list of runs is up to date while Compare is open.
-    pub(crate) inspector_data: Panel,
+    pub(crate) inspector_data: PanelData,
     /// The colours of the lines in the space-time diagram; up to date while Messages is open.
     pub(crate) rumor_colours: Rc<RumorColours>,
 }

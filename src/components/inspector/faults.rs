@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::context::PageContext;
 use super::links::LinksPanel;
 use super::panel::InspectorProps;
-use super::scheduled_faults::NemesisPanel;
+use super::scheduled_faults::ScheduledFaultsPanel;
 use crate::command::{Command, Statement, parse};
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
@@ -44,7 +44,7 @@ fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html 
         <>
             { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
             { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
-            <NemesisPanel {dispatch} {snapshot} />
+            <ScheduledFaultsPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
                 { paragraph("group", "Current faults") }
                 <ul class="wrong">{ for snapshot.faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::context::PageContext;
-use super::panel::{InspectorProps, Panel};
+use super::panel::{InspectorProps, PanelData};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
@@ -61,7 +61,7 @@ pub(crate) fn variation_buttons(dispatch: &Callback<Action>, side: Side) -> Html
 }
 
 /// The runs of this session, the field that renames the open one, and the stored runs.
-fn run_list(dispatch: &Callback<Action>, panel: &Panel) -> Html {
+fn run_list(dispatch: &Callback<Action>, panel: &PanelData) -> Html {
     let rows = &panel.runs;
     let current = rows.iter().find(|row| row.is_current);
     html! {

@@ -44,9 +44,9 @@ const CITY_OPTIONS: [(&str, &str); CITIES.len()] = {
     options
 };
 
-/// Properties of [`NodeFaults`].
+/// Properties of [`NodeFaultSelects`].
 #[derive(PartialEq, Properties)]
-pub struct NodeFaultsProps {
+pub struct NodeFaultSelectsProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The prefix of the fields' ids.
@@ -70,7 +70,7 @@ pub fn node_fault_selects(
     node: &NodeView,
 ) -> Html {
     html! {
-        <NodeFaults
+        <NodeFaultSelects
             key={node.id.0}
             {dispatch}
             id={id_prefix}
@@ -85,7 +85,7 @@ pub fn node_fault_selects(
 
 /// The selects for the faults of a node.
 #[component]
-pub fn NodeFaults(props: &NodeFaultsProps) -> Html {
+pub fn NodeFaultSelects(props: &NodeFaultSelectsProps) -> Html {
     let (dispatch, id_prefix, name) = (&props.dispatch, props.id, &props.name);
     let fault_select = |verb, label, options: &'static [(&str, &str)], value: &AttrValue| {
         html! {

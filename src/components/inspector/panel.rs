@@ -17,7 +17,7 @@ use crate::page::action::{Action, Tab};
 
 /// A handwritten message in the Send tab, and what it would do.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Draft {
+pub struct MessageDraft {
     /// Its text.
     pub text: AttrValue,
     /// The node in the room that is its origin.
@@ -32,7 +32,7 @@ pub struct Draft {
 
 /// The data of the inspector's panels and of the menu of runs, computed only while they are open. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Panel {
+pub struct PanelData {
     /// The selected node in full.
     pub detail: Option<Rc<NodeView>>,
     /// The answer to why a node knows something, or does not, if that was asked.
@@ -77,11 +77,11 @@ pub struct InspectorProps {
     /// The timeline of the run, from its beginning to the latest instant that has been simulated.
     pub strip: Rc<Strip>,
     /// The panels' data.
-    pub panel: Panel,
+    pub panel: PanelData,
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The message being written.
-    pub draft: Draft,
+    pub draft: MessageDraft,
     /// The scenario's title.
     pub title: String,
     /// The scenario's story, by paragraphs.

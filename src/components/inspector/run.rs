@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::traffic::BudgetView;
+use super::traffic::TrafficTables;
 use crate::analysis::narration::MessageOutcomes;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
@@ -59,7 +59,7 @@ pub fn run_panel(
             { for story.iter().map(|text| paragraph("story", text.clone())) }
             <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
             { numbers_table(snapshot) }
-            { for traffic.map(|traffic| html! { <BudgetView {dispatch} budget={Rc::clone(traffic)} /> }) }
+            { for traffic.map(|traffic| html! { <TrafficTables {dispatch} budget={Rc::clone(traffic)} /> }) }
             <h3>{ "Invariants" }</h3>
             { invariant_list(snapshot) }
             { for memory_usage.map(|(checkpoints, page_bytes)| memory_table(checkpoints, page_bytes)) }

@@ -56,9 +56,9 @@ const REPEATABLE_FAULTS: [(&str, &str, FaultTarget); 8] = [
     ("freeze", "freeze everyone", FaultTarget::Room),
 ];
 
-/// Properties of [`NemesisPanel`].
+/// Properties of [`ScheduledFaultsPanel`].
 #[derive(PartialEq, Properties)]
-pub struct NemesisPanelProps {
+pub struct ScheduledFaultsPanelProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The run.
@@ -68,8 +68,8 @@ pub struct NemesisPanelProps {
 /// The folded forms for scheduled faults and for the faults of one node, and the running schedules. ("Nemesis" is Jepsen's word for the
 /// source of faults.)
 #[component]
-pub fn NemesisPanel(props: &NemesisPanelProps) -> Html {
-    let NemesisPanelProps { dispatch, snapshot } = props;
+pub fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
+    let ScheduledFaultsPanelProps { dispatch, snapshot } = props;
     let schedules = snapshot.schedules.iter();
     let schedules = schedules.map(
         |schedule| html! { <li key={schedule.number}>{ schedule_item(dispatch, schedule) }</li> },

@@ -119,7 +119,7 @@ fn outcome_view(
 
 /// A node before and after, side by side.
 fn before_and_after(preview: &Preview, caption: String) -> Html {
-    let comparisons = preview.changes();
+    let comparisons = preview.comparisons();
     let unchanged_count = comparisons
         .iter()
         .filter(|comparison| !comparison.is_change())

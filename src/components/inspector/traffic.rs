@@ -38,9 +38,9 @@ const COLUMNS: [(SortOrder, &str, &str); 4] = [
     ),
 ];
 
-/// Properties of [`BudgetView`].
+/// Properties of [`TrafficTables`].
 #[derive(PartialEq, Properties)]
-pub struct BudgetViewProps {
+pub struct TrafficTablesProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The traffic.
@@ -49,7 +49,7 @@ pub struct BudgetViewProps {
 
 /// The traffic of a run.
 #[component]
-pub fn BudgetView(props: &BudgetViewProps) -> Html {
+pub fn TrafficTables(props: &TrafficTablesProps) -> Html {
     let sort_order = use_state_eq(|| SortOrder::Sent);
     let traffic = &*props.budget;
     let outcome_rows = traffic.ends().into_iter().map(|(name, amount)| {

@@ -26,22 +26,26 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
             </li>
         }
     });
-    let missed_chance_items = answer.chances.iter().enumerate().map(|(index, missed_chance)| {
-        let cause = missed_chance.cause.as_ref().map(|cause| {
-            let schedule_prefix = match cause.schedule {
-                None => String::new(),
-                Some(number) => format!("schedule {number}: "),
-            };
-            let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
-            html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
+    let missed_chance_items = answer
+        .chances
+        .iter()
+        .enumerate()
+        .map(|(index, missed_chance)| {
+            let cause = missed_chance.cause.as_ref().map(|cause| {
+                let schedule_prefix = match cause.schedule {
+                    None => String::new(),
+                    Some(number) => format!("schedule {number}: "),
+                };
+                let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
+                html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
+            });
+            html! {
+                <li key={index}>
+                    { seek_button(seconds(missed_chance.at), missed_chance.at) }
+                    <span>{ &missed_chance.sentence }{ for cause }</span>
+                </li>
+            }
         });
-        html! {
-            <li key={index}>
-                { seek_button(seconds(missed_chance.at), missed_chance.at) }
-                <span>{ &missed_chance.sentence }{ for cause }</span>
-            </li>
-        }
-    });
     html! {
         <section class="answer" aria-label="Why">
             <div class="run-top">
@@ -49,7 +53,10 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
                 { button(dispatch, "small quiet", "Close answer", Action::Unask) }
             </div>
             <p id="answer">{ &answer.sentence }</p>
-            if !answer.chain.is_empty() { { paragraph("note", "The way it came:") }<ol class="steps">{ for hop_items }</ol> }
+            if !answer.chain.is_empty() {
+                { paragraph("note", "The way it came:") }
+                <ol class="steps">{ for hop_items }</ol>
+            }
             if !answer.chances.is_empty() {
                 { paragraph("note", "The latest missed chances:") }
                 <ol class="steps">{ for missed_chance_items }</ol>

@@ -65,10 +65,12 @@ pub(crate) fn story_caption(
             <div class="caption">
                 <div class="caption-text">
                     <p>
-                        if !lead.is_empty() { <strong>{ with_no_break_units(lead) }</strong> }
-                        { with_no_break_units(rest) }
+                        if !lead.is_empty() { <strong>{ bind_units_to_numbers(lead) }</strong> }
+                        { bind_units_to_numbers(rest) }
                     </p>
-                    if !story.aside.is_empty() { <div class="caption-aside">{ with_no_break_units(&story.aside) }</div> }
+                    if !story.aside.is_empty() {
+                        <div class="caption-aside">{ bind_units_to_numbers(&story.aside) }</div>
+                    }
                     if !content.notes.is_empty() {
                         <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
                     }
@@ -80,7 +82,7 @@ pub(crate) fn story_caption(
             </div>
             if let Some(notice) = notice {
                 <div class="notice" role="note">
-                    <p>{ with_no_break_units(&notice.text) }</p>
+                    <p>{ bind_units_to_numbers(&notice.text) }</p>
                     <div class="caption-buttons">{ for action_buttons(dispatch, notice) }</div>
                 </div>
             }
@@ -110,7 +112,7 @@ pub(crate) fn greeting(dispatch: &Callback<Action>, stored_run_label: Option<&st
 }
 
 /// Returns the text with a no-break space between each number and its unit.
-pub(crate) fn with_no_break_units(text: &str) -> String {
+pub(crate) fn bind_units_to_numbers(text: &str) -> String {
     let mut words = text.split(' ');
     let mut joined = words.next().unwrap_or_default().to_owned();
     for word in words {

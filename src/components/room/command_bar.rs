@@ -58,9 +58,9 @@ impl Echo {
     }
 }
 
-/// Properties of [`CommandLine`].
+/// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]
-pub struct CommandLineProps {
+pub struct CommandBarProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The input line.
@@ -74,17 +74,17 @@ pub struct CommandLineProps {
     /// There is a command to undo.
     pub can_undo: bool,
     /// The label of the previous run, which Undo opens if there is no command to undo.
-    pub before: Option<String>,
+    pub previous_run_label: Option<String>,
     /// There is a command to redo.
     pub can_redo: bool,
 }
 
 /// The command bar.
 #[component]
-pub fn CommandLine(props: &CommandLineProps) -> Html {
+pub fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
-    let is_undo_enabled = props.can_undo || props.before.is_some();
+    let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
     let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
     let redo_title = AttrValue::from("Redo the last undone command (Ctrl+Shift+Z)");
     let undo_redo_button = |label: &'static str,
@@ -145,7 +145,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         Echo::Done(text) => ("done", html! { { text.clone() } }),
         Echo::Refused(text) => ("refused", html! { { text.clone() } }),
     };
-    let undo_title = match &props.before {
+    let undo_title = match &props.previous_run_label {
         Some(previous_run) if !props.can_undo => {
             format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
         }

@@ -9,7 +9,7 @@ use crate::page::action::{Action, BarAction, Tab};
 
 /// An action on a node, with the label and the icon of its button. Its names are public API.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Verb {
+pub struct NodeAction {
     /// The button's focus slot, its attribute `data-place`: the button that replaces a pressed one has the same slot, and gets the focus.
     pub place: &'static str,
     /// The button's label.
@@ -54,8 +54,8 @@ fn node_action(
     label: &'static str,
     icon_path: &'static str,
     action: Action,
-) -> Verb {
-    Verb {
+) -> NodeAction {
+    NodeAction {
         place: focus_slot,
         label,
         sign: icon_path,
@@ -70,7 +70,7 @@ fn prefill_action(command: &str) -> Action {
 
 /// Returns the most frequent actions. The opposite of each takes its place.
 #[must_use]
-pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
+pub fn frequent_actions(node: &NodeView) -> Vec<NodeAction> {
     let freeze_or_thaw = Action::Command(freeze_or_thaw_command(node));
     let kill_or_restart = Action::Command(kill_or_restart_command(node));
 
@@ -95,7 +95,7 @@ pub fn frequent_actions(node: &NodeView) -> Vec<Verb> {
 /// Returns the actions that a node's state allows, except those for faults. Sending a message and removing the node are last, which the
 /// menu relies on.
 #[must_use]
-pub fn general_actions(node: &NodeView) -> Vec<Verb> {
+pub fn general_actions(node: &NodeView) -> Vec<NodeAction> {
     let name = &node.name;
     let command = |command_name| Action::Command(format!("{command_name} {name}"));
     let mut actions = frequent_actions(node);
@@ -126,7 +126,7 @@ pub fn general_actions(node: &NodeView) -> Vec<Verb> {
 
 /// Returns the actions that cause a fault in a node, or repair it.
 #[must_use]
-pub fn fault_actions(node: &NodeView) -> Vec<Verb> {
+pub fn fault_actions(node: &NodeView) -> Vec<NodeAction> {
     let name = &node.name;
     let command =
         |command_name, arguments| Action::Command(format!("{command_name} {name}{arguments}"));

@@ -11,7 +11,7 @@ use crate::base::english::capital;
 use crate::components::widgets::controls::{
     button, folded_section, labelled_select, paragraph, send_all_on_click,
 };
-use crate::components::widgets::dialogs::Window;
+use crate::components::widgets::dialogs::ModalDialog;
 use crate::components::widgets::handlers::{state_setter, store_on_click};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
@@ -58,7 +58,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
         )
     });
     html! {
-        <Window {dispatch} class="protocols" title="Protocol">
+        <ModalDialog {dispatch} class="protocols" title="Protocol">
             <div class="protocol-panes">
                 <Toolbar class="protocol-list" label="Protocols">
                     { for Purpose::ALL.map(|purpose| purpose_group(purpose, running_config, &selection)) }
@@ -69,7 +69,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                 </Toolbar>
                 { protocol_details(dispatch, running_config, room_timing, &selection) }
             </div>
-        </Window>
+        </ModalDialog>
     }
 }
 
@@ -184,7 +184,8 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
         state_setter(selection).reform(move |word_index| selection_with(word_index, number));
     let on_number = state_setter(selection).reform(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let new_selection = selection_with(word_index, input.value().trim().parse().unwrap_or(number));
+        let new_selection =
+            selection_with(word_index, input.value().trim().parse().unwrap_or(number));
         // The field shows the number that was accepted.
         let (_, accepted_number) = new_selection.config.option(entry.layer, index);
         input.set_value(&accepted_number.to_string());

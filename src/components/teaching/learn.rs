@@ -12,7 +12,7 @@ use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
-use crate::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
+use crate::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS};
 
 /// What each lesson is about.
 const LESSON_SUBTITLES: [&str; LESSONS.len()] = [
@@ -58,7 +58,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             open_lesson_action(index),
         )
     });
-    let done_label = |lessons: &[BuiltIn]| {
+    let done_label = |lessons: &[BuiltInLesson]| {
         let count = lessons
             .iter()
             .filter(|lesson| is_done(lesson.slug, finished_slugs))
@@ -140,7 +140,7 @@ pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished_slugs: &[Str
     let tiles = FAILURES.iter().enumerate().map(|(index, failure)| {
         let tile = Tile {
             title: failure.title(),
-            subtitle: failure.whose(),
+            subtitle: failure.reported_for(),
             lesson_slug: Some(failure.slug),
             is_done: is_done(failure.slug, finished_slugs),
             is_next: false,

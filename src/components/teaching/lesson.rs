@@ -25,7 +25,7 @@ use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::presentation::UsedIn;
 
 /// The toolbar during a lesson, without the buttons that print.
-pub fn lesson_header(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
+pub fn toolbar_without_printing(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
     lesson_toolbar(dispatch, lesson, None)
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn lesson_toolbar(
 }
 
 /// The whole page of a lesson, without a picture; `refusal` is the reason why something was refused.
-pub fn lesson_panel(
+pub fn lesson_page(
     dispatch: &Callback<Action>,
     lesson: &LessonView,
     refusal: Option<&str>,
@@ -162,7 +162,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                         class="lesson-asides"
                     >
                         if has_guesses && *is_counting_hands {
-                            { show_of_hands::count_fields(&view.guesses, &hands, &on_hands) }
+                            { show_of_hands::hand_count_inputs(&view.guesses, &hands, &on_hands) }
                         }
                         if let Some((guesses, right_index)) = &step_context.revealed_guesses {
                             { show_of_hands::result_bars(guesses, *right_index, &hands) }

@@ -12,7 +12,7 @@ const HANDS_MAX: u32 = 9_999;
 pub(super) type HandCounts = Vec<u32>;
 
 /// A number field for each guess.
-pub(super) fn count_fields(
+pub(super) fn hand_count_inputs(
     guesses: &[String],
     hands: &[u32],
     on_change: &Callback<HandCounts>,

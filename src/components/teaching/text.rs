@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::components::room::caption::with_no_break_units;
+use crate::components::room::caption::bind_units_to_numbers;
 use crate::display::people::{colour_class, mentions};
 use crate::page::lesson::figure::Figure;
 
 /// The text with the words between stars in bold, and the names of the people in a picture in their colours.
 pub(super) fn rich_text(text: &str, figure: Option<&Figure>) -> Html {
-    let text = with_no_break_units(text);
+    let text = bind_units_to_numbers(text);
     let parts = text.split('*').enumerate();
     let parts = parts.map(|(index, part)| match index % 2 {
         0 => with_coloured_names(part, figure),

@@ -7,7 +7,7 @@ use crate::display::geometry::{distance, px, segment};
 use crate::display::layout::figure::{Placing, Widths, place};
 use crate::page::lesson::figure::Figure;
 use crate::page::lesson::thumbnail::thumbnail;
-use crate::teaching::lesson::named;
+use crate::teaching::lesson::find_built_in;
 
 /// The size at which the picture is laid out. The style sheet shrinks it.
 const WIDTH: f64 = 320.0;
@@ -25,7 +25,8 @@ pub(super) struct ThumbnailProps {
 /// The picture. Making it simulates the lesson, so it is a component, which does that only once.
 #[component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
-    let figure = named(props.slug).and_then(|(series, index)| thumbnail(&series[index].lesson()));
+    let figure =
+        find_built_in(props.slug).and_then(|(series, index)| thumbnail(&series[index].lesson()));
     figure.as_ref().map(thumbnail_svg).unwrap_or_default()
 }
 

@@ -10,9 +10,9 @@ use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
 /// The usual size of text, in percent.
 const DEFAULT_TEXT_PERCENT: u32 = 100;
 
-/// Properties of [`Window`].
+/// Properties of [`ModalDialog`].
 #[derive(PartialEq, Properties)]
-pub struct WindowProps {
+pub struct ModalDialogProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// Its CSS classes.
@@ -26,7 +26,7 @@ pub struct WindowProps {
 
 /// A modal dialog: it takes the focus, keeps it and gives it back; Escape closes it.
 #[component]
-pub fn Window(props: &WindowProps) -> Html {
+pub fn ModalDialog(props: &ModalDialogProps) -> Html {
     let dialog = use_node_ref();
     {
         let dialog = dialog.clone();
@@ -113,12 +113,12 @@ pub(crate) fn display_preferences_dialog(
         .collect();
     let density_index = density.map_or(0, |density| index_or_zero(Density::ALL, density) + 1);
     html! {
-        <Window {dispatch} title="Display">
+        <ModalDialog {dispatch} title="Display">
             { labelled_select("theme", "field column", "Colours", theme_labels, theme_index, on_theme) }
             { labelled_select("text-size", "field column", "Size of text", text_size_labels, text_size_index, on_text_size) }
             { labelled_select("density", "field column", "Cards", density_labels, density_index, on_density) }
             { checkbox("still", "No moving dots: draw arrows instead", preferences.still, on_static_arrows) }
             { checkbox("shortcuts", "Single-key shortcuts", preferences.shortcuts, on_shortcuts) }
-        </Window>
+        </ModalDialog>
     }
 }

@@ -77,7 +77,7 @@ pub(crate) fn consume_event(event: &Event) {
 }
 
 /// Returns whether Ctrl, Meta or Alt is down.
-pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
+pub(crate) fn has_shortcut_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }
 

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::controls::{button, table_head};
-use super::dialogs::Window;
+use super::dialogs::ModalDialog;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
 use crate::page::action::{Action, Dialog};
@@ -24,7 +24,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
     }
     let keys = KEYS.map(|(key, meaning)| help_row(html! { <kbd>{ key }</kbd> }, meaning));
     html! {
-        <Window {dispatch} title="Help">
+        <ModalDialog {dispatch} title="Help">
             <h3>{ "First steps" }</h3>
             <ol class="first-steps">{ for FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
             <p class="help-links">
@@ -34,7 +34,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
                 { all_commands_button(dispatch, "inline") }
             </p>
             { help_table("help keys", "Keys", "Key", keys.into_iter()) }
-        </Window>
+        </ModalDialog>
     }
 }
 
@@ -65,11 +65,11 @@ pub(crate) fn commands_dialog(
         .chain(protocols)
         .chain(placeholders);
     html! {
-        <Window {dispatch} title="Help">
+        <ModalDialog {dispatch} title="Help">
             { help_table("help", "Commands", "Command", rows) }
             <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
             if command_name.is_some() { { all_commands_button(dispatch, "") } }
-        </Window>
+        </ModalDialog>
     }
 }
 

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::handlers::{consume_event, has_modifier};
+use super::handlers::{consume_event, has_shortcut_modifier};
 use super::size::use_size;
 
 /// Properties of [`Toolbar`].
@@ -47,7 +47,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 "ArrowLeft" | "ArrowUp" => true,
                 _ => return,
             };
-            if has_modifier(&event) || event.shift_key() {
+            if has_shortcut_modifier(&event) || event.shift_key() {
                 return;
             }
             let buttons = reachable_buttons(&bar);

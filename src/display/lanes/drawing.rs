@@ -83,7 +83,7 @@ pub struct Plan {
 impl Plan {
     /// Returns the width of a thousandth, in pixels.
     #[must_use]
-    pub fn across(self) -> f64 {
+    pub fn px_per_thousandth(self) -> f64 {
         self.width / 1_000.0
     }
 
@@ -114,12 +114,12 @@ impl Plan {
         let mut shapes = Vec::new();
         let bottom = self.height(lanes);
         for at in self.ticks(lanes) {
-            let x = lanes.x(at) * self.across();
+            let x = lanes.x(at) * self.px_per_thousandth();
             shapes.push(Shape::line("tick", (x, 0.0), (x, bottom)));
         }
         self.rails(lanes, &mut shapes);
         if let Some(at) = lanes.untold_until {
-            let right = (lanes.x(at) * self.across()).clamp(0.0, self.width);
+            let right = (lanes.x(at) * self.px_per_thousandth()).clamp(0.0, self.width);
             shapes.push(Shape::rect("untold", (0.0, 0.0), (right, bottom)));
             if right >= UNTOLD_WORDS_PX {
                 let text = format!("not in the log: before {}", seconds(at.min(lanes.until)));
@@ -178,14 +178,17 @@ impl Plan {
         }
         let is_seen = |at| (lanes.from..=lanes.until).contains(&at);
         if is_seen(lanes.now) {
-            let x = lanes.x(lanes.now) * self.across();
+            let x = lanes.x(lanes.now) * self.px_per_thousandth();
             shapes.push(Shape::line("lane-now", (x, 0.0), (x, self.height(lanes))));
         }
         let event = lanes.event.as_ref().filter(|event| is_seen(event.at));
         if let Some(event) = event
             && let Some(lane) = lanes.lane_of(event.node)
         {
-            let (x, y) = (lanes.x(event.at) * self.across(), self.y(lane as f64));
+            let (x, y) = (
+                lanes.x(event.at) * self.px_per_thousandth(),
+                self.y(lane as f64),
+            );
             shapes.push(Shape::circle("lane-event", (x, y), 7.0));
         }
         shapes
@@ -193,9 +196,10 @@ impl Plan {
 
     /// Returns the time labels at a height.
     #[must_use]
-    pub fn times(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
+    pub fn time_labels(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
         let label = |at| {
-            let x = (lanes.x(at) * self.across()).clamp(28.0, (self.width - 28.0).max(28.0));
+            let x =
+                (lanes.x(at) * self.px_per_thousandth()).clamp(28.0, (self.width - 28.0).max(28.0));
             Shape::text("time-label middle muted", (x, y), tick_label(at))
         };
         self.ticks(lanes).into_iter().map(label).collect()
@@ -209,7 +213,7 @@ impl Plan {
     fn rails(self, lanes: &Lanes, shapes: &mut Vec<Shape>) {
         for (at, lane) in lanes.lanes.iter().enumerate() {
             let y = self.y(at as f64);
-            let x = |at| (lanes.x(at) * self.across()).clamp(0.0, self.width);
+            let x = |at| (lanes.x(at) * self.px_per_thousandth()).clamp(0.0, self.width);
             let mut d = String::new();
             let mut begin = x(lane.born_at);
             for dead in lane.idle.iter().filter(|idle| idle.status == Status::Dead) {
@@ -256,10 +260,10 @@ impl Plan {
     fn slope(self, lanes: &Lanes, line: &MessageLine, d: &mut String) {
         let ((x1, y1), (x2, y2)) = lanes.ends(line);
         let (a, b) = (
-            (x1 * self.across(), self.y(y1)),
-            (x2 * self.across(), self.y(y2)),
+            (x1 * self.px_per_thousandth(), self.y(y1)),
+            (x2 * self.px_per_thousandth(), self.y(y2)),
         );
-        let until = lanes.x(line.until) * self.across();
+        let until = lanes.x(line.until) * self.px_per_thousandth();
         let put = |d: &mut String, a, b| {
             put_place(d, 'M', a);
             put_place(d, 'L', b);
@@ -360,7 +364,7 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
     let bottom = plan.height(lanes);
     let mut drawn = plan.shapes(lanes, following);
     drawn.extend(plan.marks(lanes, &|_| false));
-    drawn.extend(plan.times(lanes, bottom + 16.0));
+    drawn.extend(plan.time_labels(lanes, bottom + 16.0));
     shapes.push(Shape::Group {
         at: (LEFT, top),
         shapes: drawn,
@@ -386,7 +390,7 @@ pub(crate) fn sheet_with_story(lanes: &Lanes, title: &str, story: &[(SimTime, &s
     const LINE: (usize, f64) = (160, 18.0);
     let mut svg = sheet(lanes, title, None);
     let (axis, mut y) = (svg.size.1 - 10.0, svg.size.1 + 20.0);
-    let x = |at| (lanes.x(at) * SHEET.across()).clamp(0.0, SHEET.width);
+    let x = |at| (lanes.x(at) * SHEET.px_per_thousandth()).clamp(0.0, SHEET.width);
     let places = space_out(story.iter().map(|(at, _)| x(*at)).collect(), SHEET.width);
     for (number, (&(at, sentence), place)) in (1..).zip(story.iter().zip(places)) {
         let (from, to) = (LEFT + x(at), LEFT + place);

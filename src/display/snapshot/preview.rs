@@ -42,7 +42,7 @@ impl Change {
 impl Preview {
     /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
     #[must_use]
-    pub fn changes(&self) -> Vec<Change> {
+    pub fn comparisons(&self) -> Vec<Change> {
         let mut changes = Vec::new();
         let mut compare = |what: &str, of: &dyn Fn(&NodeView) -> String| {
             changes.push(Change {

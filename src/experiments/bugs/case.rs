@@ -55,12 +55,12 @@ pub(super) struct Case {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct TimedAction {
     pub(super) at_ms: u64,
-    pub(super) action: Action,
+    pub(super) action: CaseAction,
 }
 
 /// What an action of a case does. Periods and latencies are in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Action {
+pub(super) enum CaseAction {
     /// A new favourite, by its index in [`TITLES`].
     NewFavourite(NodeIndex, usize),
     /// New favourites for all nodes with this period; 0 ends them.
@@ -93,7 +93,7 @@ pub(super) enum Action {
 pub(super) struct MessageFault {
     pub(super) link: (NodeIndex, NodeIndex),
     /// The first of them, counted on that link from 1, and their number.
-    pub(super) first: u64,
+    pub(super) first_ordinal: u64,
     pub(super) count: u64,
     pub(super) interception: Interception,
 }
@@ -138,11 +138,11 @@ fn link_command(node: NodeIndex, peers: impl IntoIterator<Item = NodeIndex>) -> 
 pub(super) fn join_count(actions: &[TimedAction]) -> NodeIndex {
     actions
         .iter()
-        .filter(|timed| matches!(timed.action, Action::Join(_)))
+        .filter(|timed| matches!(timed.action, CaseAction::Join(_)))
         .count() as NodeIndex
 }
 
-impl Action {
+impl CaseAction {
     /// Returns it with other nodes; `None` if one of its nodes has no counterpart.
     pub(super) fn renumbered(
         self,
@@ -208,7 +208,8 @@ impl Case {
 
     /// Returns the number of lines of its scenario that shrinking might remove.
     pub(super) fn removable_line_count(&self) -> usize {
-        let setup_line_count = usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
+        let setup_line_count =
+            usize::from(self.seed != SEED) + usize::from(self.topology_index != 0);
         setup_line_count + self.setup_command_indices.len() + self.actions.len()
     }
 
@@ -236,7 +237,7 @@ impl Case {
         Plan {
             seed: self.seed,
             commands: setup.chain(action_commands).collect(),
-            end: time(self.end_ms),
+            earliest_end: time(self.end_ms),
             is_random: true,
         }
     }
@@ -249,48 +250,48 @@ impl Case {
             memory,
         };
         vec![match self.actions[action_index].action {
-            Action::Join(peer) => {
+            CaseAction::Join(peer) => {
                 return self.join_commands(&self.actions[..action_index], peer, subject);
             }
-            Action::SlowLink(ends, latency_ms) => {
+            CaseAction::SlowLink(ends, latency_ms) => {
                 return self.slow_link_commands(ends, Span::from_millis(latency_ms));
             }
-            Action::NewFavourite(node, title_index) => Command::Book {
+            CaseAction::NewFavourite(node, title_index) => Command::Book {
                 target: target(node),
                 title: TITLES[title_index].to_owned(),
             },
-            Action::Repick(period_ms) => {
+            CaseAction::Repick(period_ms) => {
                 let span = (period_ms > 0).then(|| Span::from_millis(period_ms));
                 Command::Set(Setting::Number(REPICK, period(span)))
             }
-            Action::Request(node, value) => Command::Request {
+            CaseAction::Request(node, value) => Command::Request {
                 target: target(node),
                 value: Some(value),
             },
-            Action::Kill(node) => Command::Kill(target(node)),
-            Action::Restart(node) => restart(node, Memory::Books),
-            Action::RestartBlank(node) => restart(node, Memory::Blank),
-            Action::RestartWithAmnesia(node) => restart(node, Memory::Amnesia),
-            Action::Relink(node) => {
+            CaseAction::Kill(node) => Command::Kill(target(node)),
+            CaseAction::Restart(node) => restart(node, Memory::Books),
+            CaseAction::RestartBlank(node) => restart(node, Memory::Blank),
+            CaseAction::RestartWithAmnesia(node) => restart(node, Memory::Amnesia),
+            CaseAction::Relink(node) => {
                 let links = self
                     .initial_links()
                     .into_iter()
                     .filter(|(from, _)| *from == node);
                 link_command(node, links.map(|(_, to)| to))
             }
-            Action::Freeze(node) => Command::Freeze(target(node)),
-            Action::Thaw(node) => Command::Thaw(target(node)),
-            Action::Partition(side_mask) => {
+            CaseAction::Freeze(node) => Command::Freeze(target(node)),
+            CaseAction::Thaw(node) => Command::Thaw(target(node)),
+            CaseAction::Partition(side_mask) => {
                 let group = |bit| {
                     let nodes = (0..self.node_count).filter(|node| side_mask >> node & 1 == bit);
                     nodes.map(node_ref).collect()
                 };
                 Command::Partition(vec![group(side_mask & 1), group(!side_mask & 1)])
             }
-            Action::Cut(from, to) => Command::Cut(link_ref((from, to))),
-            Action::Heal => Command::Heal(None),
-            Action::Intercept(fault) => Command::Intercept {
-                messages: (fault.first, fault.first + fault.count - 1),
+            CaseAction::Cut(from, to) => Command::Cut(link_ref((from, to))),
+            CaseAction::Heal => Command::Heal(None),
+            CaseAction::Intercept(fault) => Command::Intercept {
+                messages: (fault.first_ordinal, fault.first_ordinal + fault.count - 1),
                 link: link_ref(fault.link),
                 action: match fault.interception {
                     Interception::Lost => MessageAction::Drop,
@@ -323,7 +324,7 @@ impl Case {
             *node == 0
                 || earlier_actions
                     .iter()
-                    .all(|timed| timed.action != Action::Kill(*node))
+                    .all(|timed| timed.action != CaseAction::Kill(*node))
         };
         let peers = if subject.has_members_question() {
             (0..newcomer).filter(should_link).collect()
@@ -358,12 +359,12 @@ impl Case {
     /// Returns whether its faults of messages are short. A membership protocol must take a long silence for a crash.
     pub(super) fn has_only_brief_message_faults(&self, round_ms: u64) -> bool {
         self.actions.iter().all(|timed| match timed.action {
-            Action::Intercept(MessageFault {
+            CaseAction::Intercept(MessageFault {
                 interception: Interception::Lost,
                 count,
                 ..
             }) => count == 1,
-            Action::Intercept(MessageFault {
+            CaseAction::Intercept(MessageFault {
                 interception: Interception::Delayed(delay_ms),
                 count,
                 ..

@@ -11,12 +11,12 @@ const WITHIN: &str = " within ";
 
 /// `# expect: no bug`, or `# expect: no bug within 30s`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Expectation {
+pub(crate) struct NoBugExpectation {
     /// The time after the last fault or request in which all nodes have to be right.
     pub(crate) time_limit: Option<Span>,
 }
 
-impl Expectation {
+impl NoBugExpectation {
     /// Returns that of a scenario, if it has one.
     ///
     /// # Errors
@@ -41,7 +41,7 @@ impl Expectation {
     }
 }
 
-impl fmt::Display for Expectation {
+impl fmt::Display for NoBugExpectation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(EXPECT_NO_BUG)?;
         self.time_limit

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::expectation::Expectation;
+use super::expectation::NoBugExpectation;
 use super::export::{commands_text, page_link};
 use super::fairness::living_nodes;
 use super::plan::Plan;
@@ -164,7 +164,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
             &title,
             Some(plan.seed),
             &commands_text(plan, &replay.room),
-            Expectation {
+            NoBugExpectation {
                 time_limit: subject.agreement_time_limit,
             },
         ),
@@ -367,7 +367,7 @@ impl Explainer<'_> {
                 return;
             };
             let Some(message) = self.replay.steps[step_index]
-                .arrived_number
+                .arrived_message_number
                 .and_then(|message_number| self.replay.original_message(message_number))
             else {
                 return;

@@ -24,7 +24,7 @@ pub(super) fn commands_text(plan: &Plan, room: &Room) -> String {
             statement: Statement::Do(command),
         }
     };
-    let end = plan.end.max(plan.last_command_at());
+    let end = plan.earliest_end.max(plan.last_command_at());
     let run_line = CommandLine {
         at: None,
         statement: Statement::Run(Until::To(Moment::end_of(end))),

@@ -34,7 +34,7 @@ pub(super) fn is_agreement_expected(simulation: &Simulation) -> bool {
 }
 
 /// Returns whether each living node is a peer of each other.
-pub(super) fn all_know_all(simulation: &Simulation) -> bool {
+pub(super) fn is_full_mesh(simulation: &Simulation) -> bool {
     let nodes = living_nodes(simulation);
     let can_tell_all = |from: &NodeId| {
         nodes

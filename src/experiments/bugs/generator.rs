@@ -3,7 +3,7 @@
 //! Random loss, duplicates and delays are drawn here, as faults of single messages, so that shrinking can take them away one by one.
 
 use super::case::{
-    Action, COMPLETE_TOPOLOGY_INDEX, Case, Interception, LINE_TOPOLOGY_INDEX, MessageFault,
+    COMPLETE_TOPOLOGY_INDEX, Case, CaseAction, Interception, LINE_TOPOLOGY_INDEX, MessageFault,
     NodeIndex, TITLES, TOPOLOGIES, TimedAction, join_count,
 };
 use super::fairness::HOPS_MAX;
@@ -208,7 +208,7 @@ impl<'a> CaseBuilder<'a> {
         self.case
     }
 
-    fn add(&mut self, at_ms: u64, action: Action) {
+    fn add(&mut self, at_ms: u64, action: CaseAction) {
         self.case.actions.push(TimedAction { at_ms, action });
     }
 
@@ -289,13 +289,13 @@ impl<'a> CaseBuilder<'a> {
             // There are many, since a set refuses a value twice. Those of one and of two digits sort differently as texts.
             _ => self.draws.between(2, 99),
         };
-        self.add(at_ms, Action::Request(node, value as u32));
+        self.add(at_ms, CaseAction::Request(node, value as u32));
     }
 
     fn add_favourite(&mut self) {
         let (at_ms, node) = (self.pick_instant_ms(), self.pick_node());
         let title_index = self.draws.between(1, TITLES.len() as u64) as usize - 1;
-        self.add(at_ms, Action::NewFavourite(node, title_index));
+        self.add(at_ms, CaseAction::NewFavourite(node, title_index));
     }
 
     fn add_favourites(&mut self) {
@@ -305,8 +305,8 @@ impl<'a> CaseBuilder<'a> {
             // The first comes after a whole period.
             let until_ms = (until_ms + 2 * period_ms)
                 .min(start_ms + period_ms * 300 / u64::from(self.case.node_count));
-            self.add(start_ms, Action::Repick(period_ms));
-            return self.add(until_ms, Action::Repick(0));
+            self.add(start_ms, CaseAction::Repick(period_ms));
+            return self.add(until_ms, CaseAction::Repick(0));
         }
         for _ in 0..self.draws.pick(&[0, 1, 1, 2, 2, 3, 4, 6, 12]) {
             self.add_favourite();
@@ -335,7 +335,7 @@ impl<'a> CaseBuilder<'a> {
             }
             FaultKind::Partition if self.draws.one_in(4) => {
                 let (from, to) = self.draws.pick(&self.likely_links);
-                (Action::Cut(from, to), Action::Heal)
+                (CaseAction::Cut(from, to), CaseAction::Heal)
             }
             FaultKind::Partition => {
                 let all_nodes_mask = u64::MAX >> (u64::BITS - u32::from(self.case.node_count));
@@ -344,19 +344,19 @@ impl<'a> CaseBuilder<'a> {
                 let side_mask = self
                     .draws
                     .pick(&[1 << node, (1 << node.max(1)) - 1, random_mask]);
-                (Action::Partition(side_mask), Action::Heal)
+                (CaseAction::Partition(side_mask), CaseAction::Heal)
             }
-            FaultKind::Freeze => (Action::Freeze(node), Action::Thaw(node)),
-            FaultKind::Restart => (Action::Kill(node), Action::Restart(node)),
+            FaultKind::Freeze => (CaseAction::Freeze(node), CaseAction::Thaw(node)),
+            FaultKind::Restart => (CaseAction::Kill(node), CaseAction::Restart(node)),
             FaultKind::Amnesia if self.draws.one_in(3) => {
-                (Action::Kill(node), Action::RestartBlank(node))
+                (CaseAction::Kill(node), CaseAction::RestartBlank(node))
             }
-            FaultKind::Amnesia => (Action::Kill(node), Action::RestartWithAmnesia(node)),
+            FaultKind::Amnesia => (CaseAction::Kill(node), CaseAction::RestartWithAmnesia(node)),
         };
         self.add(start_ms, first_action);
         self.add(until_ms, last_action);
         if fault == FaultKind::Amnesia {
-            self.add(until_ms, Action::Relink(node));
+            self.add(until_ms, CaseAction::Relink(node));
         }
     }
 
@@ -371,7 +371,7 @@ impl<'a> CaseBuilder<'a> {
             self.case
                 .actions
                 .iter()
-                .any(|timed| timed.action == Action::Kill(*other))
+                .any(|timed| timed.action == CaseAction::Kill(*other))
         };
         let mut unreached: Vec<NodeIndex> = (0..self.case.node_count)
             .filter(|other| *other != node && !is_killed(other))
@@ -389,13 +389,13 @@ impl<'a> CaseBuilder<'a> {
             frontier.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
         }
         if unreached.is_empty() {
-            self.add(at_ms, Action::Kill(node));
+            self.add(at_ms, CaseAction::Kill(node));
         }
     }
 
     fn try_add_join(&mut self, at_ms: u64, peer: NodeIndex) {
         if self.case.node_count + join_count(&self.case.actions) < self.subject.nodes_max {
-            self.add(at_ms, Action::Join(peer));
+            self.add(at_ms, CaseAction::Join(peer));
         }
     }
 
@@ -405,10 +405,10 @@ impl<'a> CaseBuilder<'a> {
             .case
             .actions
             .iter()
-            .any(|timed| matches!(timed.action, Action::SlowLink(..)))
+            .any(|timed| matches!(timed.action, CaseAction::SlowLink(..)))
         {
             let quarters = self.draws.between(1, 3);
-            self.add(0, Action::SlowLink(link, quarters * self.round_ms / 4));
+            self.add(0, CaseAction::SlowLink(link, quarters * self.round_ms / 4));
         }
     }
 
@@ -441,7 +441,8 @@ impl<'a> CaseBuilder<'a> {
         } else {
             self.draws.between(1, last_number)
         };
-        let expected_hits = self.likely_links.len() as u64 * (last_number - first_number + 1) * percent / 100;
+        let expected_hits =
+            self.likely_links.len() as u64 * (last_number - first_number + 1) * percent / 100;
         // Long storms come in bursts, which need fewer actions.
         let burst_length = expected_hits.div_ceil(ACTIONS_PER_FAULT_KIND_MAX).max(1);
         for link in self.likely_links.clone() {
@@ -465,7 +466,7 @@ impl<'a> CaseBuilder<'a> {
         &mut self,
         fault: FaultKind,
         link: (NodeIndex, NodeIndex),
-        first: u64,
+        first_ordinal: u64,
         count: u64,
     ) {
         let interception = match fault {
@@ -489,10 +490,10 @@ impl<'a> CaseBuilder<'a> {
         };
         let message_fault = MessageFault {
             link,
-            first,
+            first_ordinal,
             count,
             interception,
         };
-        self.add(0, Action::Intercept(message_fault));
+        self.add(0, CaseAction::Intercept(message_fault));
     }
 }

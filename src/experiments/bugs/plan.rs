@@ -12,7 +12,7 @@ pub(super) struct Plan {
     /// Those of time zero come before all events, the others at the end of their instants.
     pub(super) commands: Vec<(SimTime, Command)>,
     /// The time for which it runs at least.
-    pub(super) end: SimTime,
+    pub(super) earliest_end: SimTime,
     /// Whether the search has made it. Then a refused command is skipped, and does not spoil the run.
     pub(super) is_random: bool,
 }
@@ -30,7 +30,7 @@ impl Plan {
             commands: commands
                 .map(|(moment, command)| (moment.at, command.clone()))
                 .collect(),
-            end: file.end().map_or(SimTime::ZERO, |end| end.at),
+            earliest_end: file.end().map_or(SimTime::ZERO, |end| end.at),
             is_random: false,
         })
     }

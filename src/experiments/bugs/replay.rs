@@ -40,7 +40,7 @@ pub(super) struct Step {
     /// The node that has acted.
     pub(super) node: Option<NodeId>,
     /// The number of the message that arrived.
-    pub(super) arrived_number: Option<u64>,
+    pub(super) arrived_message_number: Option<u64>,
     pub(super) sent_message_numbers: Vec<u64>,
     /// The call of the script.
     pub(super) call: Option<Call>,
@@ -66,7 +66,7 @@ pub(super) struct SentMessage {
     /// `None` while it is in flight.
     pub(super) delivery: Option<Delivery>,
     /// The longest delay that a command has added to its latency.
-    pub(super) delay: Option<Span>,
+    pub(super) injected_delay: Option<Span>,
     pub(super) duplicate_of: Option<u64>,
     pub(super) has_duplicate: bool,
 }
@@ -267,7 +267,7 @@ impl Replay {
             || has_panicked = catch_unwind(AssertUnwindSafe(|| action(simulation))).is_err();
         let mut calls = Vec::new();
         match script {
-            Some(script) => calls = script.watched(act_and_catch_panic),
+            Some(script) => calls = script.record_calls(act_and_catch_panic),
             None => act_and_catch_panic(),
         }
         let journal = self.room.journal();
@@ -319,7 +319,7 @@ impl Replay {
                 sending_step: self.steps.len(),
                 number_on_link: 0,
                 delivery: None,
-                delay: None,
+                injected_delay: None,
                 duplicate_of: None,
                 has_duplicate: false,
             };
@@ -359,8 +359,8 @@ impl Replay {
                 _ if what.arrival().is_some() => DeliveryOutcome::Arrived,
                 _ => continue,
             };
-            step.arrived_number = step
-                .arrived_number
+            step.arrived_message_number = step
+                .arrived_message_number
                 .or((outcome == DeliveryOutcome::Arrived).then_some(number));
             self.messages.entry(number).and_modify(|message| {
                 message.delivery = Some(Delivery {
@@ -380,7 +380,7 @@ impl Replay {
                 && network.find(message.flight.number).is_none()
         };
         if let Some(message) = self.messages.values_mut().rfind(is_gone) {
-            step.arrived_number = Some(message.flight.number);
+            step.arrived_message_number = Some(message.flight.number);
             message.delivery = Some(Delivery {
                 outcome: DeliveryOutcome::Arrived,
                 step: self.steps.len(),
@@ -405,9 +405,9 @@ impl Replay {
             } = command
             {
                 for number in self.intercepted_by(command) {
-                    self.messages
-                        .entry(number)
-                        .and_modify(|message| message.delay = message.delay.max(Some(*by)));
+                    self.messages.entry(number).and_modify(|message| {
+                        message.injected_delay = message.injected_delay.max(Some(*by));
+                    });
                 }
             }
         }
@@ -460,7 +460,7 @@ impl Replay {
 
     /// Returns the message that arrives in a step.
     pub(super) fn arrived_in(&self, step: &Step) -> Option<&SentMessage> {
-        self.messages.get(&step.arrived_number?)
+        self.messages.get(&step.arrived_message_number?)
     }
 
     /// Returns the messages that are sent in a step.
@@ -564,7 +564,7 @@ impl Replay {
     /// Returns the last step in which a message is sent that is lost, duplicated or delayed; 0 if there is none.
     pub(super) fn last_interception_step(&self) -> usize {
         let is_intercepted = |message: &&SentMessage| {
-            message.delay.is_some()
+            message.injected_delay.is_some()
                 || message.has_duplicate
                 || message.outcome() == Some(DeliveryOutcome::Lost)
         };

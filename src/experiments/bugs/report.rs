@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::expectation::Expectation;
+use super::expectation::NoBugExpectation;
 use super::faults::FaultKind;
 use crate::base::english::{counted, grouped, plural, whole};
 use crate::base::rng::Seed;
@@ -163,7 +163,7 @@ pub(super) fn scenario_text(
     title: &str,
     seed: Option<Seed>,
     lines: &str,
-    expectation: Expectation,
+    expectation: NoBugExpectation,
 ) -> String {
     let seed = seed.filter(|seed| *seed != SEED);
     let seed = seed.map_or(String::new(), |seed| format!("{}\n", Statement::Seed(seed)));
@@ -266,7 +266,7 @@ impl Tried {
     /// Returns whether most runs could be judged, none has ended at a limit, none has failed without failing again, and a script has
     /// really been put to the test.
     #[must_use]
-    pub fn is_telling(&self) -> bool {
+    pub fn is_conclusive(&self) -> bool {
         self.unclear * 2 < self.runs
             && self.limit.is_none()
             && self.unrepeated.is_none()

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::case::{
-    Action, Case, Interception, MessageFault, NodeIndex, TimedAction, join_count, node_id,
+    Case, CaseAction, Interception, MessageFault, NodeIndex, TimedAction, join_count, node_id,
 };
 use super::faults::{FaultKind, Faults};
 use super::generator::Draws;
@@ -36,7 +36,7 @@ const PARTS_MIN: usize = 4;
 /// The effort of all random changes together.
 const MUTATION_EFFORT_MAX: u64 = 10_000_000;
 /// After this effort it skips the costly passes: pairs of actions, random changes and numbers.
-const COSTLY_PASSES_EFFORT_MAX: u64 = 15_000_000;
+const COSTLY_PASSES_CUTOFF: u64 = 15_000_000;
 /// How much longer runs wait for agreement after a small case has turned out to be only slow.
 const PATIENCE_GROWTH: u64 = 4;
 /// With this factor a run waits as long as with full patience, so there is no use in beginning again.
@@ -140,15 +140,15 @@ impl Size {
         for timed in &case.actions {
             size.sum_of_numbers += timed.at_ms;
             match timed.action {
-                Action::Intercept(fault) => {
+                CaseAction::Intercept(fault) => {
                     size.intercepted_count += fault.count;
-                    size.sum_of_numbers += fault.first;
+                    size.sum_of_numbers += fault.first_ordinal;
                     if let Interception::Delayed(delay_ms) = fault.interception {
                         size.sum_of_numbers += delay_ms;
                     }
                 }
                 // A penalty: two single favourites are easier to follow.
-                Action::Repick(1..) => {
+                CaseAction::Repick(1..) => {
                     (size.line_count, size.intercepted_count) =
                         (size.line_count + 1, size.intercepted_count + 1);
                 }
@@ -313,7 +313,7 @@ impl Shrinker {
     fn may_mutate(&self, best: &Case) -> bool {
         let excess_part_count =
             (best.removable_line_count() + usize::from(best.node_count)).saturating_sub(PARTS_MIN);
-        self.effort.total <= COSTLY_PASSES_EFFORT_MAX
+        self.effort.total <= COSTLY_PASSES_CUTOFF
             && self.effort.on_mutations < MUTATION_EFFORT_MAX
             && self.effort.on_mutations_since_success
                 < MUTATION_EFFORT_PER_PART * excess_part_count.min(MUTATION_PARTS_MAX) as u64
@@ -331,7 +331,7 @@ impl Shrinker {
         let round_ms = self.subject.round_ms;
         match pass {
             Pass::DropPairsOrTradeRepick | Pass::ShrinkNumbers
-                if self.effort.total > COSTLY_PASSES_EFFORT_MAX =>
+                if self.effort.total > COSTLY_PASSES_CUTOFF =>
             {
                 Vec::new()
             }
@@ -364,16 +364,16 @@ fn trimmed_to_failure(case: &Case, trial: &Trial, failure: &Failure, subject: &S
             at_ms: given_at.as_micros() / 1_000,
             ..*timed
         };
-        if let Action::Intercept(fault) = &mut timed.action {
+        if let CaseAction::Intercept(fault) = &mut timed.action {
             let (from, to) = fault.link;
             let sent_count = trial.room.network().sent_on((node_id(from), node_id(to)));
             fault.count = fault
                 .count
-                .min((sent_count + 1).saturating_sub(fault.first));
+                .min((sent_count + 1).saturating_sub(fault.first_ordinal));
         }
         let hits_nothing = matches!(
             timed.action,
-            Action::Intercept(MessageFault { count: 0, .. })
+            CaseAction::Intercept(MessageFault { count: 0, .. })
         );
         if trial.command_acceptances.get(command_index) == Some(&true)
             && !hits_nothing

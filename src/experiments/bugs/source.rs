@@ -122,7 +122,7 @@ impl<'a> ScriptSource<'a> {
     ) -> impl Iterator<Item = &'a str> + use<'a, '_> {
         let start = self
             .tokens
-            .find(&["fn", name])
+            .find_all(&["fn", name])
             .next()
             .unwrap_or(self.tokens.all.len());
         let mut top_level_blocks =

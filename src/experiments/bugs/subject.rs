@@ -258,7 +258,8 @@ impl Subject {
         let stretched_round_length = Span::from_millis(self.round_ms * self.round_stretch_factor());
         for stretched_rounds in 1..=FAULTLESS_ROOM_STRETCHED_ROUNDS {
             let work_left = FAULTLESS_ROOM_WORK_MAX.saturating_sub(simulation.work());
-            if simulation.run_until(simulation.now() + stretched_round_length, work_left) == Ran::OutOfWork
+            if simulation.run_until(simulation.now() + stretched_round_length, work_left)
+                == Ran::OutOfWork
                 || last_sending_round > STRETCHED_ROUNDS_TO_SILENCE_MAX
                 || simulation.protocol_status().busy_node.is_some()
             {

@@ -1,6 +1,6 @@
 //! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/experiments/bugs.rs`.
 
-use super::case::{Action, TimedAction};
+use super::case::{CaseAction, TimedAction};
 use super::*;
 use crate::experiments::job::{AnyJob as _, Job};
 use crate::scenario::link::Link;
@@ -48,7 +48,7 @@ fn on_message(m, from) {
 
 /// Returns the verdict on a scenario with a script.
 pub(super) fn check_scenario(code: &str, scenario: &str) -> Result<Option<Bug>, String> {
-    Search::checking(&format!("script mine\n```\n{code}\n```\n{scenario}"))?.find_bug()
+    Search::of_single_run(&format!("script mine\n```\n{code}\n```\n{scenario}"))?.find_bug()
 }
 
 pub(super) fn bug_in(code: &str, scenario: &str) -> Bug {
@@ -95,14 +95,14 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(link.moment.map(|moment| moment.at), Some(bug.at));
     assert_eq!(link.selected, Some(8001));
 
-    let recheck = Search::checking(&bug.scenario_with_script(&mended_puzzle()));
+    let recheck = Search::of_single_run(&bug.scenario_with_script(&mended_puzzle()));
     assert_eq!(recheck.and_then(Search::find_bug), Ok(None));
 }
 
 #[test]
 fn the_mended_puzzle_passes_and_the_search_says_what_it_tried() {
     let search = Search::of_script(&mended_puzzle(), Faults::default(), 30, Seed(1));
-    let search = search.expect("a script").finished();
+    let search = search.expect("a script").run_to_end();
     assert_eq!(search.bug, None);
     let summary = search.tried.to_string();
     assert!(
@@ -176,7 +176,7 @@ fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
         subject,
         plan_to_check,
         ..
-    } = Search::checking(&text).expect("a case");
+    } = Search::of_single_run(&text).expect("a case");
     let mut plan = plan_to_check.expect("a plan");
     plan.is_random = true;
     let mut trial = Trial::new(&subject, plan, Patience::Short(1));
@@ -189,16 +189,16 @@ fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
     const MEMORY_HOG: &str =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
     let (trial, verdict) = run_as_random(MEMORY_HOG, "set topology star; new 13");
-    let mut tried = trial.tally(&verdict);
+    let mut tried = trial.count_tried(&verdict);
     for _ in 0..9 {
         let (trial, verdict) = run_as_random(ACKING_SCRIPT, "new 2");
-        assert!(trial.tally(&verdict).is_telling());
-        tried.add(&trial.tally(&verdict));
+        assert!(trial.count_tried(&verdict).is_conclusive());
+        tried.add(&trial.count_tried(&verdict));
     }
     let summary = "No bug was found in rooms of up to 12 nodes. But in 1 run with more, the script reached a limit, at \
         line 1: the script was stopped at all nodes: this node remembers more than 4000 kB";
     assert!(
-        !tried.is_telling() && tried.to_string().starts_with(summary),
+        !tried.is_conclusive() && tried.to_string().starts_with(summary),
         "{tried}"
     );
 
@@ -243,8 +243,10 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
         include_str!("../../../protocols/anti-entropy.rhai")
     );
     let mut room = crate::scenario::room::Room::new(1);
-    room.tell(&format!("script mine\n```\n{slower_script}\n```\nnew 1; run 13s"))
-        .expect("a run");
+    room.tell(&format!(
+        "script mine\n```\n{slower_script}\n```\nnew 1; run 13s"
+    ))
+    .expect("a run");
     assert_eq!(room.protocol_status().busy_node, None);
 }
 
@@ -328,7 +330,7 @@ fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
     fn on_message(m, from) { this.has = true; }
     fn invariant() { true }"#;
     let search = Search::of_script(token, Faults::parse("none").expect("none"), 20, Seed(1));
-    assert_eq!(search.expect("a script").finished().bug, None);
+    assert_eq!(search.expect("a script").run_to_end().bug, None);
 }
 
 #[test]
@@ -339,7 +341,7 @@ fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
     assert_ne!(code, solution);
     let (trial, verdict) = run_as_random(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
-    assert!(trial.plan.end.as_micros() < 30_000_000);
+    assert!(trial.plan.earliest_end.as_micros() < 30_000_000);
 }
 
 #[test]
@@ -389,7 +391,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     let subject = search.expect("a script").subject;
     let delay_fault = case::MessageFault {
         link: (0, 1),
-        first: 1,
+        first_ordinal: 1,
         count: 1,
         interception: case::Interception::Delayed(9_000),
     };
@@ -398,9 +400,12 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         setup_command_indices: vec![0],
         topology_index: 0,
         node_count: 2,
-        actions: [Action::Intercept(delay_fault), Action::Repick(2_000)]
-            .map(|action| TimedAction { at_ms: 0, action })
-            .to_vec(),
+        actions: [
+            CaseAction::Intercept(delay_fault),
+            CaseAction::Repick(2_000),
+        ]
+        .map(|action| TimedAction { at_ms: 0, action })
+        .to_vec(),
         end_ms: 12_000,
     };
     let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
@@ -420,7 +425,7 @@ fn the_largest_room_can_be_chosen() {
     let search = Search::of_scenario("protocol anti-entropy", Faults::default(), 150, Seed(1));
     let search = search.expect("a protocol");
     let worker_search = Search::ordered(&search.clone().with_nodes_max(3).expect("three").order());
-    assert_eq!(worker_search.expect("an order").finished().tried.nodes, 3);
+    assert_eq!(worker_search.expect("an order").run_to_end().tried.nodes, 3);
     assert!(search.clone().with_nodes_max(1).is_err() && search.with_nodes_max(65).is_err());
 }
 
@@ -429,7 +434,7 @@ fn a_search_uses_only_the_faults_that_were_chosen() {
     for (index, name) in Faults::NAMES.into_iter().enumerate() {
         let faults = Faults::parse(name).expect(name);
         let search = Search::of_scenario("protocol anti-entropy", faults, 25, Seed(1));
-        let tried = search.expect(name).finished().tried;
+        let tried = search.expect(name).run_to_end().tried;
         let used_indices: Vec<usize> = (0..Faults::NAMES.len())
             .filter(|index| tried.faults[*index] > 0)
             .collect();
@@ -475,10 +480,10 @@ fn workers_find_the_same_bug_in_any_order() {
         assert!(job.is_over(), "all pieces are there");
         job.work
     };
-    let shrink_job = run_on_worker(search.clone()).shrinking();
+    let shrink_job = run_on_worker(search.clone()).shrink_job();
     let (from_workers, from_this_thread) = (
         run_on_worker(shrink_job.expect("a failed run")),
-        search.finished(),
+        search.run_to_end(),
     );
     assert_eq!(
         (&from_workers.bug, &from_workers.tried),

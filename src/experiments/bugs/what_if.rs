@@ -29,7 +29,7 @@ const REVERSALS_PER_CONDITION: u32 = 3;
 
 /// A condition whose other result would have led to a goal.
 pub(super) struct CriticalCondition {
-    pub(super) step: usize,
+    pub(super) step_index: usize,
     pub(super) condition: ConditionResult,
     /// The fork, whose only step is the one with the other result.
     pub(super) fork: Replay,
@@ -38,13 +38,13 @@ pub(super) struct CriticalCondition {
 
 /// A change of a field of `this` on the arrival of a message, without which the run would reach a goal.
 pub(super) struct HarmfulChange {
-    pub(super) step: usize,
+    pub(super) step_index: usize,
     pub(super) field: String,
 }
 
 impl CriticalCondition {
     /// Returns whether the other result makes its node store or send something at once.
-    pub(super) fn is_direct(&self) -> bool {
+    pub(super) fn has_immediate_effect(&self) -> bool {
         self.effect <= Effect::Sends
     }
 
@@ -54,7 +54,7 @@ impl CriticalCondition {
         replay: &'a Replay,
     ) -> impl Iterator<Item = &'a SentMessage> {
         let is_new = move |forked: &&SentMessage| {
-            let mut sent_in_run = replay.sent_in(&replay.steps[self.step]);
+            let mut sent_in_run = replay.sent_in(&replay.steps[self.step_index]);
             !sent_in_run.any(|real| {
                 real.link() == forked.link() && real.flight.packet == forked.flight.packet
             })
@@ -141,7 +141,7 @@ impl<'a> WhatIf<'a> {
                             }| {
             let fork = self.reversed_fork(&forks_before_step[&step], condition)?;
             let mut critical = CriticalCondition {
-                step,
+                step_index: step,
                 condition,
                 fork,
                 effect: Effect::Invisible,
@@ -170,15 +170,19 @@ impl<'a> WhatIf<'a> {
                 })
             };
             // The later copy that comes over a slow link meets the same condition again at each node on its way.
-            let reaches_goal =
-                if slow_arrival_steps.contains(&critical.step) && critical.is_direct() {
-                    helps_if_reversed_once() || helps_if_always_reversed()
-                } else {
-                    helps_if_reversed_once() && (critical.is_direct() || helps_if_always_reversed())
-                };
+            let reaches_goal = if slow_arrival_steps.contains(&critical.step_index)
+                && critical.has_immediate_effect()
+            {
+                helps_if_reversed_once() || helps_if_always_reversed()
+            } else {
+                helps_if_reversed_once()
+                    && (critical.has_immediate_effect() || helps_if_always_reversed())
+            };
             reaches_goal
-                && self
-                    .unchanged_fork_misses_goal(&forks_before_step[&critical.step], is_goal_reached)
+                && self.unchanged_fork_misses_goal(
+                    &forks_before_step[&critical.step_index],
+                    is_goal_reached,
+                )
         };
         reversals
             .into_iter()
@@ -196,14 +200,14 @@ impl<'a> WhatIf<'a> {
     ) -> Option<HarmfulChange> {
         let script = self.replay.room.script()?;
         let changes_in = |step: usize| {
-            let arrival =
-                Some(&self.replay.steps[step]).filter(|step| step.arrived_number.is_some())?;
+            let arrival = Some(&self.replay.steps[step])
+                .filter(|step| step.arrived_message_number.is_some())?;
             let trace = script.trace(arrival.call.as_ref()?);
             let fields = arrival
                 .changed_fields(&trace)
                 .filter(|field| !BUILT_IN_FIELDS.contains(field));
             Some(Vec::from_iter(fields.map(|field| HarmfulChange {
-                step,
+                step_index: step,
                 field: field.to_owned(),
             })))
         };
@@ -214,17 +218,20 @@ impl<'a> WhatIf<'a> {
             .flatten()
             .take(UNDONE_CHANGES_MAX)
             .collect();
-        let forks_before_step = self.forks_before(changes.iter().map(|change| change.step));
-        changes.into_iter().find(|HarmfulChange { step, field }| {
-            let mut fork = forks_before_step[step].fork();
-            let is_undone = forks_before_step[step]
-                .room
-                .script()
-                .is_some_and(|script| script.with_field_kept(field, || fork.advance()));
-            is_undone
-                && self.run_and_check_goal(&mut fork, None, is_goal_reached)
-                && self.unchanged_fork_misses_goal(&forks_before_step[step], is_goal_reached)
-        })
+        let forks_before_step = self.forks_before(changes.iter().map(|change| change.step_index));
+        changes
+            .into_iter()
+            .find(|HarmfulChange { step_index, field }| {
+                let mut fork = forks_before_step[step_index].fork();
+                let is_undone = forks_before_step[step_index]
+                    .room
+                    .script()
+                    .is_some_and(|script| script.with_field_kept(field, || fork.advance()));
+                is_undone
+                    && self.run_and_check_goal(&mut fork, None, is_goal_reached)
+                    && self
+                        .unchanged_fork_misses_goal(&forks_before_step[step_index], is_goal_reached)
+            })
     }
 
     /// Returns whether a fork without any change misses a goal. Only answers can come and go, so without a question it always does.
@@ -272,11 +279,11 @@ impl<'a> WhatIf<'a> {
         let learned_row_count =
             |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
         let has_other_answer =
-            critical.fork.steps[0].answer != self.replay.steps[critical.step].answer;
+            critical.fork.steps[0].answer != self.replay.steps[critical.step_index].answer;
         if self.condition_checks_message_kind(critical.condition) {
             Effect::ConfusesMessageKinds
         } else if learned_row_count(&critical.fork, 0)
-            > learned_row_count(self.replay, critical.step)
+            > learned_row_count(self.replay, critical.step_index)
             || has_other_answer
         {
             Effect::ChangesState
@@ -319,7 +326,10 @@ impl<'a> WhatIf<'a> {
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Vec<usize> {
         let step_if_harmful = |(step, mut fork): (usize, Replay)| {
-            let (number, action) = (self.replay.steps[step].arrived_number?, MessageAction::Drop);
+            let (number, action) = (
+                self.replay.steps[step].arrived_message_number?,
+                MessageAction::Drop,
+            );
             fork.room
                 .simulation
                 .apply(&Command::Message { number, action })

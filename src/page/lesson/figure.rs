@@ -11,7 +11,7 @@ use crate::display::snapshot::{Dot, Snapshot, Status};
 use crate::protocol::PacketMark;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::PictureOptions;
-use crate::teaching::lesson::{Count, Lesson, node};
+use crate::teaching::lesson::{Count, Lesson, find_node};
 
 pub(crate) use links::{Link, Stroke};
 pub(crate) use states::Tone;
@@ -90,10 +90,11 @@ impl Figure {
     pub(crate) fn of(subject: &Subject<'_>, before: &Plan) -> Self {
         let Subject { lesson, run, .. } = *subject;
         let (nodes, show) = (&subject.snapshot.nodes, subject.show);
-        let place = |name: Option<&str>| node(run, name).and_then(|id| run.members().place(id));
+        let place =
+            |name: Option<&str>| find_node(run, name).and_then(|id| run.members().place(id));
         let about = place(lesson.about.as_deref());
         let delivered = messages::delivered(run);
-        let card = place(show.card.as_deref());
+        let card = place(show.card_node_name.as_deref());
         let names: Vec<&str> = nodes.iter().map(|node| &*node.name).collect();
         let named = mentions(subject.caption, &names);
         let mut marked: Vec<usize> = named.into_iter().map(|(_, person)| person).collect();

@@ -88,7 +88,7 @@ impl Class {
 }
 
 fn class(slug: &str) -> Class {
-    let (series, at) = crate::teaching::lesson::named(slug).expect(slug);
+    let (series, at) = crate::teaching::lesson::find_built_in(slug).expect(slug);
     Class::of(OpenLesson::built_in(series, at))
 }
 
@@ -169,7 +169,7 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
 #[test]
 fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers() {
     let mut found = Vec::new();
-    for BuiltIn { slug, .. } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURES) {
         let mut class = class(slug);
         let screens = class.page_down();
         let lesson = &class.open.lesson;
@@ -186,7 +186,7 @@ fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers()
 
 #[test]
 fn no_question_and_no_thumbnail_gives_its_answer_away() {
-    for BuiltIn { slug, .. } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURES) {
         let mut class = class(slug);
         let screen = class.screen();
         if let Plan::Columns(columns) = &screen.figure.plan {
@@ -331,7 +331,7 @@ fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_step
     use crate::scenario::showcase::Showcase;
     use crate::teaching::lesson::presentation::LessonPresentation;
     let mut scenarios = Vec::new();
-    for lesson in LESSONS.iter().map(BuiltIn::lesson) {
+    for lesson in LESSONS.iter().map(BuiltInLesson::lesson) {
         let plan = super::thumbnail::thumbnail(&lesson)
             .expect("a picture")
             .plan;

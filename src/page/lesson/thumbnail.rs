@@ -10,11 +10,11 @@ use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::presentation::{Arrangement, LessonPresentation, PictureOptions};
-use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
+use crate::teaching::lesson::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
 
 /// Plays a lesson up to three quarters of the way to its first caption: something has happened, but the answer is not in sight.
 pub(super) fn opening(lesson: &Lesson) -> Option<Rehearsal> {
-    let mut work = WORK_MAX;
+    let mut work = REHEARSALS_WORK_MAX;
     let mut rehearsal = Rehearsal::begin(lesson, &mut work).ok()?;
     let moment = SimTime::from_micros(lesson.steps.first()?.at.as_micros() / 4 * 3);
     rehearsal.play_to(moment, &mut work).ok()?;
@@ -54,8 +54,8 @@ pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
 /// Returns the room of a protocol's scenario at its telling moment; `None` if the scenario cannot be played.
 pub(crate) fn still(showcase: Showcase) -> Option<Rc<Snapshot>> {
     let mut room = showcase.scenario().script().begin(None, &[]).ok()?;
-    room.set_up_in(WORK_MAX).ok()?;
-    room.run_to_in(Moment::end_of(showcase.moment()), WORK_MAX)
+    room.set_up_in(REHEARSALS_WORK_MAX).ok()?;
+    room.run_to_in(Moment::end_of(showcase.moment()), REHEARSALS_WORK_MAX)
         .ok()?;
     Some(Snapshotter::default().snapshot(&room.simulation, 0))
 }

@@ -8,8 +8,8 @@ use crate::base::english::capital;
 use crate::display::layout::figure::Plan;
 use crate::display::snapshot::Snapshotter;
 use crate::teaching::lesson::presentation::LessonPresentation;
-use crate::teaching::lesson::rehearsal::{Rehearsal, WORK_MAX};
-use crate::teaching::lesson::{Lesson, fill};
+use crate::teaching::lesson::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
+use crate::teaching::lesson::{Lesson, fill_placeholders};
 
 /// The worksheet of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -30,12 +30,12 @@ pub(crate) struct Worksheet {
 impl Worksheet {
     /// Plays a lesson for its numbers. Those of a run that fails or is too long are left out.
     pub(crate) fn of(lesson: &Lesson) -> Self {
-        let mut work = WORK_MAX;
+        let mut work = REHEARSALS_WORK_MAX;
         let start = Rehearsal::begin(lesson, &mut work).ok();
         let answered = |start: Rehearsal| start.play_to_answer(lesson, &mut work).ok();
         let end = start.clone().and_then(answered);
         let filled = |text: &str, run: Option<&Rehearsal>| match run {
-            Some(run) => fill(text, run.simulation(), lesson.about.as_deref()),
+            Some(run) => fill_placeholders(text, run.simulation(), lesson.about.as_deref()),
             None => text.to_owned(),
         };
         let question = filled(&lesson.question, start.as_ref());

@@ -6,7 +6,7 @@ use super::Exercise;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::protocol::script::Program;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
-use crate::teaching::exercise::{BUILT_IN, NAME};
+use crate::teaching::exercise::{BUILT_IN_EXERCISE, PROTOCOL_NAME};
 
 /// The name of free writing in the storage, and its title.
 const FREE: &str = "free";
@@ -83,12 +83,12 @@ impl Assignment {
 
     /// Returns the one for a script from elsewhere: this one, unless the script is plainly not written for it.
     pub(super) fn for_script(&self, code: &str) -> Self {
-        let Ok(program) = Program::compile(NAME, code) else {
+        let Ok(program) = Program::compile(PROTOCOL_NAME, code) else {
             return self.clone();
         };
         // Every message of the built-in exercise has a payload.
         let has_other_messages =
-            *self == Self::BuiltIn && program.has("on_message") && !code.contains("payload");
+            *self == Self::BuiltIn && program.has_hook("on_message") && !code.contains("payload");
         if self.exercise().question_mismatch(&program).is_none() && !has_other_messages {
             return self.clone();
         }
@@ -139,7 +139,7 @@ impl Assignment {
     /// Returns the file of its exercise, if it has one.
     pub(super) fn file(&self) -> Option<&str> {
         match self {
-            Self::BuiltIn => Some(BUILT_IN),
+            Self::BuiltIn => Some(BUILT_IN_EXERCISE),
             Self::Challenge(challenge) => Some(challenge.text),
             Self::Free => None,
             Self::File { text, .. } => Some(text),

@@ -187,7 +187,7 @@ impl BugHunt {
         let Some(case) = &self.case else { return };
         let text = case.bug.scenario_with_script(code);
         // The line of a mistake is that in the editor, not that in the scenario.
-        let search = Search::compile_script(code).and_then(|_| Search::checking(&text));
+        let search = Search::compile_script(code).and_then(|_| Search::of_single_run(&text));
         self.begin(search, Subject::Script(code.to_owned()), Some(text));
     }
 
@@ -234,7 +234,10 @@ impl BugHunt {
         let Some(Job { work: search, .. }) = &self.job else {
             return;
         };
-        if search.is_shrinking() || search.tried.runs < RUNS_TO_PASS || !search.tried.is_telling() {
+        if search.is_shrinking()
+            || search.tried.runs < RUNS_TO_PASS
+            || !search.tried.is_conclusive()
+        {
             self.answer = None;
         } else {
             // The sentences stay as they are while the user reads them.
@@ -272,7 +275,7 @@ impl BugHunt {
             return false;
         };
         self.answer = None;
-        if let Some(next) = search.shrinking() {
+        if let Some(next) = search.shrink_job() {
             self.job = Some(Job::of(next));
             return false;
         }
@@ -283,9 +286,9 @@ impl BugHunt {
                 still_fails,
                 ..case
             }),
-            (None, Some((bug, text))) if search.tried.is_telling() => Case::of(bug, Some(text)),
+            (None, Some((bug, text))) if search.tried.is_conclusive() => Case::of(bug, Some(text)),
             (None, _) => {
-                let ending = if search.tried.is_telling() {
+                let ending = if search.tried.is_conclusive() {
                     Ending::NoBug
                 } else {
                     Ending::CannotTell

@@ -17,8 +17,9 @@ fn small() -> Writing {
 fn code_that_passes_a_step_does_not_get_its_beginning() {
     let solution = include_str!("../../../tests/scripts/solution.rhai");
     let code = solution.replace("fn on_start(book)", "fn unused(book)");
-    let mut writing =
-        Writing::of(Exercise::read(crate::teaching::exercise::BUILT_IN).expect("an exercise"));
+    let mut writing = Writing::of(
+        Exercise::read(crate::teaching::exercise::BUILT_IN_EXERCISE).expect("an exercise"),
+    );
     writing.act(&WriteAction::Edit(code.clone()));
     writing.act(&WriteAction::Step(1));
     assert_eq!(writing.code(), code);

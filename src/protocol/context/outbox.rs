@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::Output;
 use crate::message::{Kind, Message, NodeId, Packet};
-use crate::protocol::script::{Budget, Findings, ProtocolStatus};
+use crate::protocol::script::{Budget, EventReport, ProtocolStatus};
 
 /// A list of outputs in which the first rumor that goes to several nodes is a single [`Output::Send`].
 #[derive(Clone, Debug, Default)]
@@ -18,7 +18,7 @@ pub(crate) struct Outbox {
     /// The status of the room's protocol, which is lent with the budget.
     pub(crate) protocol_status: ProtocolStatus,
     /// What the script has to tell beside the log.
-    pub(crate) findings: Option<Box<Findings>>,
+    pub(crate) event_report: Option<Box<EventReport>>,
 }
 
 impl Deref for Outbox {
@@ -35,9 +35,9 @@ impl Outbox {
         self.list.push(output);
     }
 
-    /// Returns the findings, to add to them.
-    pub(crate) fn findings(&mut self) -> &mut Findings {
-        self.findings.get_or_insert_default()
+    /// Returns the script's report of this event, to add to it.
+    pub(crate) fn event_report(&mut self) -> &mut EventReport {
+        self.event_report.get_or_insert_default()
     }
 
     /// Replaces an output that sends nothing.

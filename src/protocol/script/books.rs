@@ -150,7 +150,7 @@ fn update_all_believed_rows(
     };
     let mut has_removed_rows = false;
     for (origin, row) in believed.iter().filter(|(origin, _)| is_removed(*origin)) {
-        cx.out.findings().note_row_change(origin, Some(*row));
+        cx.out.event_report().note_row_change(origin, Some(*row));
         has_removed_rows = true;
     }
     for (origin, row) in &rows {
@@ -170,7 +170,7 @@ fn update_all_believed_rows(
 fn put_believed_row(origin: NodeId, row: KnownBook, believed: &mut Books, cx: &mut Context<'_>) {
     let previous = believed.get(origin).copied();
     if previous != Some(row) {
-        cx.out.findings().note_row_change(origin, previous);
+        cx.out.event_report().note_row_change(origin, previous);
         believed.put(origin, row);
     }
 }
@@ -295,11 +295,11 @@ pub(super) fn unstored_rows(
                 row.is_some() && origin != cx.me.id() && cx.me.books().get(origin).is_none();
             // The stored table does not have the node's own row.
             if books.len() <= cx.me.books().len() + 1 + usize::from(is_new_origin) {
-                cx.out.budget.work += ROW_COMPARISON_WORK;
+                cx.out.budget.work_done += ROW_COMPARISON_WORK;
                 return Vec::from_iter(row.and_then(|row| unstored_row(&key, row, cx)));
             }
         }
-        cx.out.budget.work += ROW_COMPARISON_WORK * books.len() as u64;
+        cx.out.budget.work_done += ROW_COMPARISON_WORK * books.len() as u64;
         books
             .iter()
             .filter_map(|(key, row)| unstored_row(key, row, cx))

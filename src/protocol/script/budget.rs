@@ -12,7 +12,7 @@ const BURST_MICROS: u64 = 2_500_000;
 /// The most work that it may do ahead: about three seconds of a usual machine.
 const BURST_WORK_MAX: u64 = 3_000_000_000;
 /// The most timers that a node waits for.
-const TIMERS_MAX: usize = 5_000;
+const PENDING_TIMERS_MAX: usize = 5_000;
 /// The most bytes of all messages in flight.
 const IN_FLIGHT_BYTES_MAX: u64 = 48_000_000;
 /// The most bytes of the states of all nodes together. Each node gets an equal share.
@@ -24,7 +24,7 @@ const NODE_STATE_BYTES_MAX: u64 = 4_000_000;
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Budget {
     /// The work so far.
-    pub(crate) work: u64,
+    pub(crate) work_done: u64,
     /// The number of nodes. The run updates it before each input.
     pub(crate) node_count: u64,
     /// The bytes of all messages in flight. The run updates them too.
@@ -67,7 +67,7 @@ impl Budget {
     /// The shortest time between two timers that counts as a pause.
     pub(crate) const TIMER_PAUSE_MIN: Span = Span::from_millis(2);
     /// The most timers of a node at one instant. Further ones are dropped, so that time can pass.
-    pub(crate) const TIMERS_PER_INSTANT_MAX: u32 = 100_000;
+    pub(crate) const TIMER_FIRINGS_PER_INSTANT_MAX: u32 = 100_000;
 
     /// Adds work, and fails if the room is too far ahead of its allowance.
     pub(super) fn add_work(&mut self, work: u64, now: SimTime) -> Result<(), String> {
@@ -77,11 +77,14 @@ impl Budget {
             .as_micros()
             .saturating_mul(work_per_micro);
         (self.covered_work, self.covered_until) = (
-            self.covered_work.saturating_add(allowance).min(self.work),
+            self.covered_work
+                .saturating_add(allowance)
+                .min(self.work_done),
             now,
         );
-        self.work += work;
-        if self.work - self.covered_work <= (work_per_micro * BURST_MICROS).min(BURST_WORK_MAX) {
+        self.work_done += work;
+        if self.work_done - self.covered_work <= (work_per_micro * BURST_MICROS).min(BURST_WORK_MAX)
+        {
             return Ok(());
         }
         let steps_per_micro = work_per_micro / super::engine::STEP_WORK;
@@ -110,11 +113,11 @@ impl Budget {
 
     /// Checks the number of a node's timers.
     pub(super) fn check_timer_count(count: usize) -> Result<(), String> {
-        if count <= TIMERS_MAX {
+        if count <= PENDING_TIMERS_MAX {
             return Ok(());
         }
         Err(format!(
-            "this node waits for more than {TIMERS_MAX} timers; does on_wake call wake more than once?"
+            "this node waits for more than {PENDING_TIMERS_MAX} timers; does on_wake call wake more than once?"
         ))
     }
 }

@@ -71,7 +71,7 @@ const OTHER_ERROR_WORK: u64 = 100_000;
 /// The number of explained errors that are cached.
 const CACHED_EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
-pub const BYTES_MAX: usize = 16_000;
+pub const CODE_BYTES_MAX: usize = 16_000;
 /// The most bytes of a script with its comments and spaces.
 const SOURCE_BYTES_MAX: usize = 64_000;
 /// How deep functions may call each other.
@@ -121,7 +121,7 @@ impl fmt::Display for Mistake {
 
 /// A message that a script has sent, before it is checked.
 #[derive(Clone, Debug)]
-pub struct Outgoing {
+pub struct UncheckedMessage {
     /// The receiver's port, as the script wrote it.
     pub to: Dynamic,
     /// The message.
@@ -150,7 +150,7 @@ pub(super) struct IdSource {
 
 /// The environment of one call of a script (random draws, peers, time), and the effects that the call has requested.
 #[derive(Clone, Debug, Default)]
-pub struct Turn {
+pub struct CallState {
     /// The random draws of the node; `None` outside a room.
     pub(super) draws: Option<Draws>,
     /// The key of the first random choice of peers.
@@ -165,7 +165,7 @@ pub struct Turn {
     /// Whether the call has read the time.
     pub(super) has_read_clock: bool,
     /// The messages, in order.
-    pub sent: Vec<Outgoing>,
+    pub sent: Vec<UncheckedMessage>,
     /// The texts that it printed.
     pub printed: Vec<String>,
     /// The timers that it set.
@@ -177,7 +177,7 @@ pub struct Turn {
     /// The most bytes by which it can have made `this` grow.
     pub(super) growth_bytes: u64,
     /// The first expectation of an exercise that was not met.
-    pub unmet: Option<Unmet>,
+    pub unmet: Option<UnmetExpectation>,
     /// The numbers of the lines that ran, if the call is [traced](trace).
     pub(super) executed_lines: BTreeSet<usize>,
     /// The conditions that were evaluated, if the call is traced.
@@ -190,7 +190,7 @@ pub struct Turn {
 
 /// An expectation of an exercise that was not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unmet {
+pub struct UnmetExpectation {
     /// The actual value and the expected one, in this order.
     pub values: [String; 2],
     /// A hint.
@@ -218,15 +218,15 @@ pub struct Program {
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
     explanation_cache: RefCell<Vec<(ExplanationKey, Mistake)>>,
     /// The number of its [reference protocol](reference_protocol).
-    reference_protocol_number: Option<u8>,
+    reference_protocol_index: Option<u8>,
     /// The current call. The engine's functions share it.
-    turn: Rc<RefCell<Turn>>,
+    call_state: Rc<RefCell<CallState>>,
     /// The interned texts of recent messages. Each node remembers hundreds of IDs, and searches them for every message.
     interned_texts: RefCell<Vec<ImmutableString>>,
     /// The number of steps that were not [taken](Program::take_steps) yet.
     unreported_steps: Cell<u64>,
     meter: Rc<Meter>,
-    /// The calls that [`watched`](Program::watched) has recorded; `None` outside it.
+    /// The calls that [`record_calls`](Program::record_calls) has recorded; `None` outside it.
     recorded_calls: RefCell<Option<Vec<Call>>>,
     /// The copy that reports what happens in a call. It is built on demand, and is `None` if that fails.
     traced_copy: OnceCell<Option<Box<Self>>>,
@@ -247,7 +247,7 @@ struct ExplanationKey {
 }
 
 /// The result of a function, and the place at which it returned.
-struct Returned {
+struct ReturnValue {
     value: Dynamic,
     place: Place,
 }
@@ -259,14 +259,14 @@ pub struct Call {
     pub function: String,
     arguments: Vec<Dynamic>,
     state: Dynamic,
-    turn: Turn,
+    call_state: CallState,
 }
 
 impl Call {
     /// Returns the node; `None` outside a room.
     #[must_use]
     pub fn node(&self) -> Option<NodeId> {
-        self.turn.id_source.map(|id_source| id_source.node)
+        self.call_state.id_source.map(|id_source| id_source.node)
     }
 }
 
@@ -284,9 +284,9 @@ impl Program {
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
         let source = &*Self::normalized_source(source);
         if source.len() > SOURCE_BYTES_MAX
-            || source.len() > BYTES_MAX && Tokens::new(source).total_bytes() > BYTES_MAX
+            || source.len() > CODE_BYTES_MAX && Tokens::new(source).total_bytes() > CODE_BYTES_MAX
         {
-            let (code_kb, source_kb) = (BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
+            let (code_kb, source_kb) = (CODE_BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
             let sentence = format!(
                 "a script has at most {code_kb} kB, and {source_kb} kB with comments and spaces"
             );
@@ -312,11 +312,11 @@ impl Program {
     /// Compiles a script without checking its length or its names.
     fn compile_without_prechecks(name: &str, source: &str) -> Result<Self, Mistake> {
         let tokens = Tokens::new(source);
-        let turn = Rc::new(RefCell::new(Turn::default()));
+        let call_state = Rc::new(RefCell::new(CallState::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
-        let mut engine = new_engine(&turn, &meter, &variables);
+        let mut engine = new_engine(&call_state, &meter, &variables);
         meter
-            .built_in_names
+            .built_in_function_names
             .get_or_init(|| functions::function_names(&engine));
         // The optimizer copies constants into each other, without any limit.
         if may_have_constants(source) {
@@ -328,7 +328,7 @@ impl Program {
         let mut hooks = defined_hooks(&HOOKS, &signatures, &function_places)?;
         let has_invariant = signatures
             .iter()
-            .any(|function| function.is_parameterless(INVARIANT_FUNCTION));
+            .any(|function| function.matches_parameterless(INVARIANT_FUNCTION));
         let shared_source: Rc<str> = source.into();
         let environment = ProbeEnvironment {
             meter: Rc::clone(&meter),
@@ -344,8 +344,8 @@ impl Program {
         } = run_top_level(&engine, &ast, &tokens, &meter, &variables)?;
         warnings.extend(warnings::static_warnings(&tokens));
         // What the top level has sent or printed belongs to no call.
-        turn.take();
-        let reference_protocol_number =
+        call_state.take();
+        let reference_protocol_index =
             reference_protocol::resolve(name, &variables, &tokens, &mut warnings);
         let question = question::read_and_check(&variables, &tokens, &signatures, &mut warnings)?;
         if let Some(question) = question {
@@ -369,8 +369,8 @@ impl Program {
             function_places,
             variables,
             explanation_cache: RefCell::default(),
-            reference_protocol_number,
-            turn,
+            reference_protocol_index,
+            call_state,
             interned_texts: RefCell::new(vec![ImmutableString::new(); INTERNED_TEXTS_MAX]),
             unreported_steps: Cell::new(work / STEP_WORK),
             meter,
@@ -394,42 +394,42 @@ impl Program {
     }
 
     /// Returns the number of its [reference protocol](reference_protocol), whose random draws it shares.
-    pub(super) fn reference_protocol_number(&self) -> Option<u8> {
-        self.reference_protocol_number
+    pub(super) fn reference_protocol_index(&self) -> Option<u8> {
+        self.reference_protocol_index
     }
 
     /// Returns whether its nodes add the origins of rumors to their peers. Of the built-in protocols only flooding does.
     pub(super) fn learns_peers(&self) -> bool {
-        self.reference_protocol_number.is_none() || self.has_flooding_reference()
+        self.reference_protocol_index.is_none() || self.has_flooding_reference()
     }
 
     /// Returns whether its reference protocol floods.
     fn has_flooding_reference(&self) -> bool {
-        self.reference_protocol_number
+        self.reference_protocol_index
             .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
     }
 
     /// Returns whether it defines a hook: one of the [`HOOKS`], or `on_request` if its question has requests.
     #[must_use]
-    pub fn has(&self, hook: &str) -> bool {
+    pub fn has_hook(&self, hook: &str) -> bool {
         self.hooks.contains(&hook)
     }
 
     /// Calls a function with `state` as `this`. Returns the effects that it has requested, up to its mistake if it made one. Inside
-    /// [`watched`](Self::watched) the call is also recorded.
+    /// [`record_calls`](Self::record_calls) the call is also recorded.
     pub fn call(
         &self,
         function: &str,
         arguments: Vec<Dynamic>,
         state: &mut Dynamic,
-        turn: Turn,
-    ) -> (Turn, Result<(), Mistake>) {
+        call_state: CallState,
+    ) -> (CallState, Result<(), Mistake>) {
         if let Some(recorded_calls) = &mut *self.recorded_calls.borrow_mut() {
             recorded_calls.push(Call {
                 function: function.to_owned(),
                 arguments: arguments.clone(),
                 state: state.clone(),
-                turn: turn.clone(),
+                call_state: call_state.clone(),
             });
         }
         if let reversed @ Some(_) = self.reversed_condition.get()
@@ -439,9 +439,9 @@ impl Program {
                 function,
                 arguments,
                 state,
-                Turn {
+                CallState {
                     reversed_condition: reversed,
-                    ..turn
+                    ..call_state
                 },
             );
         }
@@ -450,13 +450,13 @@ impl Program {
             .borrow()
             .clone()
             .map(|name| SavedField::save(name, state));
-        let (turn, result) = self.call_metered(function, arguments, state, turn);
+        let (call_state, result) = self.call_metered(function, arguments, state, call_state);
         if let Some(saved_field) = saved_field {
             saved_field.restore(state);
         }
         self.unreported_steps
-            .set(self.unreported_steps.get() + turn.work / STEP_WORK);
-        (turn, result.map(drop))
+            .set(self.unreported_steps.get() + call_state.work / STEP_WORK);
+        (call_state, result.map(drop))
     }
 
     /// Runs a function under the meter. Returns the effects that it has requested, and its result.
@@ -465,9 +465,9 @@ impl Program {
         function: &str,
         arguments: Vec<Dynamic>,
         state: &mut Dynamic,
-        turn: Turn,
-    ) -> (Turn, Result<Returned, Mistake>) {
-        self.turn.replace(turn);
+        call_state: CallState,
+    ) -> (CallState, Result<ReturnValue, Mistake>) {
+        self.call_state.replace(call_state);
         let result = self.call_entry_point(function, arguments, state);
         let MeterReading {
             work,
@@ -478,16 +478,19 @@ impl Program {
             warnings,
         } = self.meter.finish();
         let stored_closure_mistake = self.variables.remove_capturing_closures(state, "this");
-        self.variables.finish();
-        let mut turn = self.turn.take();
-        (turn.warnings, turn.pending_book_writes, turn.growth_bytes) =
-            (warnings, pending_book_writes, growth_bytes);
+        self.variables.end_call();
+        let mut call_state = self.call_state.take();
+        (
+            call_state.warnings,
+            call_state.pending_book_writes,
+            call_state.growth_bytes,
+        ) = (warnings, pending_book_writes, growth_bytes);
         let failure_work = match &result {
             Err(error) if error.unwrap_inner().is_system_exception() => LIMIT_ERROR_WORK,
             Err(_) => OTHER_ERROR_WORK,
             Ok(_) => 0,
         };
-        turn.work = CALL_WORK + work + failure_work;
+        call_state.work = CALL_WORK + work + failure_work;
         let end = if end_position.is_none() {
             self.function_place(function)
         } else {
@@ -495,15 +498,15 @@ impl Program {
         };
         let result = match (limit_mistake, result) {
             (Some(mistake), _) => Err(mistake),
-            (None, Err(error)) => Err(self.explain_error(&error, end, &turn.warnings)),
+            (None, Err(error)) => Err(self.explain_error(&error, end, &call_state.warnings)),
             (None, Ok(value)) => {
-                stored_closure_mistake.map_or(Ok(Returned { value, place: end }), Err)
+                stored_closure_mistake.map_or(Ok(ReturnValue { value, place: end }), Err)
             }
         };
         if let Err(mistake) = &result {
-            turn.warnings.retain(|warning| warning != mistake);
+            call_state.warnings.retain(|warning| warning != mistake);
         }
-        (turn, result)
+        (call_state, result)
     }
 
     /// Runs a function as `Engine::call_fn` does, but with the caches of earlier calls: it evaluates the [probe](probes) that runs the
@@ -555,12 +558,12 @@ impl Program {
         if let Some((_, mistake)) = explanation_cache.iter().find(|(cached, _)| *cached == key) {
             return mistake.clone();
         }
-        let built_in_names = self.meter.built_in_names.get_or_init(Rc::default);
+        let built_in_function_names = self.meter.built_in_function_names.get_or_init(Rc::default);
         let mistake = explain_runtime_error(
             error,
             end,
             &Tokens::new(&self.source),
-            built_in_names,
+            built_in_function_names,
             warnings,
         );
         if explanation_cache.len() == CACHED_EXPLANATIONS_MAX {
@@ -581,16 +584,20 @@ impl Program {
     }
 
     /// Calls `fn invariant()` on a read-only state. Returns the effects of the call, and why the invariant does not hold.
-    pub(super) fn check_invariant(&self, state: Dynamic, turn: Turn) -> (Turn, Option<Mistake>) {
-        let (turn, result) = self.call_metered(
+    pub(super) fn check_invariant(
+        &self,
+        state: Dynamic,
+        call_state: CallState,
+    ) -> (CallState, Option<Mistake>) {
+        let (call_state, result) = self.call_metered(
             INVARIANT_FUNCTION,
             Vec::new(),
             &mut state.into_read_only(),
-            turn,
+            call_state,
         );
         let violation = match result {
-            Ok(Returned { value, .. }) if value.is_unit() || value.as_bool() == Ok(true) => None,
-            Ok(Returned { value, place }) => Some(match value.into_immutable_string() {
+            Ok(ReturnValue { value, .. }) if value.is_unit() || value.as_bool() == Ok(true) => None,
+            Ok(ReturnValue { value, place }) => Some(match value.into_immutable_string() {
                 Ok(text) if !text.trim().is_empty() => Mistake::new(place, &text),
                 Ok(_) | Err("bool") => Mistake::new(place, "the invariant is false"),
                 Err(_) => Mistake::new(place, "an invariant returns true, false or a text"),
@@ -600,14 +607,14 @@ impl Program {
                 &format!("the invariant has a mistake: {sentence}"),
             )),
         };
-        (turn, violation)
+        (call_state, violation)
     }
 
     /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
     pub(super) fn helper_invariant_warning(&self) -> Option<Mistake> {
         let tokens = Tokens::new(&self.source);
         let is_called = tokens
-            .find(&[INVARIANT_FUNCTION, "(", ")"])
+            .find_all(&[INVARIANT_FUNCTION, "(", ")"])
             .any(|index| tokens.text_before(index) != "fn");
         let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
             if it is a helper, give it another name";
@@ -628,9 +635,9 @@ impl Program {
             operator => operator == "+=",
         };
         let index = tokens
-            .find(&path)
+            .find_all(&path)
             .find(adds_to_field)
-            .or_else(|| tokens.find(&path).next());
+            .or_else(|| tokens.find_all(&path).next());
         index.map_or(SCRIPT_START, |index| tokens.all[index].place)
     }
 
@@ -674,7 +681,7 @@ impl Program {
     }
 
     /// Runs `action`, and returns the calls of this script that happen meanwhile.
-    pub fn watched(&self, action: impl FnOnce()) -> Vec<Call> {
+    pub fn record_calls(&self, action: impl FnOnce()) -> Vec<Call> {
         self.recorded_calls.replace(Some(Vec::new()));
         action();
         self.recorded_calls.take().unwrap_or_default()
@@ -716,18 +723,18 @@ fn run_top_level(
 ) -> Result<MeterReading, Mistake> {
     let result = engine.run_ast_with_scope(&mut Scope::new(), ast);
     let reading = meter.finish();
-    variables.finish();
+    variables.end_call();
     if let Some(mistake) = reading.limit_mistake {
         return Err(mistake);
     }
     if let Err(error) = result {
         let place = to_place(error.position().or_else(reading.end_position));
-        let built_in_names = meter.built_in_names.get_or_init(Rc::default);
+        let built_in_function_names = meter.built_in_function_names.get_or_init(Rc::default);
         return Err(explain_runtime_error(
             &error,
             place,
             tokens,
-            built_in_names,
+            built_in_function_names,
             &reading.warnings,
         ));
     }
@@ -755,7 +762,7 @@ impl Signature {
     }
 
     /// Returns whether it has that name and no parameters.
-    fn is_parameterless(&self, name: &str) -> bool {
+    fn matches_parameterless(&self, name: &str) -> bool {
         self.name == name && self.parameter_count == 0
     }
 }

@@ -15,7 +15,7 @@ pub(crate) struct Finding {
 
 /// Everything that a script reports outside the log during one event at a node.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Findings {
+pub(crate) struct EventReport {
     pub(crate) warnings: Vec<Mistake>,
     /// Why the script's invariant does not hold.
     pub(crate) invariant_violation: Option<Mistake>,
@@ -27,7 +27,7 @@ pub(crate) struct Findings {
     pub(crate) previous_rows: Vec<(NodeId, Option<KnownBook>)>,
 }
 
-impl Findings {
+impl EventReport {
     /// Notes that the row of `origin` has changed. Only its first `previous` value in an input is kept.
     pub(crate) fn note_row_change(&mut self, origin: NodeId, previous: Option<KnownBook>) {
         if self

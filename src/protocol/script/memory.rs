@@ -112,7 +112,7 @@ impl SizeGuard {
         }
         let bytes = program.bytes_of(state)?;
         self.bytes_upper_bound = Some(bytes);
-        cx.out.budget.work += bytes / MEASURED_BYTES_PER_WORK;
+        cx.out.budget.work_done += bytes / MEASURED_BYTES_PER_WORK;
         if fits(bytes) {
             return Ok(());
         }

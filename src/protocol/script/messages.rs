@@ -3,7 +3,7 @@
 
 use rhai::{Dynamic, Map};
 
-use super::engine::{Mistake, Outgoing, Program};
+use super::engine::{Mistake, Program, UncheckedMessage};
 use super::json::AsJson;
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
@@ -51,11 +51,11 @@ pub(super) fn rumor_to_map(rumor: &Message, directory: &Directory, program: &Pro
 /// Converts a script's call of `send` into a message for the network. `conversion_cache` holds the previous rumor, because most scripts
 /// send the same one to many peers.
 pub(super) fn prepare_message<'a>(
-    outgoing: &'a Outgoing,
+    outgoing: &'a UncheckedMessage,
     conversion_cache: &mut Option<(&'a Dynamic, Message)>,
     cx: &Context<'_>,
 ) -> Result<(NodeId, MessageContent), Mistake> {
-    let Outgoing { to, message, place } = outgoing;
+    let UncheckedMessage { to, message, place } = outgoing;
     let mistake_here = |sentence: String| Mistake {
         place: *place,
         sentence,
@@ -97,7 +97,9 @@ pub(super) fn prepare_message<'a>(
 }
 
 /// Returns the mistake of a call of `send` whose first argument is no port.
-pub(super) fn invalid_receiver_mistake(Outgoing { to, message, place }: &Outgoing) -> Mistake {
+pub(super) fn invalid_receiver_mistake(
+    UncheckedMessage { to, message, place }: &UncheckedMessage,
+) -> Mistake {
     let sentence = if port_of(message).is_some() {
         "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
     } else {
@@ -111,7 +113,9 @@ pub(super) fn invalid_receiver_mistake(Outgoing { to, message, place }: &Outgoin
 }
 
 /// Returns a warning if a rumor has an extra field, which is not sent.
-pub(super) fn extra_field_warning(Outgoing { message, place, .. }: &Outgoing) -> Option<Mistake> {
+pub(super) fn extra_field_warning(
+    UncheckedMessage { message, place, .. }: &UncheckedMessage,
+) -> Option<Mistake> {
     let map = message.as_map_ref().ok()?;
     let field = map
         .keys()

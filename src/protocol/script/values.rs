@@ -7,6 +7,7 @@ use super::json::AsJson;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
+pub use crate::compat::renamed::protocol_script_values::*;
 use crate::message::NodeId;
 
 /// Returns a node as a value of a script: the text of its port, or `()` if it has none.
@@ -67,7 +68,7 @@ pub fn to_json(value: &Dynamic) -> Value {
 
 /// Returns a value as JSON in one line, or `nothing` for `()`.
 #[must_use]
-pub fn written(value: &Dynamic) -> String {
+pub fn json_text(value: &Dynamic) -> String {
     if value.is_unit() {
         "nothing".to_owned()
     } else {

@@ -2,9 +2,9 @@
 
 use rhai::{Dynamic, Map};
 
-use super::{Check, Failure, NAME};
+use super::{Check, Failure, PROTOCOL_NAME};
 use crate::base::english::whole;
-use crate::protocol::script::{Mistake, Program, Turn, Unmet};
+use crate::protocol::script::{CallState, Mistake, Program, UnmetExpectation};
 
 /// The most operations of the interpreter for all checks of a step. The page waits for them after each keystroke.
 const ALL_CHECKS_OPERATIONS_MAX: u64 = 20_000_000;
@@ -21,7 +21,7 @@ const FINISHED_FIELD: &str = "__finished";
 #[derive(Debug, Default)]
 pub(super) struct CheckResult {
     pub(super) failure: Option<Failure>,
-    pub(super) printed: Vec<String>,
+    pub(super) printed_lines: Vec<String>,
     /// The warnings about the learner's lines.
     pub(super) warnings: Vec<Mistake>,
 }
@@ -36,8 +36,9 @@ pub(super) fn run_all<'a>(
     let code = without_name_clashes(Program::normalized_source(code).trim_end(), helpers);
     // The learner's lines come first and keep their numbers.
     let learner_line_count = code.lines().count();
-    let compile =
-        move |functions: &str| Program::compile(NAME, &format!("{code}\n{helpers}\n{functions}"));
+    let compile = move |functions: &str| {
+        Program::compile(PROTOCOL_NAME, &format!("{code}\n{helpers}\n{functions}"))
+    };
     // One program serves all checks, unless it is too long or one of them has a mistake.
     let all_functions: String = checks.iter().enumerate().map(check_as_source).collect();
     let shared_program = (checks.len() > 1)
@@ -65,8 +66,8 @@ pub(super) fn run_all<'a>(
         };
         let mut result = run_check(program, index, learner_line_count);
         operations_used += program.take_steps();
-        result.printed.truncate(PRINTED_LINES_MAX - printed_count);
-        printed_count += result.printed.len();
+        result.printed_lines.truncate(PRINTED_LINES_MAX - printed_count);
+        printed_count += result.printed_lines.len();
         result
     })
 }
@@ -83,14 +84,14 @@ fn check_as_source((index, check): (usize, &Check)) -> String {
 fn run_check(program: &Program, index: usize, learner_line_count: usize) -> CheckResult {
     let mut state = Dynamic::from(Map::new());
     let name = format!("__check{index}");
-    let (turn, result) = program.call(&name, Vec::new(), &mut state, Turn::default());
+    let (call_state, result) = program.call(&name, Vec::new(), &mut state, CallState::default());
     let is_finished = state
         .as_map_ref()
         .is_ok_and(|state| state.contains_key(FINISHED_FIELD));
-    let mut warnings = turn.warnings;
+    let mut warnings = call_state.warnings;
     warnings.retain(|warning| warning.place.line <= learner_line_count);
-    let failure = match (turn.unmet, result) {
-        (Some(Unmet { values, hint }), _) => {
+    let failure = match (call_state.unmet, result) {
+        (Some(UnmetExpectation { values, hint }), _) => {
             // "Expected true, got false" would add nothing to the hint.
             let has_boolean = values
                 .iter()
@@ -109,7 +110,7 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
     };
     CheckResult {
         failure,
-        printed: turn.printed,
+        printed_lines: call_state.printed,
         warnings,
     }
 }
@@ -142,7 +143,9 @@ fn failed_result(failure: Failure) -> CheckResult {
 fn without_name_clashes(code: &str, helpers: &str) -> String {
     let reserved_functions: Vec<_> = defined_functions(helpers).chain(ENGINE_FUNCTIONS).collect();
     let mut new_code = code.to_owned();
-    for (name, _) in defined_functions(code).filter(|function| reserved_functions.contains(function)) {
+    for (name, _) in
+        defined_functions(code).filter(|function| reserved_functions.contains(function))
+    {
         for offset in word_offsets(code, name) {
             if code[offset + name.len()..].trim_start().starts_with('(')
                 && let Some(first_letter) = new_code.get_mut(offset..=offset)

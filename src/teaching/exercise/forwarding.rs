@@ -63,7 +63,8 @@ impl ForwardingChecker {
             }
         }
         let entry_count = run.journal().length();
-        let new_entry_numbers = std::mem::replace(&mut self.checked_entry_count, entry_count)..entry_count;
+        let new_entry_numbers =
+            std::mem::replace(&mut self.checked_entry_count, entry_count)..entry_count;
         for entry in new_entry_numbers.filter_map(|number| run.journal().get(number)) {
             if let EventKind::Heard {
                 transit,

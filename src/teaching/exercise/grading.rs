@@ -2,7 +2,7 @@
 
 pub(crate) use super::room::RequestCost;
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
-use super::{Check, Exercise, Failure, NAME, TestRoom, checks};
+use super::{Check, Exercise, Failure, PROTOCOL_NAME, TestRoom, checks};
 use crate::base::english::whole;
 use crate::base::sort;
 use crate::message::NodeId;
@@ -110,7 +110,7 @@ impl Scope {
 impl Grading {
     /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless nothing can run.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
-        let program = Program::compile(NAME, code);
+        let program = Program::compile(PROTOCOL_NAME, code);
         let static_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
         let reason_nothing_runs = match &program {
             Ok(program) => exercise
@@ -176,7 +176,7 @@ impl Grading {
                     .failure
                     .map(|failure| FailureReport::from_check_failure(failure, &result.warnings));
                 item.outcome = report.map_or(Outcome::Passed, Outcome::Failed);
-                item.printed = result.printed;
+                item.printed = result.printed_lines;
                 self.add_warnings(result.warnings);
             }
             self.items.push(item);
@@ -222,7 +222,7 @@ impl Grading {
                     self.attempt = Some(attempt);
                     return false;
                 };
-                (warnings, item.cost) = (attempt.warnings(), attempt.cost());
+                (warnings, item.cost) = (attempt.warnings(), attempt.request_cost());
                 result.map_err(|failure| FailureReport {
                     run: Some(FailedRun::new(&attempt, seed, &failure)),
                     ..FailureReport::from_room_failure(failure, room, &warnings)
@@ -259,7 +259,7 @@ impl Grading {
     }
 
     /// Returns whether a step was graded, and all its checks and rooms have passed.
-    pub(crate) fn passes(&self, step_index: usize) -> bool {
+    pub(crate) fn passes_step(&self, step_index: usize) -> bool {
         let mut items = self
             .items
             .iter()

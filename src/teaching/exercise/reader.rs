@@ -3,7 +3,7 @@
 //! A check that is silently ignored would let wrong code pass. So a line whose meaning is clear is accepted in any
 //! spelling, and a line that is nearly one of the format is an error. All other comments are the teacher's own.
 
-use super::{Check, Exercise, Task, TestRoom};
+use super::{Check, Exercise, ExerciseStep, TestRoom};
 use crate::base::text::{is_blank, joined, printable};
 use crate::base::time::Span;
 use crate::command::{parse, statements};
@@ -239,7 +239,7 @@ struct LatestKeyedLine {
 /// Reads an exercise line by line.
 #[derive(Default)]
 struct Reader {
-    steps: Vec<Task>,
+    steps: Vec<ExerciseStep>,
     helpers: String,
     question: Option<Question>,
     bug_search_text: Option<String>,
@@ -329,9 +329,9 @@ impl Reader {
             Key::Helpers => return Err("the helpers come before the first # step: …".to_owned()),
             Key::Step => {
                 let title = value.to_owned();
-                self.steps.push(Task {
+                self.steps.push(ExerciseStep {
                     title,
-                    ..Task::default()
+                    ..ExerciseStep::default()
                 });
                 // Code directly below the title is starter code too.
                 self.begin_block(CodeBlock::StarterCode);
@@ -525,12 +525,15 @@ impl Reader {
                     .code
             }
         };
-        *code += &format!("{}{text}\n", " ".repeat(indent.saturating_sub(block_indent)));
+        *code += &format!(
+            "{}{text}\n",
+            " ".repeat(indent.saturating_sub(block_indent))
+        );
         Ok(())
     }
 
     /// Returns the step that a line with this key belongs to.
-    fn current_step(&mut self, key: Key) -> Result<&mut Task, String> {
+    fn current_step(&mut self, key: Key) -> Result<&mut ExerciseStep, String> {
         let step = self.steps.last_mut();
         step.ok_or_else(|| format!("{} comes after its # step: …", key.line_prefix()))
     }
@@ -556,7 +559,7 @@ impl Reader {
                 ));
             }
         }
-        let is_untested = |step: &&Task| step.checks.is_empty() && step.rooms.is_empty();
+        let is_untested = |step: &&ExerciseStep| step.checks.is_empty() && step.rooms.is_empty();
         if let Some(step) = self.steps.iter().find(is_untested) {
             let title = printable(&step.title);
             return Err(format!(
@@ -594,11 +597,14 @@ fn parse_room(text: &str) -> Result<TestRoom, String> {
         .rfind(WITHIN)
         .ok_or(ROOM_ADVICE)?
         + WITHIN.len();
-    let time = title[time_byte_index..].trim_end_matches('.').replace(' ', "");
+    let time = title[time_byte_index..]
+        .trim_end_matches('.')
+        .replace(' ', "");
     let within = Span::parse(&time)
         .map_err(|_| format!("{} is not a time; {ROOM_ADVICE}", &title[time_byte_index..]))?;
     for statement in statements(commands) {
-        parse(statement.text).map_err(|error| format!("{}: {error}", printable(statement.text.trim())))?;
+        parse(statement.text)
+            .map_err(|error| format!("{}: {error}", printable(statement.text.trim())))?;
     }
     Ok(TestRoom {
         title,

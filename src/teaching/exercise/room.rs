@@ -142,7 +142,7 @@ impl RoomAttempt {
     }
 
     /// Returns what the requests have cost, if the room counts their messages, once every node is right.
-    pub(super) fn cost(&self) -> Option<RequestCost> {
+    pub(super) fn request_cost(&self) -> Option<RequestCost> {
         self.judge.as_ref()?.cost
     }
 
@@ -167,9 +167,8 @@ impl RoomAttempt {
         }
         let run = &self.scheduled_run.simulation;
         if !is_time_up {
-            return Ok(
-                run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST) && self.judge_convergence()
-            );
+            return Ok(run.events().is_multiple_of(EVENTS_PER_CONVERGENCE_TEST)
+                && self.judge_convergence());
         }
         let Some((node, origin)) = self.find_node_and_missing_origin() else {
             return Ok(true);

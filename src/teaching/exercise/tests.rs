@@ -19,7 +19,7 @@ const SEND_TO_PEERS: &str = "for peer in this.peers { send(peer, m); }";
 /// Returns the built-in exercise with eight nodes, one seed for each room and no check room, which is quick. The fifth step has all the
 /// rooms.
 fn shortened_exercise() -> Exercise {
-    let text = BUILT_IN
+    let text = BUILT_IN_EXERCISE
         .replace("new 20", "new 8")
         .replace("8001..8010 | 8011..8020", "8001..8004 | 8005..8008");
     let mut exercise = Exercise::read(&text).expect("an exercise");
@@ -61,20 +61,20 @@ fn failures_of_rooms(grading: &Grading) -> Vec<Option<&FailureReport>> {
 
 #[test]
 fn the_solution_passes_with_every_seed() {
-    let exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    let exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     let grading = grade_fully(&exercise, SOLUTION, Scope::All);
     assert_eq!(
         (failing_step_and_explanation(&grading), grading.warnings()),
         (None, &[][..])
     );
-    assert!((0..5).all(|step_index| grading.passes(step_index)) && !grading.passes(5));
+    assert!((0..5).all(|step_index| grading.passes_step(step_index)) && !grading.passes_step(5));
     let seeds = grading.items().iter().filter_map(|item| item.seeds);
     assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3, 1]));
 }
 
 #[test]
 fn the_manuals_example_passes_the_rooms() {
-    let exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    let exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     let page = include_str!("../../../docs/protocols.md");
     let (_, example) = page.split_once("```rust\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
@@ -210,7 +210,7 @@ fn right_solutions_pass_in_any_style() {
         let code = changed_solution(style);
         let grading = grade_fully(&exercise, &code, Scope::All);
         assert_eq!(failing_step_and_explanation(&grading), None, "{style:?}");
-        assert!(grading.passes(4), "{style:?}");
+        assert!(grading.passes_step(4), "{style:?}");
     }
 }
 
@@ -600,7 +600,7 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
     );
     // Failed checks do not keep the rooms from being tried.
     let full_grading = grade_fully(&exercise, pull_code, Scope::All);
-    assert!(!full_grading.passes(3) && !full_grading.passes(4));
+    assert!(!full_grading.passes_step(3) && !full_grading.passes_step(4));
     assert_eq!(failures_of_rooms(&full_grading), [None; 3]);
 
     let mut exercise = exercise;
@@ -609,7 +609,10 @@ fn any_protocol_can_be_judged_by_the_rooms_alone() {
     let flood_code = changed_solution(&[(SKIP_DUPLICATE, ""), (LOWER_TTL, "")]);
     let flood_grading = grade_fully(&exercise, &flood_code, Scope::Rooms);
     let (_, explanation) = failing_step_and_explanation(&flood_grading).expect("a flood");
-    assert!(explanation.contains("more than 2,000 messages"), "{explanation}");
+    assert!(
+        explanation.contains("more than 2,000 messages"),
+        "{explanation}"
+    );
 }
 
 #[test]
@@ -668,14 +671,14 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
     let exercise = shortened_exercise();
     let code = changed_solution(&[("version: version", "version: 1")]);
     let grading = Grading::new(&exercise, &code, Scope::UpTo(3));
-    assert!(grading.is_over() && grading.passes(3) && !grading.passes(0));
+    assert!(grading.is_over() && grading.passes_step(3) && !grading.passes_step(0));
     assert_eq!(grading.items().last().map(|item| item.step_index), Some(3));
     let mut stubs = String::new();
     for (step_index, step) in exercise.steps.iter().enumerate() {
         stubs += &step.begin;
         for code in ["", &stubs] {
             assert!(
-                !Grading::new(&exercise, code, Scope::All).passes(step_index),
+                !Grading::new(&exercise, code, Scope::All).passes_step(step_index),
                 "{code}"
             );
         }
@@ -702,17 +705,20 @@ fn empty_functions_pass_no_step() {
     let exercise = shortened_exercise();
     for code in empty_functions.iter().chain(&[empty_functions.concat()]) {
         let grading = Grading::new(&exercise, code, Scope::All);
-        assert!((0..5).all(|step_index| !grading.passes(step_index)), "{code}");
+        assert!(
+            (0..5).all(|step_index| !grading.passes_step(step_index)),
+            "{code}"
+        );
     }
     // A mistake in on_message belongs to the next step.
     let endless_code = changed_solution(&[(SKIP_DUPLICATE, "loop { }")]);
-    assert!(Grading::new(&exercise, &endless_code, Scope::UpTo(1)).passes(1));
+    assert!(Grading::new(&exercise, &endless_code, Scope::UpTo(1)).passes_step(1));
 }
 
 #[test]
 fn the_first_message_is_shown_with_the_state_before_and_after() {
     let mut printed = Vec::new();
-    let failure = shortened_exercise().steps[2].failure(SOLUTION, &mut printed);
+    let failure = shortened_exercise().steps[2].first_failure(SOLUTION, &mut printed);
     assert_eq!(failure, None);
     let lines = [
         "before:  this.books = #{\"8002\": #{\"book\": \"Emma\", \"version\": 1}}",
@@ -728,7 +734,7 @@ fn hostile_and_broken_checks_fail_with_an_explanation() {
         let check = format!("# check: A\n#     {code}\n").repeat(check_count);
         let exercise = Exercise::read(&format!("# Title\n# step: One\n{check}new 2\n"));
         let mut printed = Vec::new();
-        let failure = exercise.expect("an exercise").steps[0].failure("", &mut printed);
+        let failure = exercise.expect("an exercise").steps[0].first_failure("", &mut printed);
         assert!(
             printed.len() <= checks::PRINTED_LINES_MAX,
             "{}",
@@ -745,7 +751,7 @@ fn hostile_and_broken_checks_fail_with_an_explanation() {
 
 #[test]
 fn a_protocol_that_stops_sending_fails_in_the_check_room() {
-    let mut exercise = Exercise::read(BUILT_IN).expect("an exercise");
+    let mut exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     exercise.steps[4]
         .rooms
         .retain(|room| room.is_specific_to_exercise);

@@ -8,14 +8,14 @@ use crate::simulation::Simulation;
 
 /// A built-in lesson: its name in addresses, and its file.
 #[derive(Clone, Copy, Debug)]
-pub struct BuiltIn {
+pub struct BuiltInLesson {
     /// The name in `?lesson=NAME`.
     pub slug: &'static str,
     /// The text of its file.
     pub text: &'static str,
 }
 
-impl BuiltIn {
+impl BuiltInLesson {
     /// Returns its title.
     #[must_use]
     pub fn title(&self) -> String {
@@ -25,7 +25,7 @@ impl BuiltIn {
 
     /// Returns the systems for which the failure was reported, and the year; empty if the lesson is no real failure.
     #[must_use]
-    pub fn whose(&self) -> &'static str {
+    pub fn reported_for(&self) -> &'static str {
         let mut lines = self.text.lines();
         let systems = lines.find_map(|line| line.strip_prefix("# reported for: "));
         systems.unwrap_or_default()
@@ -45,23 +45,23 @@ impl BuiltIn {
     /// # Panics
     /// Not for [`LESSONS`] and [`FAILURES`]: a test reads them all.
     #[must_use]
-    pub fn script(&self) -> ScenarioFile {
+    pub fn scenario(&self) -> ScenarioFile {
         ScenarioFile::parse(self.text).expect("a test reads every built-in lesson")
     }
 }
 
 macro_rules! lessons {
     ($folder:literal: $($slug:literal)*) => {
-        &[$(BuiltIn { slug: $slug, text: include_str!(concat!("../../../", $folder, "/", $slug, ".txt")) }),*]
+        &[$(BuiltInLesson { slug: $slug, text: include_str!(concat!("../../../", $folder, "/", $slug, ".txt")) }),*]
     };
 }
 
 /// The lessons for newcomers, in order.
-pub const LESSONS: &[BuiltIn] =
+pub const LESSONS: &[BuiltInLesson] =
     lessons!("lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector");
 
 /// Real failures of gossip systems, in order. Each is a scenario that fails in the same way, with a command that fixes it.
-pub const FAILURES: &[BuiltIn] = lessons!(
+pub const FAILURES: &[BuiltInLesson] = lessons!(
     "scenarios/incidents":
     "the-slow-accuser" "the-message-that-never-dies" "one-flipped-bit" "restart-with-amnesia" "the-split-that-never-heals"
     "waiting-for-a-coin" "the-dead-return" "the-blast-amplifier" "deleted-data-returns" "graft-and-prune-for-ever"
@@ -73,8 +73,8 @@ pub const FAILURES: &[BuiltIn] = lessons!(
 /// Not inlined: the page's code is split, and any part that refers to [`FAILURES`] directly would have to load their texts.
 #[inline(never)]
 #[must_use]
-pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
-    let find_in = |series: &'static [BuiltIn]| {
+pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
+    let find_in = |series: &'static [BuiltInLesson]| {
         let index = series.iter().position(|lesson| lesson.slug == slug)?;
         Some((series, index))
     };
@@ -82,11 +82,11 @@ pub fn named(slug: &str) -> Option<(&'static [BuiltIn], usize)> {
 }
 
 /// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.
-pub fn recognise(loaded_run: &mut LoadedRun) {
+pub fn restore_failure_story(loaded_run: &mut LoadedRun) {
     if !loaded_run.story.is_empty() || loaded_run.scenario.is_some() {
         return;
     }
-    let mut failures = FAILURES.iter().map(BuiltIn::script);
+    let mut failures = FAILURES.iter().map(BuiltInLesson::scenario);
     if let Some(failure) =
         failures.find(|failure| begins_like(&loaded_run.beginning.simulation, failure))
     {

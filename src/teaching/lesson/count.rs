@@ -120,7 +120,7 @@ impl Count {
     /// Formats its value in a run for the screen, as the number and the words after it: `("3 of 7", "have heard")`. `about` is the name of
     /// the node that the lesson is about.
     #[must_use]
-    pub fn of(self, run: &Simulation, about: Option<&str>) -> (String, &'static str) {
+    pub fn format_value(self, run: &Simulation, about: Option<&str>) -> (String, &'static str) {
         let number = self.number(run, about);
         let wording = WORDINGS.iter().find(|wording| wording.count == self);
         let words = wording.map_or("", |wording| {
@@ -142,11 +142,11 @@ impl Count {
     #[must_use]
     pub fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
         let summary = run.summary();
-        let subject = node(run, about);
+        let subject = find_node(run, about);
 
         let members = run.members().values();
         match self {
-            Self::Heard | Self::Know => heard(run, about)
+            Self::Heard | Self::Know => informed_nodes(run, about)
                 .into_iter()
                 .filter(|id| Some(*id) != subject)
                 .count() as u64,
@@ -197,9 +197,9 @@ fn false_alarm_count(accuser: &NodeEntry) -> u64 {
 
 /// Returns the nodes that are not dead and know the newest favourite of the node named `about`, with that node itself, sorted by ID.
 #[must_use]
-pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
+pub fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     let Some((origin, (book, version))) =
-        node(run, about).and_then(|origin| Some((origin, run.favourite_of(origin)?)))
+        find_node(run, about).and_then(|origin| Some((origin, run.favourite_of(origin)?)))
     else {
         return Vec::new();
     };
@@ -217,7 +217,7 @@ pub fn heard(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
 /// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}` and `{time}`. After the number 1, the
 /// words of its count become singular.
 #[must_use]
-pub fn fill(text: &str, run: &Simulation, about: Option<&str>) -> String {
+pub fn fill_placeholders(text: &str, run: &Simulation, about: Option<&str>) -> String {
     let mut filled = text.to_owned();
     for Wording {
         count,
@@ -252,7 +252,7 @@ pub(crate) fn format_run_time(run: &Simulation) -> String {
 
 /// Finds a node by its name or its port.
 #[must_use]
-pub fn node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
+pub fn find_node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
     let name_or_port = name_or_port?;
     run.directory()
         .named(name_or_port)

@@ -10,7 +10,7 @@ use crate::scenario::link::checksum;
 use crate::teaching::exercise::{Exercise, is_exercise};
 
 /// The beginning of a link to a lesson or an exercise.
-pub const LINK: &str = "lesson.";
+pub const LINK_PREFIX: &str = "lesson.";
 /// The version that is written.
 const VERSION: u32 = 2;
 
@@ -22,18 +22,18 @@ const DAMAGED_ERROR: &str = "the link to this lesson is cut off or damaged; copy
 const MAY_BE_CUT_WARNING: &str =
     "the link ends in the middle of a line, so a part may be missing; copy it again, whole";
 
-/// Encodes the text of a file for a link, without the link's [beginning](LINK).
+/// Encodes the text of a file for a link, without the link's [beginning](LINK_PREFIX).
 #[must_use]
-pub fn link_of_text(text: &str) -> String {
+pub fn encode_link_body(text: &str) -> String {
     let text_checksum = checksum(VERSION, text);
     format!("{VERSION}.{}.{text_checksum}", BASE64.encode(text))
 }
 
-/// Decodes the text of the file in a link, which is given without its [beginning](LINK).
+/// Decodes the text of the file in a link, which is given without its [beginning](LINK_PREFIX).
 ///
 /// # Errors
 /// One sentence if the link is cut off, damaged, or of a later version.
-pub fn text_of_link(body: &str) -> Result<String, String> {
+pub fn decode_link_body(body: &str) -> Result<String, String> {
     let decode = |payload: &str| {
         let bytes = BASE64.decode(payload).ok();
         let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
@@ -64,13 +64,14 @@ pub fn text_of_link(body: &str) -> Result<String, String> {
     Ok(text)
 }
 
-/// Decodes a link like [`text_of_link`], and checks that it holds a lesson or an exercise. Also returns a warning if it looks shortened.
+/// Decodes a link like [`decode_link_body`], and checks that it holds a lesson or an exercise. Also returns a warning
+/// if it looks shortened.
 ///
 /// Links of the first version have no checksum. The files that the page put into them end with a line break; others may be made from a file
 /// without one, so they open with the warning.
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) fn file_of_link(body: &str) -> Result<(String, Option<&'static str>), String> {
-    let text = text_of_link(body)?;
+pub(crate) fn open_link_body(body: &str) -> Result<(String, Option<&'static str>), String> {
+    let text = decode_link_body(body)?;
     let validation = if is_exercise(&text) {
         Exercise::read(&text).map(drop)
     } else if is_lesson(&text) {

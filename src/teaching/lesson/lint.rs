@@ -2,9 +2,9 @@
 //! does.
 
 use super::presentation::PictureOptions;
-use super::rehearsal::{Halt, Rehearsal, WORK_MAX};
+use super::rehearsal::{Halt, REHEARSALS_WORK_MAX, Rehearsal};
 use super::{
-    Count, KEYS, KeyedLine, Lesson, LessonSource, Problem, Try, node, split_into_lessons,
+    Count, KEYS, KeyedLine, Lesson, Problem, RawLesson, Try, find_node, split_into_lessons,
     split_off_button,
 };
 use crate::base::sort;
@@ -26,15 +26,15 @@ const UNREPEATABLE_KEYS: [&str; 5] = ["question", "guesses", "answer", "about", 
 const PROSE_KEYS: [&str; 5] = ["question", "at", "answer", "after", "next"];
 
 /// Returns a sentence for each mistake in a text that is a lesson or is meant to be one, in the order of the lines.
-pub(crate) fn problems(text: &str) -> Vec<String> {
+pub(crate) fn describe_problems(text: &str) -> Vec<String> {
     if !is_meant_as_lesson(text) {
         return Vec::new();
     }
-    let mut work_left = WORK_MAX;
-    let sources = split_into_lessons(text);
-    let mut sentences: Vec<String> = sources
+    let mut work_left = REHEARSALS_WORK_MAX;
+    let raw_lessons = split_into_lessons(text);
+    let mut sentences: Vec<String> = raw_lessons
         .iter()
-        .flat_map(|source| describe_lesson_problems(source, &mut work_left))
+        .flat_map(|raw_lesson| describe_lesson_problems(raw_lesson, &mut work_left))
         .collect();
     if sentences.len() > LISTED_PROBLEMS_MAX {
         let omitted = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
@@ -45,12 +45,13 @@ pub(crate) fn problems(text: &str) -> Vec<String> {
 }
 
 /// Returns a sentence for each mistake in one lesson: first those in its lines, then one about the whole.
-fn describe_lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<String> {
+fn describe_lesson_problems(raw_lesson: &RawLesson, work_left: &mut u64) -> Vec<String> {
     let LineProblems {
         mut problems,
         has_misspelt_key,
-    } = check_lines(&source.text);
-    let whole_lesson_error = match Lesson::read_leniently(&source.text, source.lines_before) {
+    } = check_lines(&raw_lesson.text);
+    let whole_lesson_error = match Lesson::read_leniently(&raw_lesson.text, raw_lesson.lines_before)
+    {
         Ok((lesson, parse_problems)) => {
             // A missing line is only a consequence of a misspelt one.
             let missing_line_sentence = lesson
@@ -66,7 +67,7 @@ fn describe_lesson_problems(source: &LessonSource, work_left: &mut u64) -> Vec<S
     problems.dedup();
     let sentences = problems
         .iter()
-        .map(|problem| problem.sentence_with_line(source.lines_before));
+        .map(|problem| problem.sentence_with_line(raw_lesson.lines_before));
     sentences.chain(whole_lesson_error).collect()
 }
 
@@ -387,10 +388,10 @@ fn unknown_name_problems(
     let about_names = lines_with_keys(text, &["about"]).map(|(line, name)| (line, name.to_owned()));
     let card_names = lines_with_keys(text, &["show"]).filter_map(|(line, value)| {
         let (options, _) = PictureOptions::parse(value);
-        Some((line, options.card?))
+        Some((line, options.card_node_name?))
     });
     let has_node = |run: &Simulation, name: &str| {
-        node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
+        find_node(run, Some(name)).is_some_and(|id| run.members().get(id).is_some())
     };
     about_names
         .chain(card_names)
@@ -429,7 +430,7 @@ mod tests {
 
     #[test]
     fn a_mistake_is_reported_with_its_line_and_a_suggestion() {
-        assert_eq!(problems(GOOD_LESSON), [""; 0]);
+        assert_eq!(describe_problems(GOOD_LESSON), [""; 0]);
         let cases = [
             "# question|# qestion|line 7: a lesson has no line # qestion:; did you mean # question:?",
             "# question:|# Question:|line 7: a lesson has no line # Question:; did you mean # question:?",
@@ -455,7 +456,7 @@ mod tests {
             let [from, to, expected] = case.split('|').collect::<Vec<_>>()[..] else {
                 panic!("{case}")
             };
-            let reported = problems(&GOOD_LESSON.replace(from, to));
+            let reported = describe_problems(&GOOD_LESSON.replace(from, to));
             assert!(
                 matches!(&reported[..], [only] if only.starts_with(expected)),
                 "{case}: {reported:?}"
@@ -467,7 +468,7 @@ mod tests {
     fn a_line_that_cannot_be_read_hides_no_other_mistake() {
         let text = GOOD_LESSON.replace("about: ada", "about: adda\n# count: herd")
             + "# try: Lose: loss 5%\n# after 2s: Lost.\n# try: Stop -> kill bobb\n# afer 2s: Gone.\n";
-        let reported = problems(&text);
+        let reported = describe_problems(&text);
         let lines = reported
             .iter()
             .filter_map(|sentence| sentence.split(':').next());
@@ -494,7 +495,7 @@ mod tests {
             "{GOOD_LESSON}# lesson:\n{}",
             GOOD_LESSON.replace("{heard}", "{herd}")
         );
-        assert!(problems(&two_lessons)[0].starts_with("line 27: {herd}"));
+        assert!(describe_problems(&two_lessons)[0].starts_with("line 27: {herd}"));
     }
 
     #[test]
@@ -503,7 +504,7 @@ mod tests {
         let scenario = "# A room\n#\n# Question: why?\n# Note: it is small.\nnew 3";
         let built_in = LESSONS.iter().chain(FAILURES).map(|lesson| lesson.text);
         for text in built_in.chain([released, scenario]) {
-            assert_eq!(problems(text), [""; 0], "{text}");
+            assert_eq!(describe_problems(text), [""; 0], "{text}");
         }
     }
 }

@@ -28,7 +28,7 @@ pub(crate) struct PictureOptions {
     /// `None` chooses one that suits the room.
     pub arrangement: Option<Arrangement>,
     /// The name of the node whose card, with its table of books, stands beside the picture.
-    pub card: Option<String>,
+    pub card_node_name: Option<String>,
     /// Whether books are shown with their versions.
     pub shows_versions: bool,
     /// Whether lost messages stay in the picture.
@@ -59,7 +59,7 @@ impl PictureOptions {
                 "losses" => options.keeps_losses = true,
                 "traffic" => options.keeps_traffic = true,
                 "card" => match words.next() {
-                    Some(name) => options.card = Some(name.to_owned()),
+                    Some(name) => options.card_node_name = Some(name.to_owned()),
                     None => problems.push("a card needs a name, like card ada".to_owned()),
                 },
                 _ => {

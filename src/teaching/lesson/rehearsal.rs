@@ -8,7 +8,7 @@ use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 /// The most [work](Simulation::work) for all rehearsals of a file. The built-in lessons need far less together.
-pub(crate) const WORK_MAX: u64 = 2_000_000;
+pub(crate) const REHEARSALS_WORK_MAX: u64 = 2_000_000;
 
 /// The reason why a rehearsal cannot go on.
 #[derive(Debug)]

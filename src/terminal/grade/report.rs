@@ -117,7 +117,7 @@ impl<'a> Sheet<'a> {
         if self.is_by_rooms {
             grading.items().iter().map(GradedItem::passes).collect()
         } else {
-            Vec::from_iter((0..self.parts.len()).map(|step| grading.passes(step)))
+            Vec::from_iter((0..self.parts.len()).map(|step| grading.passes_step(step)))
         }
     }
 

@@ -150,7 +150,11 @@ pub(super) fn step(run: &Simulation, length: u64, calls: Option<(&Program, Vec<C
         .flat_map(|(script, calls)| calls.iter().map(|call| (*script, call)))
     {
         let name = call.node().map(|id| run.directory().label(id));
-        let lines: Vec<String> = script.lines(call).iter().map(usize::to_string).collect();
+        let lines: Vec<String> = script
+            .executed_lines(call)
+            .iter()
+            .map(usize::to_string)
+            .collect();
         let (name, function) = (name.unwrap_or_default(), &call.function);
         let word = if lines.len() == 1 { "line" } else { "lines" };
         text += &format!(

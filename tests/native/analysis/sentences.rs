@@ -322,7 +322,7 @@ fn check_preview(
         && happened
             .reason
             .starts_with(&format!("At {} ", seconds(run.now())));
-    if !is_described || preview.changes() != happened.changes() {
+    if !is_described || preview.comparisons() != happened.comparisons() {
         return Err(format!("{preview:?} and {happened:?}"));
     }
     Ok(())

@@ -20,7 +20,7 @@ fn planted(name: &str) -> &'static Planted {
 fn shown(planted: &Planted, seed: &str, protocol: &str, lines: &str) -> Option<Bug> {
     let scenario = format!("{seed}\n{protocol}{lines}");
     match planted.protocol {
-        Code::Script(_) => Search::checking(&scenario).ok()?.finished().bug,
+        Code::Script(_) => Search::of_single_run(&scenario).ok()?.run_to_end().bug,
         Code::Rust(search) => {
             let run = std::panic::catch_unwind(|| search().run_scenario(&scenario).err());
             run.ok()?.map(|bug| *bug)
@@ -84,9 +84,9 @@ fn right_protocols_are_not_accused() {
         include_str!("../../bugs/slow-but-right.rhai"),
     ] {
         let search = Search::of_script(code, Faults::default(), 60, Seed(1));
-        let search = search.expect("a script").finished();
+        let search = search.expect("a script").run_to_end();
         assert_eq!(search.bug.map(|bug| bug.to_string()), None);
-        assert!(search.tried.runs() == 60 && search.tried.is_telling());
+        assert!(search.tried.runs() == 60 && search.tried.is_conclusive());
     }
 }
 

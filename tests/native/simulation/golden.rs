@@ -13,7 +13,7 @@ use watercooler::base::time::Span;
 use watercooler::command::{Statement, Until, parse, statements};
 use watercooler::internal::analysis::narration::Narrator;
 use watercooler::internal::history::session::Session;
-use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, LESSONS};
+use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS};
 use watercooler::journal::Entry;
 use watercooler::node::Source;
 use watercooler::page::action::LessonAction;
@@ -94,7 +94,7 @@ struct Visitor {
 }
 
 impl Visitor {
-    fn open(series: &'static [BuiltIn], at: usize) -> Self {
+    fn open(series: &'static [BuiltInLesson], at: usize) -> Self {
         let lesson = OpenLesson::built_in(series, at);
         let session = Session::of_text(&lesson.lesson().text).expect("it can be set up");
         Self { lesson, session }

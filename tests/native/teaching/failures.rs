@@ -2,12 +2,12 @@
 //! --test native failures::` updates it.
 
 use watercooler::internal::scenario::file::ScenarioFile;
-use watercooler::internal::teaching::lesson::{BuiltIn, FAILURES, fill};
+use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURES, fill_placeholders};
 
 use crate::manual::APP;
 
 /// Returns a failure's section: its story, its result without and with the fix, and its sources.
-fn section(failure: &BuiltIn) -> String {
+fn section(failure: &BuiltInLesson) -> String {
     let lesson = failure.lesson();
     let tried = &lesson.tries[0];
     let begins = failure
@@ -30,7 +30,7 @@ fn section(failure: &BuiltIn) -> String {
             let script = ScenarioFile::parse(text).expect(failure.slug);
             let mut room = script.begin(None, &[]).expect(failure.slug);
             room.finish().expect(failure.slug);
-            fill(caption, &room.simulation, lesson.about.as_deref())
+            fill_placeholders(caption, &room.simulation, lesson.about.as_deref())
         });
     let said: Vec<String> = said.collect();
     let account = lesson.account.expect(failure.slug);

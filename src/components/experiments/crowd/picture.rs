@@ -97,7 +97,11 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
             let target = match &*event.key() {
                 "ArrowRight" => rings.beside(current_node, true),
                 "ArrowLeft" => rings.beside(current_node, false),
-                "ArrowDown" => spread.told_by(current_node).first().copied().unwrap_or(current_node),
+                "ArrowDown" => spread
+                    .told_by(current_node)
+                    .first()
+                    .copied()
+                    .unwrap_or(current_node),
                 "ArrowUp" => spread.from[current_node] as usize,
                 "Enter" | " " => current_node,
                 _ => return,

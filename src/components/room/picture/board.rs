@@ -159,7 +159,8 @@ impl Component for InteractivePicture {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut picture = Self::default();
-        picture._frame_subscription = Some(picture.layers.subscribe(&ctx.props().picture_props.moving));
+        picture._frame_subscription =
+            Some(picture.layers.subscribe(&ctx.props().picture_props.moving));
         picture.sync_with_props(ctx);
         picture
     }
@@ -233,13 +234,13 @@ impl Component for InteractivePicture {
         let (picture_props, size) = (&ctx.props().picture_props, ctx.props().size);
         let (width, height) = size;
         let link = ctx.link();
-        let uses_canvases = self.uses_canvases(ctx);
+        let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
         let followed = ctx.props().room_context.followed_news.as_ref();
         let has_news_rings = !self.layout.ring_radii.is_empty();
         let is_unzoomed_and_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
-            uses_canvases.then_some("large"),
+            has_nodes_on_canvas.then_some("large"),
             followed.map(|_| "followed"),
             (self.viewport != Viewport::default()).then_some("enlarged"),
             (self.layout.is_settling() || self.glide.is_some()).then_some("settling"),
@@ -250,7 +251,7 @@ impl Component for InteractivePicture {
             snapshot: &picture_props.snapshot,
             room_context: &ctx.props().room_context,
             recent_message_kinds: &self.recent_message_kinds,
-            uses_canvases,
+            has_nodes_on_canvas,
             has_walls: self.screen_seating.has_walls(),
             draws_static_arrows: picture_props.is_still,
         };
@@ -277,7 +278,7 @@ impl Component for InteractivePicture {
                     if has_news_rings && is_unzoomed_and_at_rest {
                         { following::ring_guides(&self.layout.ring_radii, size) }
                     }
-                    if uses_canvases {
+                    if has_nodes_on_canvas {
                         <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
                         <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />
                         { self.large_room_svg(picture_props, size) }
@@ -302,7 +303,7 @@ impl Component for InteractivePicture {
                     }
                     { self.tool_overlay(picture_props, size) }
                     <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
-                    if uses_canvases || has_news_rings { { self.name_layer(picture_props, size) } }
+                    if has_nodes_on_canvas || has_news_rings { { self.name_layer(picture_props, size) } }
                     { self.action_buttons(picture_props, size).unwrap_or_else(|| self.tooltip(picture_props, size)) }
                 </div>
                 { self.partition_controls(ctx) }
@@ -335,7 +336,7 @@ impl Component for InteractivePicture {
             allows_titles: allows_titles(picture_props),
             draws_static_arrows: picture_props.is_still,
             is_dark: picture_props.is_dark,
-            uses_canvases: self.uses_canvases(ctx),
+            has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
             followed_news: ctx.props().room_context.followed_news.clone(),
             verdicts: Rc::clone(&ctx.props().room_context.verdicts),
             has_news_rings: !self.layout.ring_radii.is_empty(),
@@ -352,7 +353,7 @@ impl Component for InteractivePicture {
 
 impl InteractivePicture {
     /// Returns whether nodes and links are drawn on canvases instead of being elements.
-    fn uses_canvases(&self, ctx: &Context<Self>) -> bool {
+    fn has_nodes_on_canvas(&self, ctx: &Context<Self>) -> bool {
         ctx.props().picture_props.snapshot.nodes.len() > SVG_NODES_MAX
     }
 

@@ -23,7 +23,7 @@ pub(super) fn reset_canvas(canvas: &HtmlCanvasElement, (width, height): Size) ->
 pub(super) struct Palette {
     /// The colours of the nodes, by index.
     pub node_colours: Vec<String>,
-    pub font: String,
+    pub font_family: String,
     /// The colour of a message that has no origin's colour.
     pub neutral_message: String,
     /// The colour of what has gone wrong: lost messages, wrong answers, and the sign of a node with faults.
@@ -44,7 +44,7 @@ impl Palette {
         let style = web_sys::window()?.get_computed_style(element).ok()??;
         let property = |name: &str| style.get_property_value(name).unwrap_or_default();
         Some(Self {
-            font: property("font-family"),
+            font_family: property("font-family"),
             node_colours: (0..COLOURS)
                 .map(|index| property(&format!("--person-{index}")))
                 .collect(),

@@ -48,7 +48,7 @@ pub(super) struct Canvases {
 struct LayerConfig {
     size: Size,
     is_dark: bool,
-    uses_canvases: bool,
+    has_nodes_on_canvas: bool,
     /// News is followed. The style sheet then gives other messages a paler colour, so the palette has to be read again.
     is_following: bool,
 }
@@ -104,7 +104,7 @@ impl LayerState {
         let config = LayerConfig {
             size,
             is_dark: scene.is_dark,
-            uses_canvases: scene.uses_canvases,
+            has_nodes_on_canvas: scene.has_nodes_on_canvas,
             is_following: scene.followed_news.is_some(),
         };
         if self.config == Some(config) {
@@ -131,7 +131,11 @@ impl LayerState {
 
     /// Draws links and nodes, if they belong on canvases and have changed.
     fn draw_links_and_nodes(&mut self) {
-        let Some(scene) = self.scene.as_ref().filter(|scene| scene.uses_canvases) else {
+        let Some(scene) = self
+            .scene
+            .as_ref()
+            .filter(|scene| scene.has_nodes_on_canvas)
+        else {
             return;
         };
         if let Some(layer) = &mut self.link_layer {

@@ -81,7 +81,7 @@ pub(super) struct Legend<'a> {
     pub room_context: &'a RoomContext,
     pub recent_message_kinds: &'a RecentMessageKinds,
     /// Nodes and links are drawn on canvases.
-    pub uses_canvases: bool,
+    pub has_nodes_on_canvas: bool,
     /// Walls separate the sides of a partition.
     pub has_walls: bool,
     /// Messages are arrows that do not move.
@@ -99,12 +99,12 @@ impl Legend<'_> {
         let entries = entries.filter_map(|(class, label)| {
             Some(html! { <span key={class} class={classes!("key", class)}>{ label? }</span> })
         });
-        let faults = if self.uses_canvases {
+        let faults = if self.has_nodes_on_canvas {
             fault_names(self.snapshot)
         } else {
             Vec::new()
         };
-        let stride = if self.uses_canvases && !self.is_following() {
+        let stride = if self.has_nodes_on_canvas && !self.is_following() {
             link_stride(self.snapshot.links.len())
         } else {
             1
@@ -199,18 +199,19 @@ impl Legend<'_> {
     /// explained.
     fn node_entries(&self) -> [Entry; 7] {
         let (snapshot, room_context) = (self.snapshot, self.room_context);
-        let has_suspected = !self.uses_canvases
+        let has_suspected = !self.has_nodes_on_canvas
             && snapshot
                 .doubts
                 .iter()
                 .any(|&[suspecter_count, _]| suspecter_count > 0);
-        let has_thought_dead = !self.uses_canvases
+        let has_thought_dead = !self.has_nodes_on_canvas
             && snapshot
                 .doubts
                 .iter()
                 .any(|&[_, thinks_dead_count]| thinks_dead_count > 0);
-        let needs_status_entry =
-            |status| self.uses_canvases && snapshot.nodes.iter().any(|node| node.status == status);
+        let needs_status_entry = |status| {
+            self.has_nodes_on_canvas && snapshot.nodes.iter().any(|node| node.status == status)
+        };
         let verdicts = || {
             room_context
                 .verdicts

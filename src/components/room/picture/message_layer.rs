@@ -296,13 +296,15 @@ impl MessageLayer {
                 && !drawn_pills.iter().any(|earlier| earlier.overlaps(&pill));
             if fits {
                 let Palette {
-                    background, font, ..
+                    background,
+                    font_family,
+                    ..
                 } = &self.palette;
                 pill.draw(
                     &self.context,
                     self.colour(message.colour_index),
                     background,
-                    font,
+                    font_family,
                 );
                 drawn_pills.push(pill);
             }

@@ -46,7 +46,7 @@ pub(super) struct PictureScene {
     pub draws_static_arrows: bool,
     pub is_dark: bool,
     /// Nodes and links are drawn on canvases instead of being elements.
-    pub uses_canvases: bool,
+    pub has_nodes_on_canvas: bool,
     pub followed_news: Option<Rc<Followed>>,
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,

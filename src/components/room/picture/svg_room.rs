@@ -493,30 +493,27 @@ fn knowledge_ring(node: &NodeView, colour_indexes: &[usize], radius: f64) -> Htm
     let segment_count = node.segments.len() as f64;
     // The round ends reach into the gaps.
     let gap = line_width * 0.85 / (std::f64::consts::TAU * ring_radius);
-    let segments =
-        node.segments
-            .iter()
-            .zip(colour_indexes)
-            .enumerate()
-            .map(|(index, (knowledge, colour_index))| {
-                let (from, to) = (
-                    index as f64 / segment_count + gap,
-                    (index + 1) as f64 / segment_count - gap,
-                );
-                let (state_class, line_width) = match knowledge {
-                    Knowledge::Nothing => ("unknown", line_width),
-                    Knowledge::Older => ("older", line_width / 2.0),
-                    Knowledge::Newest => ("newest", line_width),
-                };
-                html! {
-                    <path
-                        key={index}
-                        class={classes!("ring-part", state_class, colour_class(*colour_index))}
-                        d={arc_path(ring_radius, from, to)}
-                        stroke-width={px(line_width)}
-                    />
-                }
-            });
+    let segments = node.segments.iter().zip(colour_indexes).enumerate().map(
+        |(index, (knowledge, colour_index))| {
+            let (from, to) = (
+                index as f64 / segment_count + gap,
+                (index + 1) as f64 / segment_count - gap,
+            );
+            let (state_class, line_width) = match knowledge {
+                Knowledge::Nothing => ("unknown", line_width),
+                Knowledge::Older => ("older", line_width / 2.0),
+                Knowledge::Newest => ("newest", line_width),
+            };
+            html! {
+                <path
+                    key={index}
+                    class={classes!("ring-part", state_class, colour_class(*colour_index))}
+                    d={arc_path(ring_radius, from, to)}
+                    stroke-width={px(line_width)}
+                />
+            }
+        },
+    );
     html! { <g class="segments">{ for segments }</g> }
 }
 

@@ -41,7 +41,8 @@ impl<'a> TitlePill<'a> {
             title,
             centre,
             scale,
-            width: (text_width_em * FONT_SIZE_PX + PILL_HEIGHT_PX * 0.7).max(PILL_HEIGHT_PX) * scale,
+            width: (text_width_em * FONT_SIZE_PX + PILL_HEIGHT_PX * 0.7).max(PILL_HEIGHT_PX)
+                * scale,
         }
     }
 
@@ -63,7 +64,13 @@ impl<'a> TitlePill<'a> {
     }
 
     /// Draws it in a colour, with letters in the colour of the background.
-    pub(super) fn draw(&self, context: &Context, colour: &str, background: &str, font_family: &str) {
+    pub(super) fn draw(
+        &self,
+        context: &Context,
+        colour: &str,
+        background: &str,
+        font_family: &str,
+    ) {
         let (Spot { x, y }, height) = (self.centre, PILL_HEIGHT_PX * self.scale);
         let half_axis_length = (self.width - height) / 2.0;
         context.save();
@@ -73,7 +80,10 @@ impl<'a> TitlePill<'a> {
         context.move_to(x - half_axis_length, y);
         context.line_to(x + half_axis_length, y);
         context.stroke();
-        context.set_font(&format!("600 {}px {font_family}", px(FONT_SIZE_PX * self.scale)));
+        context.set_font(&format!(
+            "600 {}px {font_family}",
+            px(FONT_SIZE_PX * self.scale)
+        ));
         context.set_text_align("center");
         context.set_text_baseline("middle");
         context.set_fill_style_str(background);

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::case_diagram::CaseDiagram;
-use super::task::{task_heading_and_text, with_code_spans};
+use super::task::{task_heading_and_text, text_with_code_spans};
 use crate::base::english::{capital, counted};
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::toolbar::Toolbar;
@@ -208,7 +208,7 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
                 >
                     <span class="order">{ index + 1 }</span>
                     { " " }
-                    <span>{ with_code_spans(sentence) }</span>
+                    <span>{ text_with_code_spans(sentence) }</span>
                 </button>
             </li>
         }

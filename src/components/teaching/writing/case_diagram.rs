@@ -79,9 +79,9 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
             .clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
     };
     let bottom = geometry.height(lanes);
-    let x_of = |time| (lanes.x(time) * geometry.across()).clamp(0.0, geometry.width);
+    let x_of = |time| (lanes.x(time) * geometry.px_per_thousandth()).clamp(0.0, geometry.width);
     let mut diagram_shapes = geometry.shapes(lanes, None);
-    diagram_shapes.extend(geometry.times(lanes, bottom + AXIS_BASELINE_PX));
+    diagram_shapes.extend(geometry.time_labels(lanes, bottom + AXIS_BASELINE_PX));
     let now_x = x_of(props.now);
     diagram_shapes.push(Shape::line("lane-now", (now_x, -6.0), (now_x, bottom)));
     let mut ports = lanes

@@ -12,7 +12,7 @@ use crate::page::writing::assignment::FREE_TITLE;
 use crate::page::writing::report::{Report, Row};
 
 /// The text with the words between backquotes as code, if the backquotes come in pairs.
-pub(super) fn with_code_spans(text: &str) -> Html {
+pub(super) fn text_with_code_spans(text: &str) -> Html {
     if text.matches('`').count() % 2 == 1 {
         return html! { { text } };
     }
@@ -34,7 +34,7 @@ pub(super) fn task_heading_and_text(step_label: &str, title: &str, text: &str) -
                 if !step_label.is_empty() { <small>{ step_label }</small> }
                 { title }
             </h2>
-            <p class="task-text">{ with_code_spans(text) }</p>
+            <p class="task-text">{ text_with_code_spans(text) }</p>
         </>
     }
 }
@@ -69,8 +69,7 @@ pub(super) fn exercise_step_pane(
     let (title, text) = &view.task;
     let first_hint_index = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();
-    let rows =
-        rows.map(|(index, row)| result_item(dispatch, row, Some(index) == first_hint_index));
+    let rows = rows.map(|(index, row)| result_item(dispatch, row, Some(index) == first_hint_index));
     let next_label_and_action = match (step_number < step_count, view.is_done) {
         (true, true) => Some(("Next step", WriteAction::Step(next_index))),
         (true, false) => Some(("Skip this step", WriteAction::Step(next_index))),

@@ -99,7 +99,7 @@ impl Explainer<'_> {
             .answer_changes(node)
             .filter(|change| change.step < self.decisive_step);
         let arrived_numbers: Vec<u64> = changes
-            .filter_map(|change| self.replay.steps[change.step].arrived_number)
+            .filter_map(|change| self.replay.steps[change.step].arrived_message_number)
             .collect();
         for number in arrived_numbers.into_iter().rev().take(CHAIN_MESSAGES_MAX) {
             self.narrate_message(number, 0);
@@ -160,7 +160,10 @@ impl Explainer<'_> {
                 .max(turning_step.map_or(0, |step| step + 1));
             self.narrate_obstacle(&wrong, first_step);
         }
-        format!("{}. {still_wrong_sentence}", self.wrong_answer_clause(&wrong))
+        format!(
+            "{}. {still_wrong_sentence}",
+            self.wrong_answer_clause(&wrong)
+        )
     }
 
     /// Says that a node keeps dropping a living member and taking it back, if it does so after the last fault.
@@ -273,7 +276,7 @@ impl Explainer<'_> {
             return self.narrate_harmful_change(&change, ALL_RIGHT_CLAUSE);
         }
         let arrival_steps = (first_step..replay.steps.len())
-            .filter(|step| replay.steps[*step].arrived_number.is_some());
+            .filter(|step| replay.steps[*step].arrived_message_number.is_some());
         let (first_calm_step, mut arrival_steps) =
             (replay.last_fault_step(), Vec::from_iter(arrival_steps));
         // Those after the faults show best what keeps the run as it is.
@@ -283,7 +286,9 @@ impl Explainer<'_> {
             .what_if
             .critical_condition(arrival_steps.into_iter(), &is_all_right)
         {
-            Some(critical) if critical.is_direct() => self.narrate_ignored_message(&critical),
+            Some(critical) if critical.has_immediate_effect() => {
+                self.narrate_ignored_message(&critical);
+            }
             _ => self.narrate_unchanged_answer(
                 wrong.node,
                 first_step
@@ -294,7 +299,7 @@ impl Explainer<'_> {
     }
 
     fn narrate_ignored_message(&mut self, critical: &CriticalCondition) {
-        let step_index = critical.step;
+        let step_index = critical.step_index;
         let Some(node) = self.replay.steps[step_index].node else {
             return;
         };
@@ -318,7 +323,8 @@ impl Explainer<'_> {
         if unchanged_for < UNCHANGED_SPAN_MIN {
             return;
         }
-        let is_arrival = |step: &&Step| step.node == Some(node) && step.arrived_number.is_some();
+        let is_arrival =
+            |step: &&Step| step.node == Some(node) && step.arrived_message_number.is_some();
         let (name, unchanged_for) = (self.node_name(node), rough_duration(unchanged_for));
         let sentence = match replay
             .steps
@@ -345,7 +351,9 @@ impl Explainer<'_> {
         let mut changed_fields = step
             .changed_fields(&trace)
             .filter(|field| read_fields.is_empty() || read_fields.contains(field));
-        let field = changed_fields.next().filter(|_| changed_fields.next().is_none())?;
+        let field = changed_fields
+            .next()
+            .filter(|_| changed_fields.next().is_none())?;
         source.changing_line(&trace, field)
     }
 }

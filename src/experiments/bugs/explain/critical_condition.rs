@@ -18,9 +18,9 @@ impl Explainer<'_> {
     /// Narrates a condition as "Ada does not answer, because…" if what it prevents shows from outside, and else as "…is true. Otherwise…".
     /// A condition about the kind of a message gets the second form: what the other result would send is an accident.
     pub(super) fn narrate_critical_condition(&mut self, gap: Gap, critical: &CriticalCondition) {
-        let (step_index, step) = (critical.step, &self.replay.steps[critical.step]);
+        let (step_index, step) = (critical.step_index, &self.replay.steps[critical.step_index]);
         let (node, arrived_message) = (
-            step.node.unwrap_or(gap.lacking),
+            step.node.unwrap_or(gap.lacking_node),
             self.replay.arrived_in(step),
         );
         let stuck_field_clause = self.narrate_stuck_field(critical, node).unwrap_or_default();
@@ -39,7 +39,7 @@ impl Explainer<'_> {
         else {
             let lead_up_clause = self.narrate_lead_up(step_index, node, 1);
             let (lacking_name, favourite) = (
-                self.node_name(gap.lacking),
+                self.node_name(gap.lacking_node),
                 self.title_with_origin(gap.news),
             );
             let sentence = format!(
@@ -106,7 +106,7 @@ impl Explainer<'_> {
     /// Returns what a node does in the fork and omits in the run, if that shows from outside.
     fn omission_clause(&self, gap: Gap, critical: &CriticalCondition) -> Option<String> {
         let (replay, fork, news) = (self.replay, &critical.fork, gap.news);
-        let step = &replay.steps[critical.step];
+        let step = &replay.steps[critical.step_index];
         let arrived_message = replay.arrived_in(step);
         let arrived_has_news =
             arrived_message.is_some_and(|message| replay.carries_or_teaches(message, news));
@@ -115,7 +115,7 @@ impl Explainer<'_> {
             .first()?
             .learned_news()
             .any(|learned| learned == news)
-            && step.node == Some(gap.lacking)
+            && step.node == Some(gap.lacking_node)
         {
             return Some(if arrived_has_news {
                 "ignores it".to_owned()
@@ -124,8 +124,8 @@ impl Explainer<'_> {
             });
         }
         let mut only_in_fork = critical.new_messages(replay);
-        let unsent =
-            only_in_fork.find(|message| [gap.lacking, gap.holder].contains(&message.flight.to))?;
+        let unsent = only_in_fork
+            .find(|message| [gap.lacking_node, gap.holder].contains(&message.flight.to))?;
         let (receiver_name, message_name) = (
             self.node_name(unsent.flight.to),
             self.message_name(&unsent.flight.packet),
@@ -159,10 +159,7 @@ impl Explainer<'_> {
     /// Narrates a message that changes a field, and what would happen otherwise.
     pub(super) fn narrate_harmful_change(
         &mut self,
-        HarmfulChange {
-            step: step_index,
-            field,
-        }: &HarmfulChange,
+        HarmfulChange { step_index, field }: &HarmfulChange,
         outcome_without_change: &str,
     ) {
         let step = &self.replay.steps[*step_index];
@@ -199,7 +196,7 @@ impl Explainer<'_> {
                 .filter(|(_, step)| step.node == Some(node));
             steps_of_node.filter_map(|(step_index, step)| Some((step_index, step.call.as_ref()?)))
         };
-        let state_after = self.trace(&steps[critical.step])?.state_after;
+        let state_after = self.trace(&steps[critical.step_index])?.state_after;
         let source = self.source.as_ref()?;
         let (field, value) = source
             .custom_fields_in_condition(critical.condition.line)
@@ -207,7 +204,7 @@ impl Explainer<'_> {
             .find_map(|field| {
                 let value = state_after.get(field)?;
                 let mut later_calls =
-                    calls().filter(|(step_index, _)| *step_index >= critical.step);
+                    calls().filter(|(step_index, _)| *step_index >= critical.step_index);
                 let is_stuck =
                     later_calls.all(|(_, call)| call.field_before(field).as_ref() == Some(value));
                 (is_stuck && value.to_string().len() <= VALUE_JSON_BYTES_MAX)
@@ -215,7 +212,7 @@ impl Explainer<'_> {
             })?;
         let value_text = brief(value, VALUE_RHAI_CHARS_MAX);
         let had_other_value = |(step_index, call): &(usize, &Call)| {
-            *step_index < critical.step && call.field_before(field).as_ref() != Some(value)
+            *step_index < critical.step_index && call.field_before(field).as_ref() != Some(value)
         };
         if let Some((step_index, call)) = calls().rfind(had_other_value)
             && call.function != "on_start"

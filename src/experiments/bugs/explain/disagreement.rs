@@ -19,13 +19,13 @@ use crate::simulation::Simulation;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gap {
     pub(super) news: News,
-    pub(super) lacking: NodeId,
+    pub(super) lacking_node: NodeId,
     pub(super) holder: NodeId,
 }
 
 impl Gap {
     fn is_closed(self, simulation: &Simulation) -> bool {
-        simulation.holds_newest(self.lacking, self.news.origin)
+        simulation.holds_newest(self.lacking_node, self.news.origin)
     }
 
     /// Returns whether a node learns the news in a step, or makes it.
@@ -72,11 +72,13 @@ impl MissingNews {
 
     /// Returns whether a step is at the node that lacks the news, or at a holder and not about something else.
     fn concerns(&self, step: &Step, replay: &Replay) -> bool {
-        let Gap { news, lacking, .. } = self.first_gap();
+        let Gap {
+            news, lacking_node, ..
+        } = self.first_gap();
         let is_relevant = |message: &SentMessage| {
-            message.from == lacking || replay.carries_or_teaches(message, news)
+            message.from == lacking_node || replay.carries_or_teaches(message, news)
         };
-        step.node == Some(lacking)
+        step.node == Some(lacking_node)
             || self.gap_at_holder(step.node).is_some()
                 && replay.arrived_in(step).is_none_or(is_relevant)
     }
@@ -99,13 +101,13 @@ fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
             .iter()
             .partition(|node| simulation.holds_newest(**node, origin));
         missing_favourite_count += u64::from(!lacking_nodes.is_empty());
-        for lacking in lacking_nodes {
+        for lacking_node in lacking_nodes {
             let peers = holders
                 .iter()
-                .filter(|holder| simulation.can_tell(**holder, lacking));
+                .filter(|holder| simulation.can_tell(**holder, lacking_node));
             gap_groups.push(Vec::from_iter(peers.map(|&holder| Gap {
                 news,
-                lacking,
+                lacking_node,
                 holder,
             })));
         }
@@ -134,7 +136,7 @@ impl<'a> Explainer<'a> {
         let learning_step = replay
             .steps
             .iter()
-            .rposition(|step| gap.is_news_learned_in(gap.lacking, step));
+            .rposition(|step| gap.is_news_learned_in(gap.lacking_node, step));
         let first_lacking_step = learning_step.map(|step| self.narrate_forgetting(gap, step));
         if !self.try_narrate_own_row_overwritten(gap.news) {
             // Before the last interception, any change would also change which messages the commands hit.
@@ -163,12 +165,14 @@ impl<'a> Explainer<'a> {
     /// Narrates how far the news comes, and looks for the reason from a step on.
     fn narrate_where_news_stops(&mut self, missing: &MissingNews, first_step: usize) {
         let (replay, steps) = (self.replay, &self.replay.steps);
-        let Gap { news, lacking, .. } = missing.first_gap();
+        let Gap {
+            news, lacking_node, ..
+        } = missing.first_gap();
         let first_calm_step = replay.last_fault_step().max(first_step);
         let condition = self.find_critical_condition(missing, first_step, first_calm_step);
-        let critical_step = condition.as_ref().map(|condition| condition.step);
+        let critical_step = condition.as_ref().map(|condition| condition.step_index);
         let undelivered = self
-            .messages_with_news(news, lacking)
+            .messages_with_news(news, lacking_node)
             .find(|message| message.is_undelivered());
 
         // Of several holders, the explanation follows the one that has most to do with the bug.
@@ -189,23 +193,22 @@ impl<'a> Explainer<'a> {
         self.narrate_stale_reply(gap, critical_step);
 
         // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
-        let first_candidate_step = undelivered
-            .map_or(replay.last_interception_step(), |message| {
-                first_step.max(message.sending_step + 1)
-            });
+        let first_candidate_step = undelivered.map_or(replay.last_interception_step(), |message| {
+            first_step.max(message.sending_step + 1)
+        });
         let candidate_steps = (first_candidate_step..steps.len())
             .filter(|index| missing.concerns(&steps[*index], replay));
         let change = self
             .what_if
             .harmful_change(candidate_steps, &|simulation| gap.is_closed(simulation));
         match (
-            change.filter(|change| Some(change.step) != critical_step),
+            change.filter(|change| Some(change.step_index) != critical_step),
             condition,
         ) {
             (Some(change), _) => {
                 let outcome_without_change = format!(
                     "{} would learn {}",
-                    self.node_name(lacking),
+                    self.node_name(lacking_node),
                     self.title_with_origin(news)
                 );
                 self.narrate_harmful_change(&change, &outcome_without_change);
@@ -242,7 +245,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn explain_late_favourite(&mut self, time_limit: Span) -> String {
         let Some(Gap {
             news,
-            lacking,
+            lacking_node,
             holder,
         }) = find_missing_news(&self.replay.room).map(|missing| missing.first_gap())
         else {
@@ -254,7 +257,7 @@ impl<'a> Explainer<'a> {
         self.narrate_path_of_news(holder, news, self.replay.steps.len());
         format!(
             "{} has not learned that {}, {time_limit} after the last fault or new favourite.",
-            self.node_name(lacking),
+            self.node_name(lacking_node),
             self.likes_clause(news)
         )
     }
@@ -275,13 +278,15 @@ impl<'a> Explainer<'a> {
     /// Returns the last sentence.
     fn missing_news_sentence(
         &self,
-        Gap { news, lacking, .. }: Gap,
+        Gap {
+            news, lacking_node, ..
+        }: Gap,
         has_forgotten: bool,
         waited: Span,
         other_favourite_count: u64,
     ) -> String {
-        let (name, likes) = (self.node_name(lacking), self.likes_clause(news));
-        let member = self.replay.room.members().get(lacking);
+        let (name, likes) = (self.node_name(lacking_node), self.likes_clause(news));
+        let member = self.replay.room.members().get(lacking_node);
         let belief = match member.and_then(|member| member.node.books().get(news.origin)) {
             Some(row) => {
                 let (book, version) = (row.book, row.version);
@@ -320,21 +325,23 @@ impl<'a> Explainer<'a> {
     /// Narrates how a node has learned the news in a step, and lost it again. Returns the step after that.
     fn narrate_forgetting(
         &mut self,
-        Gap { news, lacking, .. }: Gap,
+        Gap {
+            news, lacking_node, ..
+        }: Gap,
         learning_step: usize,
     ) -> usize {
         let steps = &self.replay.steps;
-        self.narrate_path_of_news(lacking, news, steps.len());
+        self.narrate_path_of_news(lacking_node, news, steps.len());
         let is_forgotten_in = |index: &usize| {
-            steps[*index].node == Some(lacking) && steps[*index].forgotten_rows.contains(&news)
+            steps[*index].node == Some(lacking_node) && steps[*index].forgotten_rows.contains(&news)
         };
         // Otherwise it is a restart, which has a sentence of its own.
         let Some(step) = (learning_step..steps.len()).find(is_forgotten_in) else {
             return learning_step + 1;
         };
-        let lead_up_clause = self.narrate_lead_up(step, lacking, 1);
+        let lead_up_clause = self.narrate_lead_up(step, lacking_node, 1);
         let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, title) = (self.node_name(lacking), self.title_with_origin(news));
+        let (name, title) = (self.node_name(lacking_node), self.title_with_origin(news));
         self.sentences.insert(
             Slot::Effect.in_step(step),
             format!("{lead_up_clause}, {name} forgets {title}{citation}."),
@@ -344,12 +351,17 @@ impl<'a> Explainer<'a> {
     }
 
     /// Narrates how a node has come by another book with the version of the news, or a higher one, unless that step has its sentence.
-    fn narrate_wrong_row(&mut self, Gap { news, lacking, .. }: Gap) {
+    fn narrate_wrong_row(
+        &mut self,
+        Gap {
+            news, lacking_node, ..
+        }: Gap,
+    ) {
         let steps = &self.replay.steps;
         let stored_row = |(index, step): (usize, &Step)| {
             let row = step
                 .learned_news()
-                .find(|row| row.origin == news.origin && step.node == Some(lacking))?;
+                .find(|row| row.origin == news.origin && step.node == Some(lacking_node))?;
             Some((index, row))
         };
         let last_stored = steps.iter().enumerate().rev().find_map(stored_row);
@@ -361,12 +373,14 @@ impl<'a> Explainer<'a> {
         let Some((index, row)) = last_stored.filter(is_wrong) else {
             return;
         };
-        let (lead_up_clause, earlier_blame) =
-            (self.narrate_lead_up(index, lacking, 1), self.blamed_line);
+        let (lead_up_clause, earlier_blame) = (
+            self.narrate_lead_up(index, lacking_node, 1),
+            self.blamed_line,
+        );
         let citation = self.blame_line(self.changing_line(&steps[index], "books"), ", at");
         let sentence = format!(
             "{lead_up_clause}, {} stores that {}{citation}.",
-            self.node_name(lacking),
+            self.node_name(lacking_node),
             self.likes_clause(row)
         );
         self.sentences.insert(Slot::Effect.in_step(index), sentence);
@@ -451,7 +465,7 @@ impl<'a> Explainer<'a> {
             return;
         };
         let is_stale = |message: &&SentMessage| {
-            message.link() == (gap.lacking, gap.holder)
+            message.link() == (gap.lacking_node, gap.holder)
                 && message.arrival_step() > Some(learning_step)
                 && replay
                     .message_replied_to(message)
@@ -474,7 +488,7 @@ impl<'a> Explainer<'a> {
             return;
         };
         self.narrate_message(message.flight.parent, 0);
-        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking));
+        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
         let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
             "Only now {holder} gets {message_name} from {lacking}, the answer to the earlier message."

@@ -26,9 +26,11 @@ impl<'a> Explainer<'a> {
             .max_by_key(|(_, depth)| **depth)
             .map(|(number, _)| number);
         let parent = |message: &&SentMessage| messages.get(&message.flight.parent);
-        let mut chain: Vec<&SentMessage> =
-            std::iter::successors(deepest_number.and_then(|number| messages.get(number)), parent)
-                .collect();
+        let mut chain: Vec<&SentMessage> = std::iter::successors(
+            deepest_number.and_then(|number| messages.get(number)),
+            parent,
+        )
+        .collect();
         chain.reverse();
         // Up to the first message that is like an earlier one.
         let is_repeat = |index: &usize| {
@@ -63,7 +65,12 @@ impl<'a> Explainer<'a> {
     }
 
     /// Narrates messages that multiply, until so many are in a place: in flight, or in one round.
-    pub(super) fn explain_growth(&mut self, message_count: u64, where_phrase: &str, at: SimTime) -> String {
+    pub(super) fn explain_growth(
+        &mut self,
+        message_count: u64,
+        where_phrase: &str,
+        at: SimTime,
+    ) -> String {
         let replay = self.replay;
         // A chain that comes back to where it was shows how it goes on.
         let mut cycles = replay.messages.values().map(|last| {
@@ -92,7 +99,10 @@ impl<'a> Explainer<'a> {
             self.decisive_step = last.sending_step;
         }
         let line = example.and_then(|(last, _)| self.sending_line_of(last));
-        let (citation, counted_messages) = (self.blame_line(line, ", by"), counted(message_count, "message"));
+        let (citation, counted_messages) = (
+            self.blame_line(line, ", by"),
+            counted(message_count, "message"),
+        );
         format!(
             "The nodes send more and more{citation}: after {at} there are {counted_messages} {where_phrase}."
         )

@@ -94,7 +94,7 @@ impl Explainer<'_> {
             .iter()
             .rev()
             .take(CHAIN_MESSAGES_MAX)
-            .filter_map(|step| replay.steps[*step].arrived_number)
+            .filter_map(|step| replay.steps[*step].arrived_message_number)
         {
             self.narrate_message(message_number, 0);
         }
@@ -159,7 +159,7 @@ impl Explainer<'_> {
         // A timer may store what has arrived before.
         for news in [older_news, newer_news]
             .into_iter()
-            .filter(|_| last_step.is_some_and(|step| step.arrived_number.is_none()))
+            .filter(|_| last_step.is_some_and(|step| step.arrived_message_number.is_none()))
         {
             if let Some(message) = self
                 .messages_with_news(news, node)

@@ -31,7 +31,7 @@ impl<'a> Explainer<'a> {
                 .or(arrivals().next())
         };
         let (example_to_lacking, example_to_holder) = (
-            example_arrival_at(gap.lacking),
+            example_arrival_at(gap.lacking_node),
             example_arrival_at(gap.holder),
         );
         let had_no_effect = |message: &&SentMessage| {
@@ -43,7 +43,7 @@ impl<'a> Explainer<'a> {
             return self.narrate_ignored_news(message, gap);
         }
         let has_holder_sent_it = self
-            .messages_with_news(gap.news, gap.lacking)
+            .messages_with_news(gap.news, gap.lacking_node)
             .any(|message| message.from == gap.holder);
         // The holder is at fault if it has never passed the news on, or does not do so again after the faults.
         let example_to_holder = example_to_holder.filter(|message| {
@@ -171,7 +171,7 @@ impl<'a> Explainer<'a> {
             }
             _ => format!(
                 "that never brings {news_phrase} to {}",
-                self.node_name(gap.lacking)
+                self.node_name(gap.lacking_node)
             ),
         };
         let sentence = format!("Again and again {clauses}, but {ending}.");
@@ -245,7 +245,9 @@ impl<'a> Explainer<'a> {
         let (opener, partner) = (self.node_name(from), self.node_name(to));
         let after_step = after_step.max(last_opening.map_or(0, |message| message.sending_step));
         let silence = match last_opening {
-            _ if messages_on_link().next().is_none() => format!("{opener} never sends {partner} anything"),
+            _ if messages_on_link().next().is_none() => {
+                format!("{opener} never sends {partner} anything")
+            }
             _ if messages_on_link().all(|message| message.sending_step <= after_step) => {
                 format!("From then on {opener} sends {partner} nothing")
             }
@@ -256,7 +258,8 @@ impl<'a> Explainer<'a> {
                 )
             }
             _ if !kind.is_some_and(|kind| kind.is_pull)
-                && !messages_on_link().any(|message| replay.carries_or_teaches(message, gap.news)) =>
+                && !messages_on_link()
+                    .any(|message| replay.carries_or_teaches(message, gap.news)) =>
             {
                 format!(
                     "{opener} never sends {} to {partner}",
@@ -296,15 +299,21 @@ impl<'a> Explainer<'a> {
     }
 
     /// Says that a node gets the news and does not store it, or stores something else.
-    fn narrate_ignored_news(&mut self, message: &SentMessage, Gap { news, lacking, .. }: Gap) {
+    fn narrate_ignored_news(
+        &mut self,
+        message: &SentMessage,
+        Gap {
+            news, lacking_node, ..
+        }: Gap,
+    ) {
         let Some(arrival_step) = message.arrival_step() else {
             return;
         };
         let step = &self.replay.steps[arrival_step];
         self.narrate_path_of_news(message.from, news, message.sending_step);
         let (lead_up_clause, name) = (
-            self.narrate_lead_up(arrival_step, lacking, 1),
-            self.node_name(lacking),
+            self.narrate_lead_up(arrival_step, lacking_node, 1),
+            self.node_name(lacking_node),
         );
         let wrong_row = step.learned_news().find(|row| {
             row.version == news.version && (row.origin == news.origin || row.book == news.book)
@@ -318,7 +327,7 @@ impl<'a> Explainer<'a> {
                 )
             }
             None => {
-                let member = self.replay.room.members().get(lacking);
+                let member = self.replay.room.members().get(lacking_node);
                 match member.and_then(|member| member.node.books().get(news.origin)) {
                     Some(row) if row.version >= news.version => {
                         format!(
@@ -355,7 +364,7 @@ impl<'a> Explainer<'a> {
         if !is_ttl_spent && !replay.messages.values().any(is_forwarded_message) {
             return false;
         }
-        let mut reason = self.blame_silence(arrival_step, gap.lacking);
+        let mut reason = self.blame_silence(arrival_step, gap.lacking_node);
         if is_ttl_spent && reason.is_empty() {
             reason += ", because its TTL is used up";
         }
@@ -367,14 +376,14 @@ impl<'a> Explainer<'a> {
         } else {
             " again"
         };
-        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking));
+        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
         let forwarded = replay
             .sent_in(&replay.steps[arrival_step])
             .filter(|other| other.kind() == message.kind());
         let forwarded: Vec<&SentMessage> = forwarded.collect();
         let outcome_clause = match forwarded
             .iter()
-            .find(|other| other.flight.to == gap.lacking)
+            .find(|other| other.flight.to == gap.lacking_node)
         {
             Some(altered) => {
                 let citation = self.blame_line(self.sending_line_of(altered), ", at");
@@ -407,8 +416,8 @@ impl<'a> Explainer<'a> {
 /// Returns the node that begins an exchange across a gap, and the other.
 fn opener_and_partner(gap: Gap, kind: ExchangeKind<'_>) -> (NodeId, NodeId) {
     if kind.is_pull {
-        (gap.lacking, gap.holder)
+        (gap.lacking_node, gap.holder)
     } else {
-        (gap.holder, gap.lacking)
+        (gap.holder, gap.lacking_node)
     }
 }

@@ -270,8 +270,8 @@ fn a_ttl_that_is_too_short_is_explained() {
     let line_topology = "set peers 0; set topology line";
     let expected = "does not pass it on to Sembene, because the condition in line 17 ";
     assert_explains(code, &[], &format!("{line_topology}; new 6"), &[expected]);
-    let short_ttl_verdict =
-        Search::checking(&format!("set ttl 1; {line_topology}; new 3")).and_then(Search::find_bug);
+    let short_ttl_verdict = Search::of_single_run(&format!("set ttl 1; {line_topology}; new 3"))
+        .and_then(Search::find_bug);
     let explanation = short_ttl_verdict
         .expect("a verdict")
         .expect("a bug")
@@ -296,7 +296,12 @@ fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
     let script = include_str!("../../../../tests/scripts/solution.rhai");
     let claims_flooding = format!("{script}\nconst FLOODS = true;");
     let expected_parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
-    assert_explains(&claims_flooding, &[("m.ttl -= 1;", "")], "new 3", &expected_parts);
+    assert_explains(
+        &claims_flooding,
+        &[("m.ttl -= 1;", "")],
+        "new 3",
+        &expected_parts,
+    );
     assert_explains(
         &claims_flooding,
         &[("this.seen.push(m.uuid);", "")],

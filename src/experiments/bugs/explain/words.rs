@@ -265,7 +265,11 @@ impl Explainer<'_> {
             ),
         };
         Some(
-            match (message.outcome(), message.delay, message.has_duplicate) {
+            match (
+                message.outcome(),
+                message.injected_delay,
+                message.has_duplicate,
+            ) {
                 (Some(DeliveryOutcome::Cut), ..) => match self.later_fault_name(message) {
                     Some(fault) => {
                         format!(", but {noun_phrase} {is_or_are} lost in the {fault} that follows")
@@ -328,11 +332,11 @@ impl Explainer<'_> {
         let from = self.node_name(message.from);
         match (
             original.has_duplicate,
-            message.delay.is_some(),
+            message.injected_delay.is_some(),
             message.duplicate_of.is_some(),
         ) {
             (true, true, _) => format!("the late copy of {from}'s message"),
-            (true, false, true) if original.delay.is_none() => {
+            (true, false, true) if original.injected_delay.is_none() => {
                 format!("the second copy of {from}'s message")
             }
             (false, true, _) => format!("the late message from {from}"),

@@ -1,7 +1,7 @@
 //! Random cases that may be smaller than a given one. They help where every single change hides the bug.
 
 use super::smaller::{renumbered, without_node};
-use crate::experiments::bugs::case::{Action, Case, Interception, NodeIndex, TimedAction};
+use crate::experiments::bugs::case::{Case, CaseAction, Interception, NodeIndex, TimedAction};
 use crate::experiments::bugs::faults::FaultKind;
 use crate::experiments::bugs::generator::{CaseBuilder, Draws, random_case};
 use crate::experiments::bugs::report::BugKind;
@@ -97,8 +97,8 @@ fn shift_and_jitter(timed: &mut TimedAction, shift_ms: u64, round_ms: u64, draws
         |value: u64, spread: u64| (value + draws.between(0, 2 * spread)).saturating_sub(spread);
     let granularity_ms = if round_ms >= 500 { 50 } else { 1 };
     match &mut timed.action {
-        Action::Intercept(fault) if is_jittered => {
-            fault.first = jittered(fault.first, 1 + fault.first / 4).max(1);
+        CaseAction::Intercept(fault) if is_jittered => {
+            fault.first_ordinal = jittered(fault.first_ordinal, 1 + fault.first_ordinal / 4).max(1);
             fault.count = jittered(fault.count, 1 + fault.count / 2).max(1);
             if let Interception::Delayed(delay_ms) = &mut fault.interception {
                 *delay_ms = jittered(*delay_ms, round_ms)
@@ -106,9 +106,10 @@ fn shift_and_jitter(timed: &mut TimedAction, shift_ms: u64, round_ms: u64, draws
                     .max(granularity_ms);
             }
         }
-        Action::Intercept(_) | Action::SlowLink(..) => {}
+        CaseAction::Intercept(_) | CaseAction::SlowLink(..) => {}
         _ if is_jittered => {
-            timed.at_ms = jittered(timed.at_ms + shift_ms, round_ms / 2).next_multiple_of(granularity_ms);
+            timed.at_ms =
+                jittered(timed.at_ms + shift_ms, round_ms / 2).next_multiple_of(granularity_ms);
         }
         _ => timed.at_ms = (timed.at_ms + shift_ms).next_multiple_of(granularity_ms),
     }

@@ -6,7 +6,7 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::experiments::bugs::case::{
-    Action, Case, Interception, MessageFault, NodeIndex, TITLES, TimedAction, node_id,
+    Case, CaseAction, Interception, MessageFault, NodeIndex, TITLES, TimedAction, node_id,
 };
 use crate::experiments::bugs::subject::Subject;
 use crate::message::NodeId;
@@ -107,7 +107,7 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
     if let Some(index) = case
         .actions
         .iter()
-        .position(|timed| matches!(timed.action, Action::Join(_)))
+        .position(|timed| matches!(timed.action, CaseAction::Join(_)))
     {
         cases.push(edited(case, |case| {
             case.actions.remove(index);
@@ -139,7 +139,7 @@ pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
 /// in the second case each fault also hits all messages before its own.
 fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
     let link = case.actions.iter().find_map(|timed| match timed.action {
-        Action::Intercept(fault) => Some(<[NodeIndex; 2]>::from(fault.link)),
+        CaseAction::Intercept(fault) => Some(<[NodeIndex; 2]>::from(fault.link)),
         _ => None,
     });
     let Some(link) = link else { return Vec::new() };
@@ -154,8 +154,8 @@ fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
     };
     let with_widened_faults = edited(&pair, |case| {
         for timed in &mut case.actions {
-            if let Action::Intercept(fault) = &mut timed.action {
-                (fault.first, fault.count) = (1, fault.first + fault.count - 1);
+            if let CaseAction::Intercept(fault) = &mut timed.action {
+                (fault.first_ordinal, fault.count) = (1, fault.first_ordinal + fault.count - 1);
             }
         }
     });
@@ -167,7 +167,7 @@ fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
 pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
     let mut groups: Vec<Vec<MessageFault>> = Vec::new();
     for timed in &case.actions {
-        let Action::Intercept(fault) = timed.action else {
+        let CaseAction::Intercept(fault) = timed.action else {
             continue;
         };
         let is_same_link_and_kind = |group: &&mut Vec<MessageFault>| {
@@ -182,17 +182,19 @@ pub(super) fn with_merged_faults(case: &Case) -> Vec<Case> {
     groups.retain(|group| group.len() > 1);
     groups
         .iter_mut()
-        .for_each(|group| sort::sort_by_key(group, |fault| fault.first));
+        .for_each(|group| sort::sort_by_key(group, |fault| fault.first_ordinal));
     let merge = |case: &mut Case, group: &[MessageFault]| {
         case.actions.retain(
-            |timed| !matches!(timed.action, Action::Intercept(fault) if group.contains(&fault)),
+            |timed| !matches!(timed.action, CaseAction::Intercept(fault) if group.contains(&fault)),
         );
         let covering_both = |one: MessageFault, other: &MessageFault| MessageFault {
-            count: one.count.max(other.first + other.count - one.first),
+            count: one
+                .count
+                .max(other.first_ordinal + other.count - one.first_ordinal),
             interception: one.interception.max(other.interception),
             ..one
         };
-        let action = Action::Intercept(group[1..].iter().fold(group[0], covering_both));
+        let action = CaseAction::Intercept(group[1..].iter().fold(group[0], covering_both));
         case.actions.insert(0, TimedAction { at_ms: 0, action });
     };
     let mut cases = Vec::new();
@@ -230,7 +232,8 @@ pub(super) fn without_two_actions(case: &Case) -> Vec<Case> {
 
 /// Returns cases with two actions that let the favourites change for a while, in place of many single changes.
 pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
-    let is_new_favourite = |timed: &&TimedAction| matches!(timed.action, Action::NewFavourite(..));
+    let is_new_favourite =
+        |timed: &&TimedAction| matches!(timed.action, CaseAction::NewFavourite(..));
     let favourite_times_ms: Vec<u64> = case
         .actions
         .iter()
@@ -256,7 +259,7 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
             case.actions.retain(|timed| !is_new_favourite(&timed));
             let repick = |(at_ms, period_ms)| TimedAction {
                 at_ms,
-                action: Action::Repick(period_ms),
+                action: CaseAction::Repick(period_ms),
             };
             case.actions
                 .extend([(first_ms, period_ms), (first_ms + span_ms, 0)].map(repick));
@@ -267,19 +270,19 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
 
 /// Returns cases with the last few of the favourites that have changed by themselves, of all nodes or of one, as single actions.
 pub(super) fn with_repick_as_favourites(case: &Case, favourites: &[TimedAction]) -> Vec<Case> {
-    let is_repick = |timed: &TimedAction| matches!(timed.action, Action::Repick(_));
+    let is_repick = |timed: &TimedAction| matches!(timed.action, CaseAction::Repick(_));
     let mut cases = Vec::new();
     let origins = (0..case.node_count).map(Some).chain([None]);
     for origin in origins.filter(|_| case.actions.iter().any(is_repick)) {
         let is_of_origin = |timed: &&TimedAction| {
             origin.is_none_or(
-                |node| matches!(timed.action, Action::NewFavourite(reader, _) if reader == node),
+                |node| matches!(timed.action, CaseAction::NewFavourite(reader, _) if reader == node),
             )
         };
         for count in 1..=3 {
             cases.push(edited(case, |case| {
                 case.actions.retain(|timed| {
-                    !is_repick(timed) && !matches!(timed.action, Action::NewFavourite(..))
+                    !is_repick(timed) && !matches!(timed.action, CaseAction::NewFavourite(..))
                 });
                 let last = favourites.iter().rev().filter(is_of_origin).take(count);
                 case.actions.extend(last);
@@ -295,7 +298,7 @@ pub(super) fn favourite_action(&(at, node): &(SimTime, NodeId)) -> Option<TimedA
         at.as_micros() / 1_000,
         NodeIndex::try_from(node.0.checked_sub(node_id(0).0)?).ok()?,
     );
-    let action = Action::NewFavourite(node, at_ms as usize % TITLES.len());
+    let action = CaseAction::NewFavourite(node, at_ms as usize % TITLES.len());
     Some(TimedAction { at_ms, action })
 }
 
@@ -308,10 +311,10 @@ pub(super) fn smaller_numbers(case: &Case, round_ms: u64) -> Vec<Case> {
         let mut variants: Vec<TimedAction> = smaller_times(timed.at_ms, round_ms)
             .map(|at_ms| TimedAction { at_ms, ..timed })
             .collect();
-        if let Action::Intercept(fault) = timed.action {
+        if let CaseAction::Intercept(fault) = timed.action {
             let actions = smaller_faults(fault, round_ms)
                 .into_iter()
-                .map(Action::Intercept);
+                .map(CaseAction::Intercept);
             variants.extend(actions.map(|action| TimedAction { action, ..timed }));
         }
         cases.extend(
@@ -329,8 +332,8 @@ fn scaled_down(case: &Case, divisor: u64) -> Case {
         timed.at_ms = (timed.at_ms / divisor)
             .next_multiple_of(100)
             .min(timed.at_ms);
-        if let Action::Intercept(fault) = &mut timed.action {
-            fault.first = fault.first.div_ceil(divisor);
+        if let CaseAction::Intercept(fault) = &mut timed.action {
+            fault.first_ordinal = fault.first_ordinal.div_ceil(divisor);
             if let Interception::Delayed(delay_ms) = &mut fault.interception {
                 *delay_ms = (*delay_ms / divisor)
                     .next_multiple_of(100)
@@ -382,17 +385,22 @@ fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
         if (1..fault.count).contains(&spared_count) {
             let count = fault.count - spared_count;
             faults.extend(
-                [fault.first, fault.first + spared_count].map(|first| MessageFault {
-                    first,
-                    count,
-                    ..fault
+                [fault.first_ordinal, fault.first_ordinal + spared_count].map(|first_ordinal| {
+                    MessageFault {
+                        first_ordinal,
+                        count,
+                        ..fault
+                    }
                 }),
             );
         }
     }
-    for first in [1, fault.first / 2, fault.first - 1] {
-        if (1..fault.first).contains(&first) {
-            faults.push(MessageFault { first, ..fault });
+    for first_ordinal in [1, fault.first_ordinal / 2, fault.first_ordinal - 1] {
+        if (1..fault.first_ordinal).contains(&first_ordinal) {
+            faults.push(MessageFault {
+                first_ordinal,
+                ..fault
+            });
         }
     }
     if let Interception::Delayed(delay_ms) = fault.interception {
@@ -435,11 +443,11 @@ mod tests {
 
     #[test]
     fn the_faults_of_a_link_are_merged_by_kind() {
-        let timed = |link, first, count, interception| TimedAction {
+        let timed = |link, first_ordinal, count, interception| TimedAction {
             at_ms: 0,
-            action: Action::Intercept(MessageFault {
+            action: CaseAction::Intercept(MessageFault {
                 link,
-                first,
+                first_ordinal,
                 count,
                 interception,
             }),

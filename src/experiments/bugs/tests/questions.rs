@@ -37,7 +37,7 @@ fn answer() { this.heard.keys().filter(|port| now() - this.heard[port] < 9000) }
 fn finished_search(code: &str, faults: Faults, runs: u64) -> Search {
     Search::of_script(code, faults, runs, Seed(1))
         .expect("a script")
-        .finished()
+        .run_to_end()
 }
 
 #[track_caller]
@@ -71,7 +71,7 @@ fn the_usual_faults_depend_on_the_question() {
 fn right_solutions_pass_after_requests_crashes_and_joins() {
     let Search { bug, tried, .. } = finished_search(COUNTER, Faults::default(), 20);
     assert!(
-        bug.is_none() && tried.is_telling() && tried.requests >= 20,
+        bug.is_none() && tried.is_conclusive() && tried.requests >= 20,
         "{bug:?}"
     );
     let Search { bug, tried, .. } = finished_search(HEARTBEATS, Faults::default(), 20);
@@ -79,7 +79,7 @@ fn right_solutions_pass_after_requests_crashes_and_joins() {
     assert_eq!(tried.unclear, 0, "a node may also join after a crash");
     let summary = tried.to_string();
     assert!(
-        tried.is_telling() && summary.contains(" crashes") && summary.contains(" that joined"),
+        tried.is_conclusive() && summary.contains(" crashes") && summary.contains(" that joined"),
         "{summary}"
     );
 }
@@ -136,7 +136,7 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
         "{explanation}"
     );
     assert_eq!(
-        Search::checking(&bug.scenario)
+        Search::of_single_run(&bug.scenario)
             .and_then(Search::find_bug)
             .map(|rechecked_bug| rechecked_bug.map(|bug| bug.kind)),
         Ok(Some(bug.kind))
@@ -233,7 +233,10 @@ fn a_mistake_in_the_answer_is_explained_with_its_line() {
 fn lateness_counts_from_the_end_of_the_last_fault() {
     let delay_scenario = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
     assert_eq!(
-        check_scenario(COUNTER, &format!("{delay_scenario}\n# expect: no bug within 3s")),
+        check_scenario(
+            COUNTER,
+            &format!("{delay_scenario}\n# expect: no bug within 3s")
+        ),
         Ok(None)
     );
     let crash_expecting_no_bug_within = "new 3; at 9s kill 8003\n# expect: no bug within";
@@ -267,7 +270,7 @@ fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
         "const QUESTION = \"same\"; fn answer() { 1 }",
     ] {
         let Search { bug, tried, .. } = finished_search(code, Faults::default(), 5);
-        assert!(bug.is_none() && !tried.is_telling(), "{code}");
+        assert!(bug.is_none() && !tried.is_conclusive(), "{code}");
         assert!(
             tried.sentences()[0].contains("const QUESTION = "),
             "{tried}"
@@ -281,7 +284,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
     for (question, answer) in [("set", "[]"), ("sum", "0"), ("same", "1")] {
         let code = format!("const QUESTION = \"{question}\"; fn answer() {{ {answer} }} {chatty}");
         let Search { bug, tried, .. } = finished_search(&code, Faults::default(), 5);
-        assert!(bug.is_none() && !tried.is_telling(), "{code}");
+        assert!(bug.is_none() && !tried.is_conclusive(), "{code}");
         assert!(
             tried.sentences()[0].contains("fn on_request(request)"),
             "{tried}"
@@ -293,7 +296,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
         fn on_message(m, from) { if m.leader < this.leader { this.leader = m.leader; } }
         fn answer() { this.leader }"#;
     let Search { bug, tried, .. } = finished_search(election, Faults::default(), 5);
-    assert!(bug.is_none() && tried.is_telling(), "{tried}");
+    assert!(bug.is_none() && tried.is_conclusive(), "{tried}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::{Patience, Trial, is_delayed};
 use crate::base::time::SimTime;
 use crate::experiments::bugs::fairness::{
-    HOPS_MAX, all_know_all, is_agreement_expected, living_nodes,
+    HOPS_MAX, is_agreement_expected, is_full_mesh, living_nodes,
 };
 use crate::experiments::bugs::subject::RoundsToSilence;
 use crate::experiments::bugs::verdict::{Failure, Symptom, Verdict};
@@ -117,7 +117,7 @@ impl Trial {
             self.restart_wait();
             return None;
         }
-        if self.is_random_membership_run() && !all_know_all(&self.room) {
+        if self.is_random_membership_run() && !is_full_mesh(&self.room) {
             return Some(Verdict::Unjudged);
         }
         let do_nodes_agree = self.is_agreement_satisfied();
@@ -294,9 +294,9 @@ impl Trial {
             .flights_unsorted()
             .filter(|flight| flight.waits());
         if self.plan.is_random && waiting.count() > WAITING_MESSAGES_MAX {
-            self.plan.end = self.room.now();
+            self.plan.earliest_end = self.room.now();
             for (at, _) in &mut self.plan.commands[self.command_acceptances.len()..] {
-                *at = self.plan.end;
+                *at = self.plan.earliest_end;
             }
         }
     }
@@ -316,12 +316,15 @@ impl Trial {
             && self.has_been_right_for(ROUNDS_TO_END_EARLY)
             && now >= self.wait_state.began_at + self.span_of_rounds(ROUNDS_TO_END_EARLY);
         if now < self.plan.last_command_at() + self.span_of_rounds(rounds)
-            || now < self.plan.end && !may_end_early
+            || now < self.plan.earliest_end && !may_end_early
         {
             return false;
         }
         let sent = self.messages_sent();
-        let last_awaited_flight_number = *self.wait_state.last_awaited_flight_number.get_or_insert(sent);
+        let last_awaited_flight_number = *self
+            .wait_state
+            .last_awaited_flight_number
+            .get_or_insert(sent);
         let is_consequence = |flight: &Flight| {
             self.chains.root_of(flight.number, flight.parent) <= last_awaited_flight_number
                 && !flight.waits()

@@ -55,12 +55,13 @@ impl Trial {
         let finding = self.room.broken_invariant();
         let script_failure =
             finding.map(|finding| Symptom::BrokenScriptInvariant.into_failure_at(finding.at));
-        let flooding_failures = [Invariant::Ttl, Invariant::Floods]
-            .into_iter()
-            .filter_map(|rule| {
-                let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
-                Some(Symptom::BrokenFloodingRule(rule).into_failure_at(*at))
-            });
+        let flooding_failures =
+            [Invariant::Ttl, Invariant::Floods]
+                .into_iter()
+                .filter_map(|rule| {
+                    let (at, _) = self.room.invariants().standing(rule).violation.as_ref()?;
+                    Some(Symptom::BrokenFloodingRule(rule).into_failure_at(*at))
+                });
         script_failure
             .into_iter()
             .chain(flooding_failures)

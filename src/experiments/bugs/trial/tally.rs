@@ -10,7 +10,7 @@ use crate::network::LinkSetting;
 
 impl Trial {
     /// Returns what the run has tried.
-    pub(in crate::experiments::bugs) fn tally(&self, verdict: &Verdict) -> Tried {
+    pub(in crate::experiments::bugs) fn count_tried(&self, verdict: &Verdict) -> Tried {
         let (node_count, traffic) = (
             self.room.members().len() as u64,
             self.room.network().tally(),

@@ -1,7 +1,7 @@
 use super::*;
 use crate::page::action::WriteAction;
 use crate::scenario::storage::backend::tests::Memory;
-use crate::teaching::exercise::BUILT_IN;
+use crate::teaching::exercise::BUILT_IN_EXERCISE;
 
 const TEACHERS: &str = "# Say yes\n\nnew 3\n\n# step: Answer\n# begin:\n#     fn answer() { }\n# check: Yes\n\
     #     expect(this.answer(), \"yes\", \"Say yes.\");\n";
@@ -112,7 +112,10 @@ fn an_exercise_has_its_own_draft_even_with_the_title_of_another() {
     tab.reload();
     assert_eq!(tab.shown(), "My protocol: // mine");
     assert_eq!(tab.choose("Say yes: My protocol"), "// homework");
-    for (file, code) in [(TEACHERS.trim(), "// homework"), (BUILT_IN, "// mine")] {
+    for (file, code) in [
+        (TEACHERS.trim(), "// homework"),
+        (BUILT_IN_EXERCISE, "// mine"),
+    ] {
         assert_eq!(tab.drafts.open_exercise(file).expect(file).code(), code);
     }
 }

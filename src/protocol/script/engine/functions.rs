@@ -13,8 +13,8 @@ use super::meter::Meter;
 use super::trace::REPORT_CONDITION_FUNCTION;
 use super::variables::ConstantsAndCaptures;
 use super::{
-    CALL_DEPTH_MAX, IdSource, NESTING_MAX, OUTPUTS_MAX, Outgoing, RhaiResult, STEPS_MAX,
-    TimerRequest, Turn, Unmet, bounded, to_place,
+    CALL_DEPTH_MAX, CallState, IdSource, NESTING_MAX, OUTPUTS_MAX, RhaiResult, STEPS_MAX,
+    TimerRequest, UncheckedMessage, UnmetExpectation, bounded, to_place,
 };
 use crate::base::rng::Seed;
 use crate::base::text::quoted;
@@ -23,7 +23,7 @@ use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
 use crate::protocol::script::line_reports::REPORT_LINE_FUNCTION;
 use crate::protocol::script::messages::invalid_receiver_mistake;
-use crate::protocol::script::values::{map_of, port_of, port_text, to_json, written};
+use crate::protocol::script::values::{json_text, map_of, port_of, port_text, to_json};
 use crate::protocol::{DrawKey, identity};
 
 /// The work of making an ID.
@@ -40,7 +40,7 @@ const TO_JSON_PASSES: u64 = 10;
 const PRINTED_CHARS_MAX: usize = 200;
 
 /// The current call, which the engine's functions share with the [`Program`](super::Program).
-type SharedTurn = Rc<RefCell<Turn>>;
+type SharedTurn = Rc<RefCell<CallState>>;
 
 thread_local! {
     /// Rhai's own functions. Making them takes longer than a short run.
@@ -82,9 +82,9 @@ pub(super) fn contains_text(list: &Array, text: &ImmutableString) -> bool {
     latest_first.any(|item| item.read_lock().is_some_and(|item| is_equal(&item)))
 }
 
-/// Returns an engine whose scripts can reach nothing but the current call, `turn`.
+/// Returns an engine whose scripts can reach nothing but the current call, `call_state`.
 pub(super) fn new_engine(
-    turn: &SharedTurn,
+    call_state: &SharedTurn,
     meter: &Rc<Meter>,
     variables: &Rc<ConstantsAndCaptures>,
 ) -> Engine {
@@ -101,19 +101,24 @@ pub(super) fn new_engine(
     bounded::register_replacements(&mut engine, meter);
     let step_meter = Rc::clone(meter);
     engine.on_progress(move |step| step_meter.charge_step(step).err().map(|_| Dynamic::UNIT));
-    register_send(&mut engine, turn.clone(), meter.clone(), variables.clone());
-    register_new_id(&mut engine, turn.clone(), meter.clone());
-    register_random(&mut engine, turn.clone());
-    register_random_peers(&mut engine, turn.clone(), meter.clone());
-    register_random_peers_for_rumor(&mut engine, turn.clone(), meter.clone());
-    register_shuffle(&mut engine, turn.clone(), meter.clone());
-    register_now(&mut engine, turn.clone());
-    register_wake(&mut engine, turn.clone(), variables.clone());
-    register_print(&mut engine, turn.clone(), meter.clone());
+    register_send(
+        &mut engine,
+        call_state.clone(),
+        meter.clone(),
+        variables.clone(),
+    );
+    register_new_id(&mut engine, call_state.clone(), meter.clone());
+    register_random(&mut engine, call_state.clone());
+    register_random_peers(&mut engine, call_state.clone(), meter.clone());
+    register_random_peers_for_rumor(&mut engine, call_state.clone(), meter.clone());
+    register_shuffle(&mut engine, call_state.clone(), meter.clone());
+    register_now(&mut engine, call_state.clone());
+    register_wake(&mut engine, call_state.clone(), variables.clone());
+    register_print(&mut engine, call_state.clone(), meter.clone());
     register_contains(&mut engine, meter.clone());
-    register_trace_reports(&mut engine, turn.clone());
-    register_take_sent(&mut engine, turn.clone(), meter.clone());
-    register_expect(&mut engine, turn.clone(), meter.clone());
+    register_trace_reports(&mut engine, call_state.clone());
+    register_take_sent(&mut engine, call_state.clone(), meter.clone());
+    register_expect(&mut engine, call_state.clone(), meter.clone());
     engine.register_fn("parse_int", |number: i64| number);
     engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
     engine.register_fn("parse_int", parse_int);
@@ -134,7 +139,7 @@ fn check_output_count(count: usize, plural_noun: &str) -> RhaiResult<()> {
 /// Registers `send(peer, message)`.
 fn register_send(
     engine: &mut Engine,
-    turn: SharedTurn,
+    call_state: SharedTurn,
     meter: Rc<Meter>,
     variables: Rc<ConstantsAndCaptures>,
 ) {
@@ -143,9 +148,9 @@ fn register_send(
         meter.charge_work(OUTPUT_WORK)?;
         // In `to.send(m)` no probe sees this copy.
         meter.charge_copies(&to, 1)?;
-        let sent = &mut turn.borrow_mut().sent;
+        let sent = &mut call_state.borrow_mut().sent;
         check_output_count(sent.len(), "messages")?;
-        sent.push(Outgoing {
+        sent.push(UncheckedMessage {
             to,
             message,
             place: to_place(context.call_position()),
@@ -163,15 +168,15 @@ fn register_send(
 }
 
 /// Registers `new_id()`. Outside a room, the IDs are those of node 0 with seed 0.
-fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_new_id(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("new_id", move || {
         meter.charge_work(ID_WORK)?;
-        let mut turn = turn.borrow_mut();
+        let mut call_state = call_state.borrow_mut();
         let IdSource {
             seed,
             node,
             next_number,
-        } = turn.id_source.get_or_insert(IdSource {
+        } = call_state.id_source.get_or_insert(IdSource {
             seed: Seed(0),
             node: NodeId(0),
             next_number: 0,
@@ -182,16 +187,16 @@ fn register_new_id(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
 }
 
 /// Registers `random(upper_bound)`. A bound of 0 or less gives 0.
-fn register_random(engine: &mut Engine, turn: SharedTurn) {
+fn register_random(engine: &mut Engine, call_state: SharedTurn) {
     engine.register_fn("random", move |upper_bound: i64| {
         let upper_bound = u32::try_from(upper_bound).unwrap_or_default().max(1);
-        i64::from(turn.borrow_mut().draw(upper_bound))
+        i64::from(call_state.borrow_mut().draw(upper_bound))
     });
 }
 
 /// Registers `random_peers(count)` and `random_peer()`.
-fn register_random_peers(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
-    let random_peers = move |count: i64| turn.borrow_mut().pick_peers(count, &meter);
+fn register_random_peers(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+    let random_peers = move |count: i64| call_state.borrow_mut().pick_peers(count, &meter);
     engine.register_fn("random_peers", random_peers.clone());
     engine.register_fn("random_peer", move || {
         RhaiResult::Ok(random_peers(1)?.pop().unwrap_or_default())
@@ -199,30 +204,30 @@ fn register_random_peers(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>
 }
 
 /// Registers `random_peers(count, message)`, which always picks the same peers for the same origin and version.
-fn register_random_peers_for_rumor(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_random_peers_for_rumor(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
-        let mut turn = turn.borrow_mut();
+        let mut call_state = call_state.borrow_mut();
         let port = message.get("port").and_then(port_of).unwrap_or_default();
         let version = message
             .get("version")
             .and_then(|version| version.as_int().ok());
-        turn.peers_draw_key = turn.next_draw_key.map(|_| DrawKey {
+        call_state.peers_draw_key = call_state.next_draw_key.map(|_| DrawKey {
             what: PURPOSE_RUMOR_PEERS,
             whose: port.into(),
             nth: u64::try_from(version.unwrap_or_default()).unwrap_or_default(),
             draw: 0,
         });
-        turn.pick_peers(count, &meter)
+        call_state.pick_peers(count, &meter)
     });
 }
 
 /// Registers `shuffle(list)`, which shuffles the list in place and returns a copy.
-fn register_shuffle(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_shuffle(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("shuffle", move |list: &mut Array| {
         meter.charge_work(DRAW_WORK * list.len() as u64)?;
-        let mut turn = turn.borrow_mut();
+        let mut call_state = call_state.borrow_mut();
         for last in (1..list.len()).rev() {
-            let distance = turn.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
+            let distance = call_state.draw(u32::try_from(last + 1).unwrap_or(u32::MAX));
             list.swap(last, last - distance as usize);
         }
         RhaiResult::Ok(list.clone())
@@ -230,21 +235,21 @@ fn register_shuffle(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
 }
 
 /// Registers `now()`, the simulated time in milliseconds.
-fn register_now(engine: &mut Engine, turn: SharedTurn) {
+fn register_now(engine: &mut Engine, call_state: SharedTurn) {
     engine.register_fn("now", move || {
-        let mut turn = turn.borrow_mut();
-        turn.has_read_clock = true;
-        i64::try_from(turn.now.as_micros() / 1_000).unwrap_or(i64::MAX)
+        let mut call_state = call_state.borrow_mut();
+        call_state.has_read_clock = true;
+        i64::try_from(call_state.now.as_micros() / 1_000).unwrap_or(i64::MAX)
     });
 }
 
 /// Registers `wake(after_ms)` and `wake(after_ms, value)`. A timer waits at least 1 ms.
-fn register_wake(engine: &mut Engine, turn: SharedTurn, variables: Rc<ConstantsAndCaptures>) {
+fn register_wake(engine: &mut Engine, call_state: SharedTurn, variables: Rc<ConstantsAndCaptures>) {
     let wake = move |context: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
         let after_ms = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
         variables.refuse_capturing_closures(&mut value, "a timer")?;
-        let timers = &mut turn.borrow_mut().timers;
+        let timers = &mut call_state.borrow_mut().timers;
         check_output_count(timers.len(), "timers")?;
         let after = Span::from_micros(after_ms.max(1).saturating_mul(1_000));
         timers.push(TimerRequest {
@@ -262,9 +267,9 @@ fn register_wake(engine: &mut Engine, turn: SharedTurn, variables: Rc<ConstantsA
 }
 
 /// Makes `print` add its text to the call's printed lines.
-fn register_print(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_print(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.on_print(move |text| {
-        let printed = &mut turn.borrow_mut().printed;
+        let printed = &mut call_state.borrow_mut().printed;
         if meter.charge_work(OUTPUT_WORK).is_ok() && printed.len() < OUTPUTS_MAX {
             printed.push(text.chars().take(PRINTED_CHARS_MAX).collect());
         }
@@ -297,25 +302,26 @@ fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
 }
 
 /// Registers the functions with which the [traced](super::trace) copy of a script reports its lines and conditions.
-fn register_trace_reports(engine: &mut Engine, turn: SharedTurn) {
-    let line_turn = Rc::clone(&turn);
+fn register_trace_reports(engine: &mut Engine, call_state: SharedTurn) {
+    let line_call_state = Rc::clone(&call_state);
     engine.register_fn(REPORT_LINE_FUNCTION, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
-        line_turn.borrow_mut().executed_lines.insert(line);
+        line_call_state.borrow_mut().executed_lines.insert(line);
     });
     engine.register_fn(
         REPORT_CONDITION_FUNCTION,
         move |condition_number: i64, line: i64, is_true: bool| {
-            turn.borrow_mut()
+            call_state
+                .borrow_mut()
                 .record_and_maybe_reverse(condition_number, line, is_true)
         },
     );
 }
 
 /// Registers `sent()`, with which the check of an exercise takes the messages that were sent so far.
-fn register_take_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_take_sent(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn("sent", move || {
-        let sent = std::mem::take(&mut turn.borrow_mut().sent);
+        let sent = std::mem::take(&mut call_state.borrow_mut().sent);
         // A room refuses such a message. Here it is the likely cause if the check fails.
         let mut warnings = meter.warnings.borrow_mut();
         for outgoing in sent.iter().filter(|outgoing| outgoing.to.is_map()) {
@@ -326,7 +332,7 @@ fn register_take_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
                 warnings.push(invalid_receiver_mistake(outgoing));
             }
         }
-        let to_map = |Outgoing { to, message, .. }| {
+        let to_map = |UncheckedMessage { to, message, .. }| {
             map_of([("to", to.to_string().into()), ("message", message)])
         };
         sent.into_iter().map(to_map).collect::<Array>()
@@ -334,17 +340,17 @@ fn register_take_sent(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
 }
 
 /// Registers `expect(actual, expected, hint)`, which ends the check of an exercise if the values differ.
-fn register_expect(engine: &mut Engine, turn: SharedTurn, meter: Rc<Meter>) {
+fn register_expect(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
     engine.register_fn(
         "expect",
         move |actual: Dynamic, expected: Dynamic, hint: ImmutableString| {
             meter.charge_passes(&actual, TO_JSON_PASSES)?;
             meter.charge_passes(&expected, TO_JSON_PASSES)?;
-            let (actual, expected) = (written(&actual), written(&expected));
+            let (actual, expected) = (json_text(&actual), json_text(&expected));
             if actual == expected {
                 return RhaiResult::Ok(());
             }
-            turn.borrow_mut().unmet = Some(Unmet {
+            call_state.borrow_mut().unmet = Some(UnmetExpectation {
                 values: [actual, expected],
                 hint: hint.to_string(),
             });
@@ -363,7 +369,7 @@ fn parse_int(text: &str, radix: i64) -> RhaiResult<i64> {
     i64::from_str_radix(text.trim(), radix).map_err(not_a_number)
 }
 
-impl Turn {
+impl CallState {
     /// Reserves `count` draws, and returns the key of the first; `None` outside a room.
     fn reserve_draws(&mut self, count: u32) -> Option<DrawKey> {
         let key = self.next_draw_key.as_mut()?;

@@ -15,7 +15,7 @@ use crate::protocol::script::books::PendingBookWrites;
 /// The most work of one call.
 pub(super) const CALL_WORK_MAX: u64 = 200_000_000;
 /// The most bytes that one call copies. It cannot occupy more than that.
-const COPIED_BYTES_MAX: u64 = 128_000_000;
+const ALLOCATED_BYTES_MAX: u64 = 128_000_000;
 /// The most bytes of one value.
 const VALUE_BYTES_MAX: u64 = 8_000_000;
 /// How deep lists, maps and curried arguments may be nested. Each level takes a piece of the stack to copy, compare, print or drop.
@@ -71,7 +71,7 @@ const TEXT_BYTE_WORK: u64 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Limit {
     Work,
-    CopiedBytes,
+    AllocatedBytes,
     ValueBytes,
     TextBytes,
     ListItems,
@@ -87,9 +87,9 @@ impl Limit {
                 "stopped after the work of {} million steps; long lists and texts take many, so use fewer or shorter ones",
                 CALL_WORK_MAX / STEP_WORK / 1_000_000
             ),
-            Self::CopiedBytes => format!(
+            Self::AllocatedBytes => format!(
                 "one call copies more than {} MB of lists, maps and texts; use fewer or shorter ones",
-                COPIED_BYTES_MAX / 1_000_000
+                ALLOCATED_BYTES_MAX / 1_000_000
             ),
             Self::ValueBytes => format!(
                 "a value is larger than {} MB; does it contain copies of itself?",
@@ -169,7 +169,7 @@ pub(super) struct Meter {
     /// The warnings, one for each place.
     pub(super) warnings: RefCell<Vec<Mistake>>,
     /// The names of the engine's functions.
-    pub(super) built_in_names: OnceCell<Rc<BTreeSet<String>>>,
+    pub(super) built_in_function_names: OnceCell<Rc<BTreeSet<String>>>,
 }
 
 impl Meter {
@@ -194,7 +194,7 @@ impl Meter {
     }
 
     pub(super) fn is_built_in(&self, function: &str) -> bool {
-        self.built_in_names
+        self.built_in_function_names
             .get()
             .is_some_and(|names| names.contains(function))
     }
@@ -309,8 +309,8 @@ impl Meter {
         self.allocated_bytes
             .set(self.allocated_bytes.get().saturating_add(bytes));
         self.check(
-            Limit::CopiedBytes,
-            self.allocated_bytes.get() <= COPIED_BYTES_MAX,
+            Limit::AllocatedBytes,
+            self.allocated_bytes.get() <= ALLOCATED_BYTES_MAX,
         )?;
         self.charge_work(bytes / ALLOCATED_BYTES_PER_WORK)
     }

@@ -101,7 +101,7 @@ pub(super) fn explain_runtime_error(
     error: &EvalAltResult,
     fallback_place: Place,
     tokens: &Tokens<'_>,
-    built_in_names: &BTreeSet<String>,
+    built_in_function_names: &BTreeSet<String>,
     warnings: &[Mistake],
 ) -> Mistake {
     use EvalAltResult as Error;
@@ -127,9 +127,11 @@ pub(super) fn explain_runtime_error(
         Error::ErrorUnboundThis(_) => Some(site.explain_unbound_this(innermost_call)),
         Error::ErrorVariableNotFound(name, _) => Some(site.explain_unknown_variable(name)),
         Error::ErrorFunctionNotFound(signature, _) => {
-            Some(site.explain_unknown_function(signature, built_in_names, warnings))
+            Some(site.explain_unknown_function(signature, built_in_function_names, warnings))
         }
-        Error::ErrorDotExpr(message, _) => site.explain_field_access(message, built_in_names),
+        Error::ErrorDotExpr(message, _) => {
+            site.explain_field_access(message, built_in_function_names)
+        }
         Error::ErrorIndexingType(type_name, _) if type_name.starts_with("()") => {
             Some(site.explain_index_into_nothing())
         }
@@ -177,7 +179,7 @@ impl<'a> ErrorSite<'a> {
     fn explain_field_access(
         &self,
         message: &str,
-        built_in_names: &BTreeSet<String>,
+        built_in_function_names: &BTreeSet<String>,
     ) -> Option<Mistake> {
         let mut quoted_parts = message.split('\'').skip(1).step_by(2);
         if message.contains("type '()'") {
@@ -188,7 +190,7 @@ impl<'a> ErrorSite<'a> {
         }
         self.explain_foreign_idiom(&["call"]).or_else(|| {
             let (field, type_words) = (quoted_parts.next()?, type_in_words(quoted_parts.last()?));
-            Some(self.mistake(&if built_in_names.contains(field) {
+            Some(self.mistake(&if built_in_function_names.contains(field) {
                 format!("write .{field}() instead of .{field}")
             } else {
                 format!("this is {type_words}, which has no field {field}")
@@ -223,7 +225,7 @@ impl<'a> ErrorSite<'a> {
             MissingValue::Other => true,
         };
         let name_index = tokens
-            .find(&[tokens.text(last_index), "=", "{", "}"])
+            .find_all(&[tokens.text(last_index), "=", "{", "}"])
             .find(is_same_value)?;
         Some(tokens.all[name_index + 2].place)
     }
@@ -291,7 +293,7 @@ impl<'a> ErrorSite<'a> {
         let (tokens, index) = (self.tokens, self.token_index);
         let is_top_level = tokens.all.get(index).is_some_and(|token| token.depth == 0);
         let is_field =
-            || BUILT_IN_FIELDS.contains(&name) || tokens.find(&["this", ".", name]).count() > 0;
+            || BUILT_IN_FIELDS.contains(&name) || tokens.find_all(&["this", ".", name]).count() > 0;
         if let Some(top_level_variable) = tokens
             .top_level_names("let")
             .find(|token| token.text == name)
@@ -324,13 +326,15 @@ impl<'a> ErrorSite<'a> {
     fn explain_unknown_function(
         &self,
         signature: &str,
-        built_in_names: &BTreeSet<String>,
+        built_in_function_names: &BTreeSet<String>,
         warnings: &[Mistake],
     ) -> Mistake {
         let call = self.read_unresolved_call(signature);
         self.explain_unit_argument(&call, warnings)
             .or_else(|| self.explain_wrong_call_form(&call))
-            .unwrap_or_else(|| self.mistake(&self.unknown_function_sentence(&call, built_in_names)))
+            .unwrap_or_else(|| {
+                self.mistake(&self.unknown_function_sentence(&call, built_in_function_names))
+            })
     }
 
     /// Reads the call here from the signature in Rhai's error.
@@ -352,7 +356,8 @@ impl<'a> ErrorSite<'a> {
         warnings: &[Mistake],
     ) -> Option<Mistake> {
         let (index, name) = (self.token_index, call.name);
-        let (token_text, is_first_argument_unit) = (self.tokens.text(index), call.first_type() == "()");
+        let (token_text, is_first_argument_unit) =
+            (self.tokens.text(index), call.first_type() == "()");
         if call.is_operator && name != "!" && call.argument_types.contains(&"()") {
             // A probe's warning on this line names the operand best, unless Rhai got here through another operator, like `+=`.
             let warning = warnings
@@ -386,7 +391,7 @@ impl<'a> ErrorSite<'a> {
     /// Explains a call that has to be written differently: with other arguments, as in Rhai, or with `.call` for a closure.
     fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Mistake> {
         let (tokens, name) = (self.tokens, call.name);
-        if let Some(keyword_index) = tokens.find(&["fn", name, "("]).next() {
+        if let Some(keyword_index) = tokens.find_all(&["fn", name, "("]).next() {
             let signature_text = tokens.source_text(
                 keyword_index + 1
                     ..tokens
@@ -403,7 +408,8 @@ impl<'a> ErrorSite<'a> {
         };
         self.explain_foreign_idiom(&[&format!("call {receiver_type}"), "call"])
             .or_else(|| {
-                let is_closure = tokens.find(&[name, "=", "|"]).next().is_some() && !call.is_method;
+                let is_closure =
+                    tokens.find_all(&[name, "=", "|"]).next().is_some() && !call.is_method;
                 is_closure.then(|| self.mistake(&format!("write {name}.call( instead of {name}(")))
             })
     }
@@ -412,7 +418,7 @@ impl<'a> ErrorSite<'a> {
     fn unknown_function_sentence(
         &self,
         call: &UnresolvedCall<'_>,
-        built_in_names: &BTreeSet<String>,
+        built_in_function_names: &BTreeSet<String>,
     ) -> String {
         let (tokens, name) = (self.tokens, call.name);
         let is_on_this = call.is_method && tokens.text(self.token_index.wrapping_sub(2)) == "this";
@@ -423,7 +429,8 @@ impl<'a> ErrorSite<'a> {
             _ => types.join(" and "),
         };
         let script_functions = tokens.top_level_names("fn").map(|function| function.text);
-        let all_functions = script_functions.chain(built_in_names.iter().map(String::as_str));
+        let all_functions =
+            script_functions.chain(built_in_function_names.iter().map(String::as_str));
         let example = CALL_EXAMPLES
             .iter()
             .find(|example| example.split('(').next() == Some(name));
@@ -435,7 +442,7 @@ impl<'a> ErrorSite<'a> {
                 format!("the sign {name} does not work with {argument_words}")
             }
             Some(example) => format!("call {name} like {example}, not with {argument_words}"),
-            None if built_in_names.contains(name) => {
+            None if built_in_function_names.contains(name) => {
                 format!("there is no function {name} that takes {argument_words}")
             }
             None => match closest_spelling(name, all_functions) {

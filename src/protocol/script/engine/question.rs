@@ -6,7 +6,7 @@ use rhai::Dynamic;
 
 use super::tokens::Tokens;
 use super::variables::ConstantsAndCaptures;
-use super::{Hook, Mistake, Program, Returned, SCRIPT_START, Signature, Turn};
+use super::{CallState, Hook, Mistake, Program, ReturnValue, SCRIPT_START, Signature};
 use crate::base::time::SimTime;
 
 use crate::protocol::script::values::{describe_for_error, port_of, to_json};
@@ -43,7 +43,7 @@ pub(super) fn read_and_check(
     };
     let has_answer = signatures
         .iter()
-        .any(|function| function.is_parameterless(ANSWER_FUNCTION));
+        .any(|function| function.matches_parameterless(ANSWER_FUNCTION));
     let constant_text = variables
         .constant(QUESTION_CONSTANT)
         .map(|constant| constant.to_string());
@@ -96,7 +96,7 @@ impl Program {
 
     /// Returns whether its question has requests, and it defines `fn on_request(request)`.
     pub(crate) fn takes_requests(&self) -> bool {
-        self.has(ON_REQUEST)
+        self.has_hook(ON_REQUEST)
     }
 
     /// Calls `fn answer()` on a copy of the state of the node at a port. `None` without a question.
@@ -107,21 +107,21 @@ impl Program {
         now: SimTime,
     ) -> Option<AnswerCall> {
         let question = self.question?;
-        let (turn, returned) = self.call_metered(
+        let (call_state, returned) = self.call_metered(
             ANSWER_FUNCTION,
             Vec::new(),
             &mut state.clone(),
-            Turn {
+            CallState {
                 now,
-                ..Turn::default()
+                ..CallState::default()
             },
         );
-        let effect_place = turn
+        let effect_place = call_state
             .sent
             .first()
             .map(|sent| sent.place)
-            .or(turn.timers.first().map(|timer| timer.place));
-        let result = returned.and_then(|Returned { value, place: return_place }| match effect_place {
+            .or(call_state.timers.first().map(|timer| timer.place));
+        let result = returned.and_then(|ReturnValue { value, place: return_place }| match effect_place {
             Some(place) => Err(Mistake::new(
                 place,
                 "the function answer only reads; send and wake belong into the other functions",
@@ -138,8 +138,8 @@ impl Program {
         });
         Some(AnswerCall {
             result,
-            clock_read_at: turn.has_read_clock.then_some(now),
-            work: turn.work,
+            clock_read_at: call_state.has_read_clock.then_some(now),
+            work: call_state.work,
         })
     }
 }

@@ -22,9 +22,10 @@ fn run_body(body: &str) -> Result<String, String> {
     let call = move || {
         let program = Program::compile("mine", &source).map_err(|mistake| mistake.sentence)?;
         let mut state = Dynamic::from(Map::new());
-        let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let (call_state, result) =
+            program.call("on_timer", Vec::new(), &mut state, CallState::default());
         assert!(
-            turn.work <= meter::CALL_WORK_MAX + LIMIT_ERROR_WORK + CALL_WORK,
+            call_state.work <= meter::CALL_WORK_MAX + LIMIT_ERROR_WORK + CALL_WORK,
             "{source}"
         );
         result
@@ -339,7 +340,7 @@ fn an_empty_block_is_blamed_only_for_the_value_that_it_sets() {
     let blames_the_block = |source: &str| {
         let program = Program::compile("mine", source).expect(source);
         let mut state = Dynamic::from(Map::new());
-        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, CallState::default());
         result.expect_err(source).sentence == warnings::EMPTY_BLOCK_SENTENCE
     };
     for (source, is_blamed) in [
@@ -365,7 +366,7 @@ fn a_call_leaves_no_captured_value_behind() {
     let program = Program::compile("mine", source).expect("a script");
     let (witness, mut state) = (Rc::new(()), Dynamic::from(Map::new()));
     let arguments = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
-    let (_, result) = program.call("on_message", arguments, &mut state, Turn::default());
+    let (_, result) = program.call("on_message", arguments, &mut state, CallState::default());
     assert_eq!(
         result
             .expect_err("keeping the closure is a mistake")
@@ -382,7 +383,7 @@ fn functions_see_the_constants_at_the_top() {
     let state_after_call = |source: &str| {
         let program = Program::compile("mine", source).map_err(|mistake| mistake.to_string())?;
         let mut state = Dynamic::from(Map::new());
-        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, CallState::default());
         result
             .map(|()| state.to_string())
             .map_err(|mistake| mistake.to_string())
@@ -438,7 +439,7 @@ fn a_limit_names_the_line_that_exceeds_it() {
         );
         let program = Program::compile("mine", &source).expect(line);
         let mut state = Dynamic::from(Map::new());
-        let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let (_, result) = program.call("on_timer", Vec::new(), &mut state, CallState::default());
         assert_eq!(result.expect_err(line).place.line, 6, "{line}");
     }
 }

@@ -130,7 +130,7 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns each index at which a sequence of tokens with these texts begins.
-    pub(crate) fn find<'b>(&'b self, texts: &'b [&str]) -> impl Iterator<Item = usize> + 'b {
+    pub(crate) fn find_all<'b>(&'b self, texts: &'b [&str]) -> impl Iterator<Item = usize> + 'b {
         let matches_at = |start: &usize| {
             let mut texts = texts.iter().zip(*start..);
             texts.all(|(text, index)| self.text(index) == *text)

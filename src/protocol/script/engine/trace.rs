@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::tokens::Tokens;
-use super::{Call, Program, Turn};
+use super::{Call, CallState, Program};
 use crate::protocol::script::line_reports::with_line_reports;
 use crate::protocol::script::values::{port_of, to_json};
 
@@ -43,7 +43,7 @@ pub(crate) struct TracedSend {
     pub(crate) line: usize,
 }
 
-impl Turn {
+impl CallState {
     /// Notes the result of a condition. Returns that result, or the opposite if this is the reversed condition.
     pub(super) fn record_and_maybe_reverse(
         &mut self,
@@ -86,7 +86,7 @@ impl Program {
 
     /// Repeats a call, and returns the numbers of the lines that run in it.
     #[must_use]
-    pub fn lines(&self, call: &Call) -> BTreeSet<usize> {
+    pub fn executed_lines(&self, call: &Call) -> BTreeSet<usize> {
         self.trace(call).executed_lines
     }
 
@@ -99,9 +99,14 @@ impl Program {
             };
         };
         let mut call = call.clone();
-        call.turn.reversed_condition = self.reversed_condition.get();
-        let (turn, _) = traced_copy.call(&call.function, call.arguments, &mut call.state, call.turn);
-        let sends = turn.sent.iter();
+        call.call_state.reversed_condition = self.reversed_condition.get();
+        let (call_state, _) = traced_copy.call(
+            &call.function,
+            call.arguments,
+            &mut call.state,
+            call.call_state,
+        );
+        let sends = call_state.sent.iter();
         CallTrace {
             sends: sends
                 .map(|outgoing| TracedSend {
@@ -109,9 +114,9 @@ impl Program {
                     line: outgoing.place.line,
                 })
                 .collect(),
-            executed_lines: turn.executed_lines,
-            conditions: turn.conditions,
-            last_timer_line: turn.timers.last().map(|timer| timer.place.line),
+            executed_lines: call_state.executed_lines,
+            conditions: call_state.conditions,
+            last_timer_line: call_state.timers.last().map(|timer| timer.place.line),
             state_after: to_json(&call.state),
         }
     }
@@ -211,8 +216,9 @@ mod tests {
     /// Calls `on_timer`. Returns `this.sum` afterwards, and the recorded calls.
     fn sum_and_calls(program: &Program) -> (i64, Vec<Call>) {
         let mut state = Dynamic::from_map(Map::new());
-        let calls = program.watched(|| {
-            let (_, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+        let calls = program.record_calls(|| {
+            let (_, result) =
+                program.call("on_timer", Vec::new(), &mut state, CallState::default());
             assert_eq!(result, Ok(()));
         });
         (to_json(&state)["sum"].as_i64().expect("a sum"), calls)

@@ -201,7 +201,7 @@ impl ConstantsAndCaptures {
     }
 
     /// Drops the cells and the copies of `this` at the end of a call.
-    pub(super) fn finish(&self) {
+    pub(super) fn end_call(&self) {
         self.cells.borrow_mut().clear();
         self.this_copies.borrow_mut().clear();
     }

@@ -70,12 +70,12 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
 /// Returns the warning for a function that nothing calls, if its name is nearly that of a hook that the script lacks.
 fn misspelt_hook_warning(tokens: &Tokens<'_>, function: &str) -> Option<String> {
     let hooks = HOOKS.iter().map(|(hook, _)| *hook).chain(["invariant"]);
-    let has_question = tokens.find(&["const", "QUESTION"]).next().is_some();
+    let has_question = tokens.find_all(&["const", "QUESTION"]).next().is_some();
     let hooks = hooks.chain(has_question.then_some(super::ON_REQUEST));
     let normalized_name = normalized(function);
     let is_near =
         |hook: &&str| strsim::damerau_levenshtein(&normalized_name, &normalized(hook)) <= 1;
-    let is_missing = |hook: &&str| tokens.find(&["fn", hook]).next().is_none();
+    let is_missing = |hook: &&str| tokens.find_all(&["fn", hook]).next().is_none();
     let hook = hooks.filter(is_near).find(is_missing)?;
     let mentions = tokens
         .all
@@ -105,10 +105,11 @@ fn lost_change_warning(tokens: &Tokens<'_>, statement_start: usize) -> Option<St
             "fn" | "for" | "while" | "loop" | "do" | "|"
         )
     };
-    let earlier_indices = (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
+    let earlier_indices =
+        (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
     let mut earlier_indices = earlier_indices.take_while(is_straight_line_code);
-    let declaration_index =
-        earlier_indices.find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
+    let declaration_index = earlier_indices
+        .find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
     let value_range = declaration_index + 2..tokens.chain_ends(declaration_index + 2).pop()?;
     let is_plain_copy = tokens.text(value_range.end) == ";";
     let copied_path = tokens.source_text(value_range);
@@ -148,7 +149,7 @@ fn is_shadowed_in_closure(tokens: &Tokens<'_>, declaration_index: usize) -> bool
             });
     is_used_in_closure
         && tokens
-            .find(&["fn", name])
+            .find_all(&["fn", name])
             .next()
             .is_some_and(|function_index| function_index < declaration_index)
 }

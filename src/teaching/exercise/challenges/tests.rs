@@ -80,8 +80,10 @@ fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
             let explanation = grading
                 .first_failure()
                 .map_or("it passes", |(_, report)| &report.explanation);
-            (!explanation_parts.iter().all(|part| explanation.contains(part)))
-                .then(|| format!("{replacement}: {explanation}"))
+            (!explanation_parts
+                .iter()
+                .all(|part| explanation.contains(part)))
+            .then(|| format!("{replacement}: {explanation}"))
         },
     );
     assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
@@ -101,7 +103,7 @@ fn the_starter_code_of_each_challenge_compiles_and_fails_step_one() {
         assert!(
             grading.reason_nothing_runs().is_none()
                 && grading.warnings().is_empty()
-                && !grading.passes(0)
+                && !grading.passes_step(0)
         );
     }
 }
@@ -120,10 +122,12 @@ fn a_script_for_another_question_does_not_run() {
             false
         ))
     );
-    let flooding = Exercise::read(crate::teaching::exercise::BUILT_IN).expect("the exercise");
+    let flooding =
+        Exercise::read(crate::teaching::exercise::BUILT_IN_EXERCISE).expect("the exercise");
     assert!(
-        reason_nothing_runs_in(&flooding)
-            .is_some_and(|(explanation, has_mistake)| explanation.contains("Choose a challenge") && !has_mistake)
+        reason_nothing_runs_in(&flooding).is_some_and(|(explanation, has_mistake)| explanation
+            .contains("Choose a challenge")
+            && !has_mistake)
     );
 }
 

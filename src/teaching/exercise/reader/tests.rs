@@ -107,7 +107,7 @@ fn the_seed_of_the_file_only_chooses_the_names() {
     let room = &exercise.steps[0].rooms[0];
     assert!(
         exercise
-            .file(room, "", 2)
+            .scenario_text(room, "", 2)
             .contains("seed 2\nset names 7\nnew 3\n")
     );
     assert!(exercise.attempt(room, "", 2).is_ok());

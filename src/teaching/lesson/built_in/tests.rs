@@ -5,7 +5,7 @@ use crate::base::names::PEOPLE;
 use crate::base::rng::Seed;
 use crate::message::NodeId;
 use crate::scenario::link::{Extent, Link};
-use crate::teaching::lesson::{Count, node};
+use crate::teaching::lesson::{Count, find_node};
 use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
 
 /// This failure happens in one run of four, and has its own test.
@@ -13,7 +13,7 @@ const ISLAND_SLUG: &str = "island-of-three";
 
 /// Returns the file of a failure after replacements in its scenario.
 fn failure_text_with(slug: &str, changes: &[(&str, &str)]) -> String {
-    let (series, index) = named(slug).expect(slug);
+    let (series, index) = find_built_in(slug).expect(slug);
     let mut text = series[index].text.to_owned();
     for (from, to) in changes {
         assert!(text.contains(from), "{slug} does not say {from}");
@@ -42,7 +42,7 @@ fn people_named_in(text: &str) -> impl Iterator<Item = String> {
 
 #[test]
 fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
-    for BuiltIn { slug, text } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, text } in LESSONS.iter().chain(FAILURES) {
         let lesson = Lesson::read(text, 0).expect(slug);
         let run = finished(text);
         let mut texts = vec![lesson.question.clone(), lesson.answer.clone()];
@@ -60,7 +60,7 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
         for name in &mentioned {
             assert!(run.directory().named(name).is_some(), "{slug}: {name}");
         }
-        if let Some(about) = node(&run, lesson.about.as_deref()) {
+        if let Some(about) = find_node(&run, lesson.about.as_deref()) {
             let about = run.directory().label(about).to_string();
             assert!(
                 mentioned.is_empty() || mentioned.contains(&about),
@@ -72,7 +72,7 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
 
 #[test]
 fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
-    for BuiltIn { slug, text } in FAILURES
+    for BuiltInLesson { slug, text } in FAILURES
         .iter()
         .filter(|failure| failure.slug != ISLAND_SLUG)
     {
@@ -230,7 +230,7 @@ fn a_link_to_a_failure_opens_with_its_story() {
     let title_and_has_story = |text: &str| {
         let link = Link::to(&set_up(text).recording(), Extent::Commands, None).encode();
         let mut loaded = LoadedRun::link(&link).expect("a good link");
-        recognise(&mut loaded);
+        restore_failure_story(&mut loaded);
         (loaded.title, !loaded.story.is_empty())
     };
     assert_eq!(

@@ -10,8 +10,8 @@ const VERSION_2_LINKS: &str = include_str!("../../../../tests/links/lesson2.txt"
 
 /// Opens a whole link as the page does. Returns the text of its file, or the title of a run, and the warning.
 fn open(link: &str) -> Result<(String, Option<&'static str>), String> {
-    match link.strip_prefix(LINK) {
-        Some(rest) => file_of_link(rest),
+    match link.strip_prefix(LINK_PREFIX) {
+        Some(rest) => open_link_body(rest),
         None => LoadedRun::link(link).map(|run| (run.title, None)),
     }
 }
@@ -41,7 +41,10 @@ fn links_of_every_version_open_whole() {
 fn links_are_written_with_a_version_and_a_checksum() {
     for (old_link, new_link) in VERSION_1_LINKS.lines().zip(VERSION_2_LINKS.lines()) {
         let (text, _) = open(old_link).expect(old_link);
-        assert_eq!(format!("{LINK}{}", link_of_text(&text)), new_link);
+        assert_eq!(
+            format!("{LINK_PREFIX}{}", encode_link_body(&text)),
+            new_link
+        );
     }
 }
 
@@ -51,7 +54,10 @@ fn a_link_that_is_cut_or_changed_anywhere_is_refused() {
         for offset in 1..link.len() {
             let (before, after) = link.split_at(offset);
             let error = open(before).expect_err(before);
-            assert!(offset < LINK.len() || error.contains("cut off"), "{error}");
+            assert!(
+                offset < LINK_PREFIX.len() || error.contains("cut off"),
+                "{error}"
+            );
             let replacement = if after.starts_with('A') { 'B' } else { 'A' };
             let changed = format!("{before}{replacement}{}", &after[1..]);
             assert!(open(&changed).is_err(), "{changed}");
@@ -62,7 +68,7 @@ fn a_link_that_is_cut_or_changed_anywhere_is_refused() {
 #[test]
 fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
     for link in VERSION_1_LINKS.lines() {
-        for length in LINK.len()..link.len() {
+        for length in LINK_PREFIX.len()..link.len() {
             match open(&link[..length]) {
                 Err(error) => assert!(error.contains("cut off"), "{error}"),
                 Ok((text, None)) => assert!(text.ends_with('\n'), "{text}"),
@@ -71,7 +77,7 @@ fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
         }
         let (text, _) = open(link).expect(link);
         let text_without_final_newline = text.trim_end().to_owned();
-        let opened = file_of_link(&BASE64.encode(&text_without_final_newline));
+        let opened = open_link_body(&BASE64.encode(&text_without_final_newline));
         assert_eq!(
             opened,
             Ok((text_without_final_newline, Some(MAY_BE_CUT_WARNING)))
@@ -81,11 +87,11 @@ fn a_link_without_a_checksum_that_is_visibly_cut_says_so() {
 
 #[test]
 fn newer_undecodable_and_non_lesson_links_are_refused() {
-    let error_of = |link: &str| file_of_link(link).expect_err(link);
+    let error_of = |link: &str| open_link_body(link).expect_err(link);
     assert!(error_of("3.abc.12345678").contains("has version 3"));
     assert_eq!(error_of("%%"), DAMAGED_ERROR);
     assert_eq!(
-        error_of(&link_of_text("new 5\n")),
+        error_of(&encode_link_body("new 5\n")),
         "the link to this lesson cannot be opened: it contains neither a lesson nor an exercise"
     );
 }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::components::room::picture::scene::{Hit, hit_test, message_near};
 use crate::components::room::picture::tools::Zoom;
-use crate::components::widgets::handlers::{has_modifier, open_menu_at_pointer};
+use crate::components::widgets::handlers::{has_shortcut_modifier, open_menu_at_pointer};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
@@ -259,7 +259,7 @@ impl InteractivePicture {
         // The classes are those of the parts of that ring.
         let is_on_ring = closest(event, ".halo, .ring-part, .track, .arc").is_some();
         let frame = picture_props.moving.frame();
-        let action = if self.uses_canvases(ctx) {
+        let action = if self.has_nodes_on_canvas(ctx) {
             match hit_test(
                 &picture_props.snapshot,
                 &frame.dots,
@@ -301,7 +301,7 @@ impl InteractivePicture {
     }
 
     pub(super) fn on_key_down(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
-        if has_modifier(event) {
+        if has_shortcut_modifier(event) {
             return false;
         }
         let key = event.key();

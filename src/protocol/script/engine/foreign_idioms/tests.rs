@@ -3,7 +3,7 @@
 use rhai::{Dynamic, Map};
 
 use crate::base::english::capital;
-use crate::protocol::script::{Mistake, Program, Turn};
+use crate::protocol::script::{CallState, Mistake, Program};
 
 /// A line is `TYPED ==> RESULT` if following the message once gives `r` that value, or `TYPED ## PART OF THE MESSAGE`.
 const CASES: &str = include_str!("cases.txt");
@@ -19,9 +19,10 @@ const PRELUDE: &str = concat!(
 fn value_of_r(source: &str) -> Result<String, Mistake> {
     let program = Program::compile("mine", source)?;
     let mut state = Dynamic::from(Map::new());
-    let (turn, result) = program.call("on_timer", Vec::new(), &mut state, Turn::default());
+    let (call_state, result) =
+        program.call("on_timer", Vec::new(), &mut state, CallState::default());
     result?;
-    let warning = program.warnings().first().or(turn.warnings.first());
+    let warning = program.warnings().first().or(call_state.warnings.first());
     warning.cloned().map_or(Ok(()), Err)?;
     let state = state.as_map_ref().expect("a map");
     Ok(format!("{:?}", state["r"]))

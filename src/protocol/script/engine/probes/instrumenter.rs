@@ -457,7 +457,7 @@ impl Instrumenter<'_> {
         let chain = self.visit_chain(&mut sides.lhs);
         let is_lookup = chain.later_links.is_empty() || chain.is_lookup();
         let Some(path) = chain.path else { return };
-        let mut books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
+        let mut books_write = path.may_overlap_books().then_some(BooksWrite::AnyRow);
         // Replacing a whole variable goes through nothing.
         if path.is_root()
             && chain.later_links.is_empty()
@@ -701,7 +701,7 @@ impl Instrumenter<'_> {
             instrumenter.visit_nested(0, copied_arguments);
         });
         if let Some(path) = lent_path {
-            let books_write = path.overlaps_books().then_some(BooksWrite::AnyRow);
+            let books_write = path.may_overlap_books().then_some(BooksWrite::AnyRow);
             let is_search = name == "contains" && !self.is_script_function(&name);
             let action = if is_search {
                 Action::ChargeShallowMethod {
@@ -726,7 +726,7 @@ impl Instrumenter<'_> {
             |name: &str| SHALLOW_READ_METHODS.contains(&name) && !self.is_script_function(name);
         let may_write =
             |link: &VisitedLink| matches!(link, VisitedLink::Method(name) if !only_reads(name));
-        let books_write = (path.overlaps_books() && chain.later_links.iter().any(may_write))
+        let books_write = (path.may_overlap_books() && chain.later_links.iter().any(may_write))
             .then_some(BooksWrite::AnyRow);
         let is_shallow = |name: &str| {
             SHALLOW_READ_METHODS.contains(&name) || SHALLOW_WRITE_METHODS.contains(&name)
@@ -806,8 +806,10 @@ impl Instrumenter<'_> {
     /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
     fn closure_needs_this(&self, method: &str, position: Position) -> bool {
         let (tokens, paren_index) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
-        let arguments =
-            || tokens.source_text(paren_index..tokens.index_after_group(paren_index).unwrap_or_default());
+        let arguments = || {
+            tokens
+                .source_text(paren_index..tokens.index_after_group(paren_index).unwrap_or_default())
+        };
         tokens.text(paren_index + 1) == "|"
             && method != "for_each"
             && !self.is_unambiguous_script_function(method)

@@ -157,11 +157,11 @@ impl Path {
 
     /// Returns whether it is `this.books`.
     pub(super) fn is_books(&self) -> bool {
-        self.keys.len() == 1 && self.overlaps_books()
+        self.keys.len() == 1 && self.may_overlap_books()
     }
 
     /// Returns whether its value can be `this.books`, a part of that, or the whole of `this`.
-    pub(super) fn overlaps_books(&self) -> bool {
+    pub(super) fn may_overlap_books(&self) -> bool {
         let is_other_field =
             matches!(self.keys.first(), Some(PathKey::Field(name)) if name != "books");
         self.variable.is_none() && !is_other_field
