@@ -19,12 +19,10 @@ use mistakes::{BadValue, Severity};
 use names::{Fit, Name};
 pub(crate) use paste::Paste;
 use values::{Gap, LEFT_EMPTY};
-
 pub use vendor::System;
 
 mod account;
 pub(crate) mod facts;
-
 pub(crate) mod keys;
 pub(crate) mod mistakes;
 pub(crate) mod names;

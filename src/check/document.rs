@@ -14,6 +14,7 @@ mod words;
 mod yaml;
 
 pub(crate) use programs::{calls, written_names};
+pub(crate) use words::is_variable_name;
 
 /// The most settings in a configuration, counting those that YAML's aliases repeat. Large Helm charts have a few thousand.
 pub(crate) const ENTRIES_MAX: usize = 50_000;
@@ -115,7 +116,7 @@ impl Entry {
 
     /// Returns whether it is a flag or a variable, whose name is spelt in another way than that of a key.
     pub(crate) fn is_loose(&self) -> bool {
-        matches!(self.form, Form::Flag | Form::Environment) || words::is_variable_name(&self.name)
+        matches!(self.form, Form::Flag | Form::Environment) || is_variable_name(&self.name)
     }
 
     /// Returns its path after a `section`, which ends with a dot.
@@ -151,6 +152,8 @@ pub(crate) struct Document {
     pub(crate) comments: BTreeMap<usize, Vec<String>>,
     pub(crate) is_chart: bool,
     pub(crate) is_code: bool,
+    /// Whether the parser of a language has accepted it.
+    pub(crate) is_parsed: bool,
     /// The entries that were made or copied so far.
     work: usize,
 }
@@ -195,9 +198,9 @@ impl Document {
         let text = text.replace('\r', "\n").replace('\u{a0}', " ");
         let text = text.replace(['“', '”'], "\"");
         let mut document = Self::default();
-
         let filled = document.fill_templates(&text);
-        if !document.parse(&filled.text, Origin::WHOLE) {
+        document.is_parsed = document.parse(&filled.text, Origin::WHOLE);
+        if !document.is_parsed {
             // Two braces are no template in a program.
             let is_code = programs::is_code(&filled.text);
             let text = if is_code { &text } else { &filled.text };

@@ -57,7 +57,6 @@ mod prelude {
     pub(super) use crate::check::configuration::facts::{
         FROM_ZERO, Fact, PIECE, Test::*, Text, fact,
     };
-
     pub(super) use crate::check::configuration::keys::{Quirk::*, Role::*, Row, keys};
     pub(super) use crate::check::configuration::mistakes::*;
     pub(super) use crate::check::configuration::names::{Name, before, has_word};

@@ -116,8 +116,11 @@ impl Configuration {
         let unsettled = mistakes.filter(|it| it.severity == Severity::Unsettled);
         all.extend(unsettled.filter_map(|it| Some(Doubt::left_out(it.fix?.0))));
         all.extend(self.all_left_out().filter(|_| all.is_empty()));
+        let has_cluster = self.why_no_cluster().is_none();
         all.extend(self.system.facts().filter_map(|fact| match fact.test {
-            Test::Obstacle(_, sentence) if self.has(fact) => Some(Doubt::new(None, sentence)),
+            Test::Obstacle(_, sentence) if self.has(fact) && has_cluster => {
+                Some(Doubt::new(None, sentence))
+            }
             _ => None,
         }));
         all

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use super::names::before;
 use super::{Configuration, Found, Recognised, System};
 use crate::check::amount::Amount;
-use crate::check::document::{Entry, Form};
+use crate::check::document::{Entry, Form, is_variable_name};
 
 mod formation;
 
@@ -30,7 +30,6 @@ pub(crate) const fn fact(name: &'static str, test: Test) -> Fact {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Test {
     Holds(fn(&Text<'_>) -> bool),
-
     /// It forbids the answer "safe" for that reason, and leaves the defaults in doubt.
     Doubt(fn(&Text<'_>) -> bool, &'static str),
     /// It forbids the answer "safe" for that reason, and changes no figure.
@@ -54,7 +53,7 @@ pub(crate) const DEFAULTS: Fact = fact("has-the-defaults", Holds(has_defaults));
 
 /// The facts of all systems.
 #[rustfmt::skip]
-static COMMON: [Fact; 7] = [
+static COMMON: [Fact; 9] = [
     DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
     fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
@@ -62,6 +61,10 @@ static COMMON: [Fact; 7] = [
         settings; paste that file too, in place of the reference")),
     fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
         settings that it gives")),
+    fact("needs-its-image", Obstacle(has_variable_of_image, "a setting stands in an environment variable, which only some images read; \
+        check the file that your image writes")),
+    fact("is-broken-yaml", Obstacle(is_broken_yaml, "it is not valid YAML, so the program may refuse it; check its indentation, and the \
+        space after each colon")),
 ];
 
 impl System {
@@ -111,7 +114,6 @@ impl Text<'_> {
             let stated = self.written(&format!("{STATED}{name}"));
             let is_shown = match test {
                 Holds(test) | Doubt(test, _) | Obstacle(test, _) | NoCluster(test, _) => test(self),
-
                 Retired => false,
                 Number(settings) => {
                     let all = settings.iter().flat_map(|it| self.all(it));
@@ -220,6 +222,20 @@ pub(crate) fn is_piece(text: &Text<'_>) -> bool {
 fn has_defaults(text: &Text<'_>) -> bool {
     let is_content = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with(STATED);
     text.config.readings.is_empty() && text.code().lines().any(is_content)
+}
+
+fn has_variable_of_image(text: &Text<'_>) -> bool {
+    let (config, known) = (text.config, text.config.system.info.variables);
+    let found = config.modelled().filter_map(|key| config.value_of(key));
+    let mut names = found.filter_map(|it| Some(&config.entry_of(it)?.name));
+    names.any(|it| is_variable_name(it) && known.is_none_or(|start| !it.starts_with(start)))
+}
+
+/// Returns whether only the tolerant reader takes a file of keys that is no template.
+fn is_broken_yaml(text: &Text<'_>) -> bool {
+    let is_tolerated = !text.config.document.is_parsed && !text.has_one_of("{{ {% <% <# ${");
+    let has_keys = text.entries().count() > 0 && text.entries().all(|it| it.form == Form::Yaml);
+    is_tolerated && has_keys && text.config.system.info.form == Form::Yaml
 }
 
 fn uses_another_file(text: &Text<'_>) -> bool {

@@ -101,7 +101,6 @@ pub(crate) enum Quirk {
     /// It takes a time or `off`, whatever its default is.
     TimeOrOff,
     ZeroIsDefault,
-
     /// The range outside which the system refuses it, like `5..16`.
     Bounds(&'static str),
     /// A profile, and the default in it.

@@ -16,6 +16,8 @@ mod programs;
 
 /// The longest line that is given whole.
 const LINE_MAX: usize = 100;
+/// The most places in which one setting is replaced.
+const CHANGES_MAX: usize = 100;
 
 /// A setting to put into a configuration.
 #[derive(Clone, Debug, PartialEq)]
@@ -135,7 +137,9 @@ impl Configuration {
         let lines: Vec<&str> = self.document.text.lines().collect();
         let is_replaced = |gap| matches!(gap, None | Some(Gap::Unreadable | Gap::WrongUnit));
         let readings = self.readings_of(key).filter(|it| is_replaced(it.gap()));
-        let entries = readings.filter_map(|it| self.entry_of(it)).take(LINE_MAX);
+        let entries = readings
+            .filter_map(|it| self.entry_of(it))
+            .take(CHANGES_MAX);
         let changes = entries.filter_map(|it| self.replacement(&lines, key, it, &value));
         let mut changes: Vec<Change> = changes.collect();
         let spelling = self.system.vendor.spelling(self, key);

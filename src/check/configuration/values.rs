@@ -106,7 +106,6 @@ impl System {
         use Amount::{Flag, Number, Time, Word};
         let row = self.row(key);
         let word = |word: &str| Ok((word.to_owned(), Word(word.trim_matches('"').to_owned())));
-
         let is_variable = is_variable(written, form) && !row.choices().contains(&written);
         let is_text = self.is_text(key);
         // A model has to know a text, and a rule only that there is one.

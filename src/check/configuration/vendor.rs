@@ -6,7 +6,6 @@ use std::sync::OnceLock;
 
 use super::Configuration;
 use super::facts::{Fact, Text};
-
 use super::keys::{Key, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
@@ -44,8 +43,8 @@ pub(crate) struct Info {
     pub(crate) rules: &'static [Rule],
     /// The words, in small letters, of which a deployment needs one to give a node a peer. Empty if there are other ways.
     pub(crate) peers: &'static str,
-    /// The usual port of gossip, like `7000` or `7946/udp`.
-    pub(crate) port: &'static str,
+    /// The usual port of gossip, and the transports that it needs there, like `tcp udp`.
+    pub(crate) port: (u32, &'static str),
     /// The addresses that a node gives to others, that of gossip first. Each is a list of settings, of which the first that is set counts.
     pub(crate) announced: &'static [&'static str],
     /// The settings with the address on which it listens, where a wildcard is right.
@@ -56,6 +55,8 @@ pub(crate) struct Info {
     pub(crate) files: &'static str,
     /// Whether its image takes settings from the environment.
     pub(crate) reads_environment: bool,
+    /// The beginning of the variables that the program reads itself, whatever its image.
+    pub(crate) variables: Option<&'static str>,
     /// Whether its settings cannot be flags.
     pub(crate) lacks_flags: bool,
     /// The form of a setting in its usual file.
@@ -109,6 +110,11 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
     /// Returns whether the text is only a piece of a configuration.
     fn is_piece(&self, text: &Text<'_>) -> bool {
         text.is_of_chart()
+    }
+
+    /// Returns the port of gossip, if the text chooses it in another way than with an address.
+    fn port(&self, _: &Text<'_>) -> Option<u32> {
+        None
     }
 
     /// Turns the idioms of a program into entries.

@@ -199,7 +199,7 @@ impl Reader<'_> {
             // Commands and environment variables are read as words.
             Some((name, _, Form::Assigned))
                 if is_variable_name(name) && text[name.len()..].starts_with('=') => {}
-            Some((_, value, Form::Spaced)) if value.starts_with("--") || value.contains(" -") => {}
+            Some((_, value, Form::Spaced)) if has_flags(value) => {}
             Some((name, value, form)) => self.add(name, value, form),
         }
     }
@@ -207,6 +207,11 @@ impl Reader<'_> {
 
 pub(super) fn is_of_name(c: char) -> bool {
     c.is_alphanumeric() || ['_', '-', '.'].contains(&c)
+}
+
+/// Returns whether words are the arguments of a command. `-::1` is an optional address.
+fn has_flags(words: &str) -> bool {
+    words.starts_with("--") || words.contains(" -") && !words.contains(" -::")
 }
 
 fn unquoted(value: &str) -> &str {

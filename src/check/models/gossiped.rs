@@ -39,7 +39,6 @@ pub(crate) struct Smoothing {
 struct Cluster<'a> {
     draws: &'a mut Draws,
     is_eager: bool,
-
     nodes: Vec<Node>,
     victim: usize,
     silent_from: f64,
@@ -72,7 +71,6 @@ impl Gossiped {
         let silent_from = learnt as f64 + draws.unit();
         let mut cluster = Cluster {
             is_eager: self.smoothing.is_some(),
-
             nodes: phases.into_iter().map(node).collect(),
             victim: draws.below(count),
             draws,

@@ -7,11 +7,9 @@ use crate::base::time::Span;
 use crate::check::amount::Amount;
 use crate::check::answer::{Advice, Evidence};
 use crate::check::configuration::facts::PIECE;
-
 use crate::check::configuration::mistakes::Severity;
 use crate::check::configuration::setup::{Changes, Setup, Values};
 use crate::check::configuration::{Configuration, Doubt, Key, Paste, System, Warning};
-
 use crate::check::systems::SYSTEMS;
 
 /// The size that is tried beside the default if the question gives none.

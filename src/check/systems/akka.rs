@@ -1,5 +1,7 @@
 //! Akka and Pekko: phi makes a node unreachable, which is undone. It is downed only when the split brain resolver has waited.
 
+use std::collections::BTreeMap;
+
 use super::prelude::*;
 
 const KEYS: &[Row] = keys! {
@@ -60,6 +62,8 @@ const FACTS: &[Fact] = &[
     fact("does-not-gossip", NoCluster(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
     fact("provider-is-not-cluster", NoCluster(lacks_cluster_provider, "it does not set actor.provider to cluster, without which it does \
         not gossip; add that if another file sets it")),
+    fact("has-both-libraries", Doubt(has_both_libraries, "it has settings of both Akka and Pekko, and each ignores \
+        those of the other; keep those of the library that you run")),
     fact("has-its-own-provider", Doubt(|text| text.config.is(PROVIDER, NOT_SHARED), "only the split brain \
         resolver is modelled, and not this downing provider; test it in a real cluster")),
     fact("has-a-static-quorum", Doubt(|text| text.config.is("active-strategy", "static-quorum"), "static-quorum \
@@ -266,7 +270,15 @@ fn has_wrong_package(text: &Text<'_>) -> bool {
     let is =
         |it: &Entry, section, package| it.after(section).is_some() && it.value.starts_with(package);
     let mut providers = text.all(PROVIDER);
-    providers.any(|it| is(it, "pekko.", "akka.") || is(it, "akka.", PEKKO))
+    !has_both_libraries(text)
+        && providers.any(|it| is(it, "pekko.", "akka.") || is(it, "akka.", PEKKO))
+}
+
+fn has_both_libraries(text: &Text<'_>) -> bool {
+    let is_of_cluster = |path: &str| path.starts_with("cluster.") || path == "actor.provider";
+    let entries = || text.entries().filter(|it| !Akka.is_outside(it));
+    let has = |library| entries().any(|it| it.after(library).is_some_and(is_of_cluster));
+    has("akka.") && has("pekko.")
 }
 
 fn lacks_cluster(text: &Text<'_>) -> bool {
@@ -278,11 +290,13 @@ fn lacks_cluster_provider(text: &Text<'_>) -> bool {
         let inner = entry.after("akka.").or(entry.after("pekko."));
         inner.is_some_and(|inner| !inner.starts_with("cluster."))
     };
-    let is_missing = match text.all("actor.provider").last() {
-        Some(provider) => !provider.value.to_lowercase().contains("cluster"),
-        None => text.others().any(is_outside),
-    };
-    is_missing && !lacks_cluster(text)
+    // A file can have several actor systems. The last value of each counts.
+    let providers = BTreeMap::from_iter(text.all("actor.provider").map(|it| (&it.path, &it.value)));
+    let is_set = providers
+        .values()
+        .any(|it| it.to_lowercase().contains("cluster"));
+    let is_whole = !providers.is_empty() || text.others().any(is_outside);
+    is_whole && !is_set && !lacks_cluster(text)
 }
 
 fn with_resolver(mistake: Mistake) -> Mistake {
@@ -309,7 +323,7 @@ fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
     }
     if config.amount(AUTO_DOWN).number() > Some(0.0) || config.has(&DOWNS_AT_ONCE) {
         let sentence = "with auto-down-unreachable-after, each side of a split removes the other before Akka 2.6, and later nobody is \
-            removed; replace it with the split brain resolver, which needs Akka 2.6.6 or Pekko";
+            removed; delete it, and set the split brain resolver, which needs Akka 2.6.6 or Pekko";
         // A piece has this mistake whatever the rest is, but the rest may have the resolver.
         let mut mistake = with_resolver(failure(sentence, MANUAL));
         mistake.fix.take_if(|_| config.has(&PIECE));

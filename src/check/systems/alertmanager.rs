@@ -24,6 +24,8 @@ const FACTS: &[Fact] = &[
     fact("does-not-gossip", NoCluster(|text| text.written("cluster.listen-address") == Some(""), "an empty \
         cluster.listen-address turns gossip off; check the command of a cluster")),
     fact("has-no-peer", NoCluster(has_no_peer, "no instance has a peer, so each notifies by itself; add --cluster.peer, or more replicas")),
+    fact("has-a-malformed-peer", Obstacle(has_malformed_peer, "a --cluster.peer is not one host with its port; repeat the flag for each \
+        peer, like --cluster.peer=alerts-1:9094")),
 ];
 
 #[derive(Debug)]
@@ -43,7 +45,7 @@ impl Vendor for Alertmanager {
             harmless: "peer peer-name peers-resolve-timeout listen-address advertise-address tls-config allow-insecure-*",
             facts: FACTS,
             rules: &[late_probe, late_peers],
-            port: "9094/udp",
+            port: (9094, "tcp udp"),
             announced: &["cluster.advertise-address"],
             listens: "cluster.listen-address",
             form: Form::Flag,
@@ -90,6 +92,16 @@ fn has_no_peer(text: &Text<'_>) -> bool {
     let is_whole = text.others().any(|it| it.name != "group_interval");
     let is_alone = if is_managed { is_single } else { is_whole };
     is_alone && !text.code().match_indices("cluster.peer").any(names_peer)
+}
+
+fn has_malformed_peer(text: &Text<'_>) -> bool {
+    let rests = text.code().split("cluster.peer").skip(1);
+    let values = rests.filter_map(|it| it.strip_prefix(['=', ' '])?.split_whitespace().next());
+    let mut peers = values.filter_map(|it| it.split(['"', '\'']).find(|part| !part.is_empty()));
+    peers.any(|it| {
+        !it.contains(['$', '{', '<', '%'])
+            && (!it.contains(':') || it.trim_end_matches(',').contains(','))
+    })
 }
 
 fn late_peers(config: &Configuration) -> Option<Mistake> {

@@ -28,7 +28,7 @@ impl Vendor for Cassandra {
             sections: "fd_ gossip_ failure_detector",
             harmless: "settle_*",
             peers: "seed",
-            port: "7000",
+            port: (7000, "tcp"),
             announced: &[
                 "broadcast_address listen_address cassandra_broadcast_address cassandra_listen_address",
                 "listen_address",

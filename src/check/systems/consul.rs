@@ -57,7 +57,7 @@ impl Vendor for Consul {
             facts: &[CLIENT, SERVER, DEV],
             rules: &[late_probe, forgets, server_is_forgotten],
             peers: "join",
-            port: "8301/udp",
+            port: (8301, "tcp udp"),
             announced: &["advertise_addr advertise"],
             listens: "bind_addr bind",
             required: &["join bootstrap"],

@@ -40,7 +40,7 @@ impl Vendor for Hazelcast {
             facts: FACTS,
             rules: &[one_heartbeat],
             files: "hazelcast.xml hazelcast.yaml",
-            port: "5701",
+            port: (5701, "tcp"),
             announced: &["public-address hz_network_publicaddress"],
             reads_environment: true,
             bad_value: BadValue::Refused(Release {

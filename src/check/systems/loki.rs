@@ -84,8 +84,8 @@ impl Vendor for Loki {
                 instance_availability_zone role service port appProtocol",
             facts: FACTS,
             rules: &[misspelt, without_label, late_heartbeat],
-            port: "7946",
-            announced: &["memberlist.advertise_addr"],
+            port: (7946, "tcp"),
+            announced: &["memberlist.advertise_addr common.instance_addr"],
             files: "config.file",
             ..Info::default()
         }

@@ -11,14 +11,22 @@ const KEYS: &[Row] = keys! {
     Unmodelled("") "cluster-replica-no-failover, cluster-slave-no-failover" = "no", "whether a replica never takes over";
 };
 
+const RELEASE: Release = Release {
+    program: "Valkey 8.0",
+    source: "github.com/valkey-io/valkey/blob/8.0.1/src/config.c",
+};
+
+const SWITCH: &str = "cluster-enabled";
 /// The images and charts that turn the cluster on themselves.
 const CLUSTER_IMAGES: [&str; 2] = ["redis-cluster", "valkey-cluster"];
 /// The longest time of a script, under its two names.
 const LUA_LIMIT: Fact = fact("lua-time-limit", Number(&["lua-time-limit"]));
 const BUSY_LIMIT: Fact = fact("busy-reply-threshold", Number(&["busy-reply-threshold"]));
+const MALFORMED: Fact = fact("has-a-malformed-line", Holds(has_malformed_line));
+const REPLICA: Fact = fact("names-its-primary", Holds(names_its_primary));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    LUA_LIMIT, BUSY_LIMIT,
+    LUA_LIMIT, BUSY_LIMIT, MALFORMED, REPLICA,
     fact("does-not-gossip", NoCluster(lacks_cluster, "cluster mode is not turned on, so it does not gossip; add cluster-enabled yes if the \
         command sets it")),
 ];
@@ -40,15 +48,14 @@ impl Vendor for Redis {
             harmless: "enabled config-file port announce-* migration-barrier allow-* require-full-coverage preferred-endpoint-type slot-* \
                 databases blacklist-ttl manual-failover-timeout compatibility-* replicas yes",
             facts: FACTS,
-            rules: &[long_scripts],
+            rules: &[long_scripts, malformed_line, fixed_primary],
             files: "redis.conf valkey.conf redis-cluster.conf",
+            port: (16379, "tcp"),
             announced: &["cluster-announce-ip"],
+            listens: "bind",
             reads_environment: true,
             form: Form::Spaced,
-            bad_value: BadValue::Refused(Release {
-                program: "Valkey 8.0",
-                source: "github.com/valkey-io/valkey/blob/8.0.1/src/config.c",
-            }),
+            bad_value: BadValue::Refused(RELEASE),
             example: Some(Example {
                 title: "Valkey",
                 about: "A timeout of 5 s. How long until a crash is a FAIL?",
@@ -82,10 +89,21 @@ impl Vendor for Redis {
     fn is_outside(&self, entry: &Entry) -> bool {
         entry.form == Form::Yaml
     }
+
+    /// The bus has a port of its own, by default 10,000 above that of the clients.
+    fn port(&self, text: &Text<'_>) -> Option<u32> {
+        let port = |name| {
+            text.written(name)?
+                .parse::<u16>()
+                .ok()
+                .filter(|it| *it > 0)
+                .map(u32::from)
+        };
+        port("cluster-port").or(port("port").map(|it| it + 10_000))
+    }
 }
 
 fn lacks_cluster(text: &Text<'_>) -> bool {
-    const SWITCH: &str = "cluster-enabled";
     if let Some(enabled) = text.all(SWITCH).last() {
         return Amount::read(&enabled.value) != Amount::Flag(true);
     }
@@ -101,6 +119,39 @@ fn lacks_cluster(text: &Text<'_>) -> bool {
     let is_command = text.has("redis-server") || text.has("valkey-server");
     let is_whole = is_command || !text.others().all(is_about_cluster) || text.has_comment(SWITCH);
     !text.has(SWITCH) && !is_on && (is_whole || text.is_only_named())
+}
+
+/// Returns whether a file of directives has a line about the cluster that would be right in another kind of file.
+fn has_malformed_line(text: &Text<'_>) -> bool {
+    let is_malformed = |line: &str| match Vec::from_iter(line.split_whitespace().take(3))[..] {
+        [SWITCH, "true" | "on", ..] => true,
+        [name, value, next] => {
+            name.starts_with("cluster-") && (value == "=" || next.starts_with('#'))
+        }
+        _ => false,
+    };
+    let mut basics = text.all(SWITCH).chain(text.all("port"));
+    let is_file = basics.any(|it| it.form == Form::Spaced);
+    is_file && text.config.document.text.lines().any(is_malformed)
+}
+
+/// A manifest or a command can have the settings of several servers, of which only some are in the cluster.
+fn names_its_primary(text: &Text<'_>) -> bool {
+    let is_directive = |it: &Entry| it.form == Form::Spaced && !it.is_conditional;
+    let mut all = text.all("replicaof").chain(text.all("slaveof"));
+    let has_primary = all.any(|it| is_directive(it) && it.value != "no one");
+    let is_on = text.all(SWITCH).any(is_directive) && !lacks_cluster(text);
+    has_primary && is_on && !text.config.document.is_parsed
+}
+
+fn malformed_line(config: &Configuration) -> Option<Mistake> {
+    let cause = "a line about the cluster has =, a comment after its value, or true for yes";
+    config.has(&MALFORMED).then(|| RELEASE.refuses(cause))
+}
+
+fn fixed_primary(config: &Configuration) -> Option<Mistake> {
+    let cause = "replicaof is not allowed in cluster mode";
+    config.has(&REPLICA).then(|| RELEASE.refuses(cause))
 }
 
 fn long_scripts(config: &Configuration) -> Option<Mistake> {

@@ -28,7 +28,7 @@ impl Vendor for Scylla {
             sections: "fd_ gossip_ failure_detector",
             rules: &[has_no_effect],
             peers: "seed",
-            port: "7000",
+            port: (7000, "tcp"),
             announced: &[
                 "broadcast_address listen_address",
                 "broadcast_rpc_address rpc_address",

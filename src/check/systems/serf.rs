@@ -30,7 +30,7 @@ impl Vendor for Serf {
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
             peers: "join discover",
-            port: "7946/udp",
+            port: (7946, "tcp udp"),
             announced: &["advertise"],
             listens: "bind",
             files: "config-dir config-file",

@@ -1,5 +1,6 @@
 //! The signs in a text that its nodes may not start, or may not find each other.
 
+use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use super::{Fact, Test, Text, fact};
@@ -7,13 +8,17 @@ use crate::check::document::{Entry, Form};
 
 /// The words that put containers into one network, or publish a port in another way.
 const SHARED: &str = "--net --link network_mode ipv4_address published:";
+/// The words in the names of the settings that give a node its peers.
+const PEERS: [&str; 3] = ["join", "seed", "peer"];
+/// The most lines of a list of peers that are read.
+const LIST_LINES_MAX: usize = 20;
 
 #[rustfmt::skip]
 pub(super) const FACTS: [Fact; 5] = [
-    fact("no-service-has-a-peer", Test::NoCluster(has_lone_services, "none of its services names a peer, so it forms no cluster; check \
-        the file of a cluster")),
+    fact("no-service-has-a-peer", Test::NoCluster(names_no_peer, "it names no peer, so it forms no cluster; check the file or the \
+        command of a node that joins others")),
     fact("port-is-tcp-only", Test::Obstacle(has_closed_port, "the container does not publish the port of gossip, so nodes on other hosts \
-        cannot reach it; publish it for TCP and UDP, or name the network that the nodes share")),
+        cannot reach it; publish it to them for each transport that it needs, or name the network that the nodes share")),
     fact("has-one-replica", Test::Obstacle(|text| text.all("spec.replicas").map(|it| &it.value).eq(["1"]), "it runs one replica, which \
         has no peer; give it the number of replicas in production")),
     fact("announces-a-wildcard", Test::Obstacle(announces_wildcard, "a node gives others the address 0.0.0.0, so it may not start or not \
@@ -26,12 +31,16 @@ fn is_compose(text: &Text<'_>) -> bool {
     text.entries().any(|it| it.path == "services") && text.has("image:")
 }
 
-/// Returns whether a Compose file names no peer, and no file that could. One with settings about gossip is taken for an excerpt.
-fn has_lone_services(text: &Text<'_>) -> bool {
+/// Returns whether a Compose file or a command names no peer, and no file that could. One with settings about gossip is
+/// taken for an excerpt.
+fn names_no_peer(text: &Text<'_>) -> bool {
     let (info, code) = (&text.config.system.info, text.code().to_lowercase());
     let mut marks = info.peers.split(' ').chain(info.files.split_whitespace());
     let has_peer = marks.any(|mark| code.contains(mark)) || text.has("env_file");
-    is_compose(text) && !has_peer && text.config.readings.is_empty()
+    let is_command = text.entries().any(|it| it.form == Form::Flag);
+    (is_compose(text) || is_command && !text.is_of_chart())
+        && !has_peer
+        && text.config.readings.is_empty()
 }
 
 /// Returns whether a file has no setting about gossip, and lacks something that a whole file has.
@@ -62,22 +71,36 @@ fn hosts(value: &str) -> Vec<Ipv4Addr> {
     words.filter_map(|word| word.parse().ok()).collect()
 }
 
+/// Returns whether a word like `10.0.0.1:8300-8302:8300-8302/udp` publishes a port to other hosts.
+fn publishes(word: &str, port: u32, transport: &str) -> bool {
+    let (mapping, of) = word.split_once('/').unwrap_or((word, "tcp"));
+    let range = |part: &str| {
+        let (first, last) = part.split_once('-').unwrap_or((part, part));
+        Some(first.parse::<u32>().ok()?..=last.parse().ok()?)
+    };
+    let mut ranges = mapping.rsplit(':').map(range);
+    let sides = ranges.next().flatten().zip(ranges.next().flatten());
+    let has_port =
+        sides.is_some_and(|(inner, outer)| inner.contains(&port) || outer.contains(&port));
+    has_port && of == transport && !hosts(mapping).iter().any(Ipv4Addr::is_loopback)
+}
+
 /// Returns whether a container has a network of its own. Services share one, unless they are known by the address of their host.
 fn has_closed_port(text: &Text<'_>) -> bool {
-    let announced = hosts(address(text).unwrap_or_default());
-    let is_known_by_host = announced.iter().any(|it| !it.is_unspecified()) && is_compose(text);
+    let (system, address) = (text.config.system, address(text).unwrap_or_default());
+    let is_known_by_host = hosts(address).iter().any(|it| !it.is_unspecified()) && is_compose(text);
     let is_apart = text.has("docker run") || text.has("podman run") || is_known_by_host;
-    let with_protocol = text.config.system.info.port;
-    let usual = with_protocol.trim_end_matches("/udp");
-    let chosen = address(text).and_then(|it| it.rsplit_once(':'));
-    let port = chosen.map_or(usual, |(_, port)| port);
-    let is_published = |word: &str| match word.split_once(port) {
-        Some((_, rest)) if usual != with_protocol => rest.contains("/udp"),
-        Some((_, rest)) => rest.starts_with([':', '-']),
-        None => false,
+    let (usual, transports) = system.info.port;
+    let in_address = address
+        .rsplit_once(':')
+        .and_then(|(_, port)| port.parse().ok());
+    let port = system.vendor.port(text).or(in_address).unwrap_or(usual);
+    let words = || {
+        text.code()
+            .split(|c: char| c.is_whitespace() || "\"'=,[]".contains(c))
     };
-    let is_open = text.has_one_of(SHARED) || text.code().split_whitespace().any(is_published);
-    is_apart && !usual.is_empty() && !is_open
+    let is_closed = |transport| !words().any(|word| publishes(word, port, transport));
+    is_apart && !text.has_one_of(SHARED) && transports.split_whitespace().any(is_closed)
 }
 
 fn announces_wildcard(text: &Text<'_>) -> bool {
@@ -86,15 +109,38 @@ fn announces_wildcard(text: &Text<'_>) -> bool {
     values.any(|value| hosts(value) == [Ipv4Addr::UNSPECIFIED])
 }
 
-fn is_cut_off(text: &Text<'_>) -> bool {
-    let words = || text.config.system.info.peers.split_whitespace();
-    let is_peer = |it: &&Entry| words().any(|word| it.name.to_lowercase().contains(word));
-    let entries = text.entries().filter(is_peer);
-    let peers: Vec<_> = entries.flat_map(|it| hosts(&it.value)).collect();
-    let is_local = peers.iter().all(Ipv4Addr::is_loopback);
-    let is_apart = |node: &Ipv4Addr| !node.is_unspecified() && node.is_loopback() != is_local;
-    !peers.is_empty()
-        && hosts(address(text).unwrap_or_default())
+/// Returns the values that name peers, and the lines of those that are lists.
+fn peer_texts<'a>(text: &'a Text<'_>) -> Vec<&'a str> {
+    let entries = &text.config.document.entries;
+    let is_peer = |it: &Entry| {
+        PEERS
             .iter()
-            .any(is_apart)
+            .any(|word| it.name.to_lowercase().contains(word))
+    };
+    let peers = || {
+        (1..)
+            .zip(entries)
+            .filter(|(_, it)| is_peer(it) && !it.is_section)
+    };
+    let lists = peers().filter(|(_, it)| it.value.starts_with('['));
+    let end = |next: usize| entries.get(next).map_or(usize::MAX, |it| it.line);
+    let listed: BTreeSet<usize> = lists
+        .flat_map(|(next, it)| (it.line..end(next).max(it.line + 1)).take(LIST_LINES_MAX))
+        .collect();
+    let lines = (1..).zip(text.code().lines());
+    let lines = lines.filter_map(|(number, line)| listed.contains(&number).then_some(line));
+    lines.chain(peers().map(|(_, it)| &*it.value)).collect()
+}
+
+/// Returns whether a node has a loopback address and no peer has one, or the reverse, or whether it listens only there.
+fn is_cut_off(text: &Text<'_>) -> bool {
+    let is_local = |all: &[Ipv4Addr]| !all.is_empty() && all.iter().all(Ipv4Addr::is_loopback);
+    let named = peer_texts(text);
+    let peers: Vec<_> = named.iter().flat_map(|it| hosts(it)).collect();
+    let listens = first_set(text, text.config.system.info.listens);
+    let [node, listens] = [address(text), listens].map(|it| hosts(it.unwrap_or_default()));
+    if is_local(&node) {
+        return !named.is_empty() && !peers.iter().any(Ipv4Addr::is_loopback);
+    }
+    node.iter().any(|it| !it.is_unspecified()) && (is_local(&peers) || is_local(&listens))
 }
