@@ -7,8 +7,7 @@ use crate::network::{Bandwidth, CITIES_SOURCE, Latency, LinkSetting, Loss, Order
 
 impl fmt::Display for LinkSetting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (verb, value) = words(self);
-        write!(f, "{verb} {}", value.unwrap_or(&"default"))
+        write!(f, "{} {}", self.verb(), self.value())
     }
 }
 
@@ -17,6 +16,11 @@ impl LinkSetting {
     #[must_use]
     pub fn verb(&self) -> &'static str {
         words(self).0
+    }
+
+    /// Returns its value as its command writes it.
+    pub(crate) fn value(&self) -> &dyn fmt::Display {
+        words(self).1.unwrap_or(&"default")
     }
 
     /// Returns whether it removes a setting, so that the default applies again.
@@ -40,17 +44,24 @@ fn words(setting: &LinkSetting) -> (&'static str, Option<&dyn fmt::Display>) {
     }
 }
 
+impl Scope {
+    /// Returns its links in words, like `on every link to ada`.
+    pub(crate) fn on_links(&self) -> String {
+        match self {
+            Self::Everywhere => "on every link".to_owned(),
+            Self::To(node) => format!("on every link to {node}"),
+            Self::From(node) => format!("on every link from {node}"),
+            Self::Link(link) if link.both_ways => {
+                format!("on the links between {} and {}", link.from, link.to)
+            }
+            Self::Link(link) => format!("on the link from {} to {}", link.from, link.to),
+        }
+    }
+}
+
 /// Describes the effect of a link setting.
 pub(super) fn meaning(setting: &LinkSetting, scope: &Scope) -> String {
-    let on = match scope {
-        Scope::Everywhere => "on every link".to_owned(),
-        Scope::To(node) => format!("on every link to {node}"),
-        Scope::From(node) => format!("on every link from {node}"),
-        Scope::Link(link) if link.both_ways => {
-            format!("on the links between {} and {}", link.from, link.to)
-        }
-        Scope::Link(link) => format!("on the link from {} to {}", link.from, link.to),
-    };
+    let on = scope.on_links();
     match setting {
         LinkSetting::Loss(Some(loss)) => match loss {
             Loss::Each(share) => format!("loses {share} of the messages {on}"),
@@ -65,9 +76,8 @@ pub(super) fn meaning(setting: &LinkSetting, scope: &Scope) -> String {
         LinkSetting::Bandwidth(Some(Bandwidth::Unlimited)) => {
             format!("sets no limit to the bandwidth {on}")
         }
-        LinkSetting::Bandwidth(Some(Bandwidth::Limited { queue, .. })) => {
-            let rate = setting.to_string();
-            let rate = rate.split(' ').nth(1).unwrap_or_default();
+        LinkSetting::Bandwidth(Some(Bandwidth::Limited { rate, queue })) => {
+            let rate = Bandwidth::write_rate(*rate);
             format!(
                 "limits the bandwidth to {rate} {on}; up to {queue} messages wait in line, and more are dropped"
             )

@@ -9,6 +9,7 @@ use std::fmt;
 
 use crate::base::rng::Seed;
 use crate::command::{Statement, parse};
+use crate::protocol::ProtocolConfig;
 
 pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
 pub use trial::{Outcome, Trial, kill_percent};
@@ -215,7 +216,7 @@ impl Parameters {
         lines.extend(plan.then.iter().map(|line| (*line).to_owned()));
         lines.extend((!is_average && rounds.is_some()).then(|| "set gossip 1s".to_owned()));
         if is_rumor {
-            lines.push(if plan.protocol.starts_with("flooding") {
+            lines.push(if plan.config().is_some_and(|it| it.about().floods) {
                 // Flooding would pass a new favourite on only at the next gossip.
                 FLOODED_MESSAGE.to_owned()
             } else {
@@ -266,6 +267,11 @@ impl Plan {
             before: &[],
             then: &[],
         }
+    }
+
+    /// Returns its protocol; `None` if the settings give it an option that it cannot have.
+    fn config(&self) -> Option<ProtocolConfig> {
+        ProtocolConfig::read(&Vec::from_iter(self.protocol.split_whitespace())).ok()
     }
 
     fn rumor(clock: Clock, protocol: &str, until: Until, identity: Option<Identity>) -> Self {

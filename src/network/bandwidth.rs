@@ -30,6 +30,16 @@ pub enum Bandwidth {
 }
 
 impl Bandwidth {
+    /// Writes bytes a second in the largest unit that gives a whole number.
+    pub(crate) fn write_rate(rate: u64) -> String {
+        match rate {
+            _ if rate.is_multiple_of(1_000_000_000) => format!("{}GB/s", rate / 1_000_000_000),
+            _ if rate.is_multiple_of(1_000_000) => format!("{}MB/s", rate / 1_000_000),
+            _ if rate.is_multiple_of(1_000) => format!("{}kB/s", rate / 1_000),
+            _ => format!("{rate}B/s"),
+        }
+    }
+
     /// Returns the time to transmit so many bytes, rounded up to a whole microsecond.
     #[must_use]
     pub fn time_for(self, bytes: u32) -> Span {
@@ -76,12 +86,7 @@ impl fmt::Display for Bandwidth {
         let Self::Limited { rate, queue } = *self else {
             return f.write_str("off");
         };
-        match rate {
-            _ if rate.is_multiple_of(1_000_000_000) => write!(f, "{}GB/s", rate / 1_000_000_000),
-            _ if rate.is_multiple_of(1_000_000) => write!(f, "{}MB/s", rate / 1_000_000),
-            _ if rate.is_multiple_of(1_000) => write!(f, "{}kB/s", rate / 1_000),
-            _ => write!(f, "{rate}B/s"),
-        }?;
+        f.write_str(&Self::write_rate(rate))?;
         if queue != QUEUE_USUAL {
             write!(f, " queue {queue}")?;
         }

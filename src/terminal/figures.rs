@@ -96,11 +96,9 @@ pub(super) fn settings(run: &Simulation) -> Vec<(String, String)> {
     all.push(("topology".to_owned(), run.topology().to_string()));
     all.push(("protocol".to_owned(), run.choice().to_string()));
     for given in run.commands() {
-        if let Command::Links(_, Scope::Everywhere) = &given.command
-            && let Some((name, value)) = given.command.to_string().split_once(' ')
-        {
-            all.retain(|(other, _)| other != name);
-            all.push((name.to_owned(), value.to_owned()));
+        if let Command::Links(setting, Scope::Everywhere) = &given.command {
+            all.retain(|(name, _)| name != setting.verb());
+            all.push((setting.verb().to_owned(), setting.value().to_string()));
         }
     }
     all

@@ -15,7 +15,6 @@ impl Captioner<'_> {
     }
 
     pub(super) fn link_setting(self, setting: &LinkSetting, scope: &Scope) -> (String, String) {
-        let command = Command::Links(setting.clone(), scope.clone());
         let kind = std::mem::discriminant(setting);
         let first = (*scope == Scope::Everywhere).then(|| default_of(setting));
         let set = |setting: &LinkSetting| (!setting.is_default()).then(|| setting.clone());
@@ -28,14 +27,12 @@ impl Captioner<'_> {
         };
         let Some(after) = set(setting).or(first) else {
             // Removing a setting from some links makes a less specific one apply again.
-            return (
-                command.meaning().replacen("undoes", "undid", 1),
-                String::new(),
-            );
+            let did = format!("undid the {} setting {}", setting.verb(), scope.on_links());
+            return (did, String::new());
         };
         let meaning = Command::Links(after.clone(), scope.clone()).meaning();
-        let (name, after) = split(&after.to_string());
-        let did = match before.map(|before| split(&before.to_string()).1) {
+        let (name, after) = (in_prose(after.verb()), after.value().to_string());
+        let did = match before.map(|before| before.value().to_string()) {
             Some(before) if before == after => format!("set {name} to {after}, as before"),
             Some(before) => format!("changed {name} from {before} to {after}"),
             None => format!("set {name} to {after}"),
@@ -63,7 +60,7 @@ impl Captioner<'_> {
                 _ => setting.at_first(),
             },
         };
-        let (name, after) = split(&setting.to_string());
+        let (name, after) = (in_prose(setting.name()), setting.value());
         let did = if before == setting {
             format!("set {name} to {after}, as before")
         } else {
@@ -77,15 +74,13 @@ impl Captioner<'_> {
     }
 }
 
-/// Splits a setting into its name and its value.
-fn split(written: &str) -> (String, String) {
-    let (name, value) = written.split_once(' ').unwrap_or((written, ""));
-    let name = match name {
+/// Returns the name of a setting as a sentence has it.
+fn in_prose(name: &str) -> &str {
+    match name {
         "ttl" => "TTL",
         "duplicate" => "duplication",
         name => name,
-    };
-    (name.to_owned(), value.to_owned())
+    }
 }
 
 /// Returns the default for all links.

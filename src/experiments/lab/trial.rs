@@ -86,7 +86,7 @@ impl Trial {
         run.measure_and_check();
         let plan = (experiment.plan)(settings);
         // Nodes that know everybody never use their first links, and making those would take a tenth of the time.
-        if plan.protocol.ends_with("over everyone") {
+        if plan.config().is_some_and(|it| it.knows_everybody()) {
             apply_all(&mut run, &["set topology er 0%".to_owned()])?;
         }
         apply_all(&mut run, &settings.lines(experiment))?;
@@ -188,7 +188,7 @@ impl Trial {
 
     /// Returns the number of messages with news that nodes have sent.
     fn news_sent(&self) -> u64 {
-        let injected = u64::from(self.plan.protocol.starts_with("flooding"));
+        let injected = u64::from(self.run.choice().about().floods);
         self.run.network().tally().sent - injected - self.run.network().control().messages
     }
 
