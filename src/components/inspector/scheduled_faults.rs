@@ -65,8 +65,7 @@ pub struct ScheduledFaultsPanelProps {
     pub snapshot: Rc<Snapshot>,
 }
 
-/// The folded forms for scheduled faults and for the faults of one node, and the running schedules. ("Nemesis" is Jepsen's word for the
-/// source of faults.)
+/// The folded forms for scheduled faults and for the faults of one node, and the running schedules.
 #[component]
 pub fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
     let ScheduledFaultsPanelProps { dispatch, snapshot } = props;

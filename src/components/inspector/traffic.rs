@@ -162,11 +162,11 @@ fn link_row(link: &LinkTraffic) -> Html {
 
 /// The table of traffic by period of time.
 fn traffic_over_time_table(traffic: &TrafficView) -> Html {
-    let bytes_max = traffic.spans.iter().map(|period| period.bytes).max();
-    let bytes_max = bytes_max.unwrap_or(0).max(1);
+    let highest_bytes = traffic.spans.iter().map(|period| period.bytes).max();
+    let highest_bytes = highest_bytes.unwrap_or(0).max(1);
     let rows = traffic.spans.iter().zip(0_u64..).map(|(period, index)| {
         let from = SimTime::from_micros(traffic.span.as_micros() * index);
-        let bar_level = (period.bytes * u64::from(BAR_LEVEL_MAX)).div_ceil(bytes_max);
+        let bar_level = (period.bytes * u64::from(BAR_LEVEL_MAX)).div_ceil(highest_bytes);
         let cells = [period.sent, period.delivered, period.gone].map(|count| table_cell(("", count.to_string().into())));
         html! {
             <tr key={index}>

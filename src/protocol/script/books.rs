@@ -166,7 +166,7 @@ fn update_all_believed_rows(
     warning
 }
 
-/// Puts a row into the believed table, and adds it to the findings if it has changed.
+/// Puts a row into the believed table, and adds it to the event report if it has changed.
 fn put_believed_row(origin: NodeId, row: KnownBook, believed: &mut Books, cx: &mut Context<'_>) {
     let previous = believed.get(origin).copied();
     if previous != Some(row) {

@@ -121,12 +121,12 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
 fn the_name_selects_the_reference_protocol_only_without_same_as() {
     let (_, text_with_same_as) = EXAMPLES[1];
     let text_without_same_as = text_with_same_as.replace("const SAME_AS", "const OTHER");
-    let events_after_checking_warnings = |name: &str, text: &str, expected_warnings: usize| {
+    let events_after_checking_warnings = |name: &str, text: &str, warning_count: usize| {
         let mut run = scripted_room(1, name, text, "new 20");
         run.run("5s").expect("time passes");
         assert_eq!(
             run.script_warnings().len(),
-            expected_warnings,
+            warning_count,
             "{name}: {text}"
         );
         let events = run.journal().entries().map(|entry| (entry.at, entry.node));

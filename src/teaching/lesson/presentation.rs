@@ -98,7 +98,7 @@ pub(crate) struct LessonPresentation {
 }
 
 impl LessonPresentation {
-    /// Reads them from the text of a lesson. A `# show:` line holds for all lines below it, up to the next, which resets every option.
+    /// Reads it from the text of a lesson. A `# show:` line holds for all lines below it, up to the next, which resets every option.
     pub(crate) fn of(lesson: &Lesson) -> Self {
         let (mut presentation, mut options) = (Self::default(), PictureOptions::default());
         for KeyedLine { key, value, .. } in lesson.text.lines().filter_map(KeyedLine::parse) {

@@ -1,4 +1,4 @@
-//! Draws messages as labels with their titles, while there is room for them.
+//! Draws messages as pills with their titles, while there is room for them.
 
 use web_sys::CanvasRenderingContext2d as Context;
 
@@ -6,10 +6,10 @@ use super::canvas::begin_line;
 use crate::display::geometry::{Size, Spot, away_from_line, px};
 use crate::display::snapshot::titles::Titles;
 
-/// The height of a label and the size of its letters, in CSS pixels at the default text size.
+/// The height of a pill and the size of its letters, in CSS pixels at the default text size.
 const PILL_HEIGHT_PX: f64 = 20.0;
 const FONT_SIZE_PX: f64 = 11.5;
-/// The area of the picture that each label needs, in square CSS pixels at the default text size.
+/// The area of the picture that each pill needs, in square CSS pixels at the default text size.
 const AREA_PER_PILL_PX2: f64 = 7_000.0;
 
 /// Returns whether there are titles, and a picture has room for them.
