@@ -71,6 +71,7 @@ pub(super) struct Shrinker {
     subject: Subject,
     fault_kinds: Vec<FaultKind>,
     original: Case,
+    /// The smallest case that has failed so far.
     best: Option<FailedCase>,
     /// How many times longer than usual a run waits for agreement.
     patience_factor: u64,
@@ -84,7 +85,7 @@ pub(super) struct Shrinker {
     attempt: Attempt,
 }
 
-/// The smallest case that has failed.
+/// A case that has failed.
 #[derive(Debug)]
 struct FailedCase {
     case: Case,

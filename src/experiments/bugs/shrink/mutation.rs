@@ -13,13 +13,13 @@ pub(super) fn random_candidate(
     best: &Case,
     bug_kind: BugKind,
     subject: &Subject,
-    faults: &[FaultKind],
+    fault_kinds: &[FaultKind],
     draws: &mut Draws,
 ) -> Option<Case> {
     if best.node_count > 2 && draws.one_in(5) {
         let node_count = draws.between(2, u64::from(best.node_count) - 1) as NodeIndex;
         let node_count = draws.pick(&[node_count, best.node_count - 1]);
-        return Some(random_case(subject, faults, node_count, draws));
+        return Some(random_case(subject, fault_kinds, node_count, draws));
     }
     let mut case = best.clone();
     let last_at_ms = case.actions.last().map_or(0, |timed| timed.at_ms);
@@ -58,14 +58,14 @@ pub(super) fn random_candidate(
     for timed in &mut case.actions {
         shift_and_jitter(timed, shift_ms, subject.round_ms, draws);
     }
-    // An index beyond the faults stands for a new favourite or a request.
-    let added_fault_indices: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
-        .map(|_| draws.between(0, faults.len() as u64))
+    // An index beyond the fault kinds stands for a new favourite or a request.
+    let added_kind_indices: Vec<u64> = (0..draws.pick(&[0, 1, 1, 2]))
+        .map(|_| draws.between(0, fault_kinds.len() as u64))
         .collect();
     let mut builder = CaseBuilder::new(subject, case, draws);
-    for index in added_fault_indices {
-        match faults.get(index as usize) {
-            Some(fault) => builder.add_one_fault(*fault),
+    for index in added_kind_indices {
+        match fault_kinds.get(index as usize) {
+            Some(fault_kind) => builder.add_one_fault(*fault_kind),
             None => builder.add_input(),
         }
     }

@@ -40,7 +40,7 @@ const TO_JSON_PASSES: u64 = 10;
 const PRINTED_CHARS_MAX: usize = 200;
 
 /// The current call, which the engine's functions share with the [`Program`](super::Program).
-type SharedTurn = Rc<RefCell<CallState>>;
+type SharedCallState = Rc<RefCell<CallState>>;
 
 thread_local! {
     /// Rhai's own functions. Making them takes longer than a short run.
@@ -84,7 +84,7 @@ pub(super) fn contains_text(list: &Array, text: &ImmutableString) -> bool {
 
 /// Returns an engine whose scripts can reach nothing but the current call, `call_state`.
 pub(super) fn new_engine(
-    call_state: &SharedTurn,
+    call_state: &SharedCallState,
     meter: &Rc<Meter>,
     variables: &Rc<ConstantsAndCaptures>,
 ) -> Engine {
@@ -139,7 +139,7 @@ fn check_output_count(count: usize, plural_noun: &str) -> RhaiResult<()> {
 /// Registers `send(peer, message)`.
 fn register_send(
     engine: &mut Engine,
-    call_state: SharedTurn,
+    call_state: SharedCallState,
     meter: Rc<Meter>,
     variables: Rc<ConstantsAndCaptures>,
 ) {
@@ -168,7 +168,7 @@ fn register_send(
 }
 
 /// Registers `new_id()`. Outside a room, the IDs are those of node 0 with seed 0.
-fn register_new_id(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_new_id(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.register_fn("new_id", move || {
         meter.charge_work(ID_WORK)?;
         let mut call_state = call_state.borrow_mut();
@@ -187,7 +187,7 @@ fn register_new_id(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>
 }
 
 /// Registers `random(upper_bound)`. A bound of 0 or less gives 0.
-fn register_random(engine: &mut Engine, call_state: SharedTurn) {
+fn register_random(engine: &mut Engine, call_state: SharedCallState) {
     engine.register_fn("random", move |upper_bound: i64| {
         let upper_bound = u32::try_from(upper_bound).unwrap_or_default().max(1);
         i64::from(call_state.borrow_mut().draw(upper_bound))
@@ -195,7 +195,7 @@ fn register_random(engine: &mut Engine, call_state: SharedTurn) {
 }
 
 /// Registers `random_peers(count)` and `random_peer()`.
-fn register_random_peers(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_random_peers(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     let random_peers = move |count: i64| call_state.borrow_mut().pick_peers(count, &meter);
     engine.register_fn("random_peers", random_peers.clone());
     engine.register_fn("random_peer", move || {
@@ -204,7 +204,7 @@ fn register_random_peers(engine: &mut Engine, call_state: SharedTurn, meter: Rc<
 }
 
 /// Registers `random_peers(count, message)`, which always picks the same peers for the same origin and version.
-fn register_random_peers_for_rumor(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_random_peers_for_rumor(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
         let mut call_state = call_state.borrow_mut();
         let port = message.get("port").and_then(port_of).unwrap_or_default();
@@ -222,7 +222,7 @@ fn register_random_peers_for_rumor(engine: &mut Engine, call_state: SharedTurn, 
 }
 
 /// Registers `shuffle(list)`, which shuffles the list in place and returns a copy.
-fn register_shuffle(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_shuffle(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.register_fn("shuffle", move |list: &mut Array| {
         meter.charge_work(DRAW_WORK * list.len() as u64)?;
         let mut call_state = call_state.borrow_mut();
@@ -235,7 +235,7 @@ fn register_shuffle(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter
 }
 
 /// Registers `now()`, the simulated time in milliseconds.
-fn register_now(engine: &mut Engine, call_state: SharedTurn) {
+fn register_now(engine: &mut Engine, call_state: SharedCallState) {
     engine.register_fn("now", move || {
         let mut call_state = call_state.borrow_mut();
         call_state.has_read_clock = true;
@@ -244,7 +244,7 @@ fn register_now(engine: &mut Engine, call_state: SharedTurn) {
 }
 
 /// Registers `wake(after_ms)` and `wake(after_ms, value)`. A timer waits at least 1 ms.
-fn register_wake(engine: &mut Engine, call_state: SharedTurn, variables: Rc<ConstantsAndCaptures>) {
+fn register_wake(engine: &mut Engine, call_state: SharedCallState, variables: Rc<ConstantsAndCaptures>) {
     let wake = move |context: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
         let after_ms = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
@@ -267,7 +267,7 @@ fn register_wake(engine: &mut Engine, call_state: SharedTurn, variables: Rc<Cons
 }
 
 /// Makes `print` add its text to the call's printed lines.
-fn register_print(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_print(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.on_print(move |text| {
         let printed = &mut call_state.borrow_mut().printed;
         if meter.charge_work(OUTPUT_WORK).is_ok() && printed.len() < OUTPUTS_MAX {
@@ -302,7 +302,7 @@ fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
 }
 
 /// Registers the functions with which the [traced](super::trace) copy of a script reports its lines and conditions.
-fn register_trace_reports(engine: &mut Engine, call_state: SharedTurn) {
+fn register_trace_reports(engine: &mut Engine, call_state: SharedCallState) {
     let line_call_state = Rc::clone(&call_state);
     engine.register_fn(REPORT_LINE_FUNCTION, move |line: i64| {
         let line = usize::try_from(line).unwrap_or_default();
@@ -319,7 +319,7 @@ fn register_trace_reports(engine: &mut Engine, call_state: SharedTurn) {
 }
 
 /// Registers `sent()`, with which the check of an exercise takes the messages that were sent so far.
-fn register_take_sent(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_take_sent(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.register_fn("sent", move || {
         let sent = std::mem::take(&mut call_state.borrow_mut().sent);
         // A room refuses such a message. Here it is the likely cause if the check fails.
@@ -340,7 +340,7 @@ fn register_take_sent(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Met
 }
 
 /// Registers `expect(actual, expected, hint)`, which ends the check of an exercise if the values differ.
-fn register_expect(engine: &mut Engine, call_state: SharedTurn, meter: Rc<Meter>) {
+fn register_expect(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
     engine.register_fn(
         "expect",
         move |actual: Dynamic, expected: Dynamic, hint: ImmutableString| {

@@ -257,7 +257,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.
-    fn last_token_of_value(&self, mut index: usize) -> usize {
+    fn last_index_of_value(&self, mut index: usize) -> usize {
         index += usize::from(matches!(self.tokens.text(index), "." | "?."));
         self.tokens
             .chain_ends(index)
@@ -267,7 +267,7 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains the value here if it ends with a misspelt field.
     fn explain_misspelt_field(&self, operation: &str) -> Option<Mistake> {
-        let last_index = self.last_token_of_value(self.token_index);
+        let last_index = self.last_index_of_value(self.token_index);
         self.missing_value(last_index)
             .suggested_replacement(self.tokens)?;
         Some(self.explain_missing_value(last_index, operation))
@@ -370,7 +370,7 @@ impl<'a> ErrorSite<'a> {
                         self.explain_missing_value(index.wrapping_sub(1), token_text)
                     }
                     None => {
-                        self.explain_missing_value(self.last_token_of_value(index + 1), token_text)
+                        self.explain_missing_value(self.last_index_of_value(index + 1), token_text)
                     }
                 },
             );
@@ -382,7 +382,7 @@ impl<'a> ErrorSite<'a> {
         if is_first_argument_unit && name == "contains" && matches!(token_text, "in" | "!") {
             let container_index = index + 1 + usize::from(token_text == "!");
             return Some(
-                self.explain_missing_value(self.last_token_of_value(container_index), "in"),
+                self.explain_missing_value(self.last_index_of_value(container_index), "in"),
             );
         }
         None
