@@ -166,7 +166,7 @@ fn use_playback(last_round: usize) -> Playback {
 #[component]
 fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
     let (dispatch, is_dark) = (&props.dispatch, props.is_dark);
-    let guess = use_state_eq(|| None);
+    let guess_index = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
     let rooms = use_state_eq(RoomResult::all_before_start);
     let room_index = use_state_eq(|| LARGEST_ROOM_INDEX);
@@ -242,13 +242,13 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                         </div>
                         { spread_chart(&rooms, round) }
                     } else {
-                        { guess_form(dispatch, &guess) }
+                        { guess_form(dispatch, &guess_index) }
                     }
                     <div role="status" class="crowd-answer">
                         if is_simulating {
                             <p>{ "Simulating 100,000 people…" }</p>
                         } else if playback.has_ever_finished {
-                            { answer(*guess, conditions, &rooms) }
+                            { answer(*guess_index, conditions, &rooms) }
                         }
                     </div>
                     if let Some(node) = selected_node.filter(|_| last_round > 0) {
@@ -342,10 +342,10 @@ fn spread_chart(rooms: &[RoomResult], round: usize) -> Html {
 }
 
 /// The question, with the answers to choose from.
-fn guess_form(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>) -> Html {
+fn guess_form(dispatch: &Callback<Action>, guess_index: &UseStateHandle<Option<usize>>) -> Html {
     let guesses = GUESSES.iter().enumerate().map(|(index, text)| {
-        let is_pressed = **guess == Some(index);
-        let onclick = store_on_click(guess, Some(index));
+        let is_pressed = **guess_index == Some(index);
+        let onclick = store_on_click(guess_index, Some(index));
         html! { <button type="button" class="guess" aria-pressed={is_pressed.to_string()} {onclick}>{ *text }</button> }
     });
     let start = CrowdAction::Begin(CrowdConditions::default());
@@ -365,7 +365,7 @@ fn guess_form(dispatch: &Callback<Action>, guess: &UseStateHandle<Option<usize>>
 }
 
 /// The answer to the question, with the names of the ideas behind it; under other conditions, what the rumor did then.
-fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[RoomResult]) -> Html {
+fn answer(guess_index: Option<usize>, conditions: CrowdConditions, rooms: &[RoomResult]) -> Html {
     let largest = &rooms[LARGEST_ROOM_INDEX];
     let (rounds_in_smallest, rounds_in_largest) = (rooms[0].last_round(), largest.last_round());
     let reached_count = grouped(largest.reached_count().into());
@@ -382,7 +382,7 @@ fn answer(guess: Option<usize>, conditions: CrowdConditions, rooms: &[RoomResult
         };
         return html! { <p>{ sentence }</p> };
     }
-    let guess_verdict = match guess {
+    let guess_verdict = match guess_index {
         None => format!("About {}. ", GUESSES[0]),
         Some(0) => format!("Right: about {}. ", GUESSES[0]),
         Some(index) => format!(

@@ -322,10 +322,10 @@ impl<'a> CaseBuilder<'a> {
                     self.draws.pick(&self.likely_links),
                     self.guess_messages_on_link(),
                 );
-                let first = self.draws.mostly_small(messages_on_link);
+                let first_ordinal = self.draws.mostly_small(messages_on_link);
                 let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, messages_on_link]);
                 let count = if self.must_be_brief(fault) { 1 } else { count };
-                return self.add_message_fault(fault, link, first, count);
+                return self.add_message_fault(fault, link, first_ordinal, count);
             }
             FaultKind::Crash => return self.try_add_crash(start_ms, node),
             FaultKind::Join => return self.try_add_join(start_ms, node),
@@ -432,23 +432,23 @@ impl<'a> CaseBuilder<'a> {
             }
             return;
         }
-        let (percent, last_number) = (
+        let (percent, last_ordinal) = (
             self.draws.pick(&[10, 25, 50, 75]),
             self.guess_messages_on_link(),
         );
-        let first_number = if self.draws.one_in(2) {
+        let first_ordinal = if self.draws.one_in(2) {
             1
         } else {
-            self.draws.between(1, last_number)
+            self.draws.between(1, last_ordinal)
         };
         let expected_hits =
-            self.likely_links.len() as u64 * (last_number - first_number + 1) * percent / 100;
+            self.likely_links.len() as u64 * (last_ordinal - first_ordinal + 1) * percent / 100;
         // Long storms come in bursts, which need fewer actions.
         let burst_length = expected_hits.div_ceil(ACTIONS_PER_FAULT_KIND_MAX).max(1);
         for link in self.likely_links.clone() {
-            for number_on_link in (first_number..=last_number).step_by(burst_length as usize) {
+            for ordinal in (first_ordinal..=last_ordinal).step_by(burst_length as usize) {
                 if self.draws.between(1, 100) <= percent {
-                    self.add_message_fault(fault, link, number_on_link, burst_length);
+                    self.add_message_fault(fault, link, ordinal, burst_length);
                 }
             }
         }

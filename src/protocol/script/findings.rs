@@ -28,7 +28,7 @@ pub(crate) struct EventReport {
 }
 
 impl EventReport {
-    /// Notes that the row of `origin` has changed. Only its first `previous` value in an input is kept.
+    /// Notes that the row of `origin` has changed. Only its first `previous` value in an event is kept.
     pub(crate) fn note_row_change(&mut self, origin: NodeId, previous: Option<KnownBook>) {
         if self
             .previous_rows

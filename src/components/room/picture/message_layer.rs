@@ -36,7 +36,7 @@ pub(super) struct MessageLayer {
     rasteriser: Option<Rasteriser>,
 }
 
-/// A sprite for each colour and kind of message, filled and hollow.
+/// A sprite for each colour and packet mark, filled and hollow.
 struct MessageSprites {
     radius: f64,
     sheet: SpriteSheet,
@@ -379,7 +379,7 @@ fn outline_width(radius: f64, is_copy: bool) -> f64 {
     }
 }
 
-/// Returns the index of a sprite: there is one for each colour, kind, and first or second copy.
+/// Returns the index of a sprite: there is one for each colour, mark, and first or second copy.
 fn sprite_index(colour_index: usize, mark: PacketMark, is_copy: bool) -> usize {
     let mark_index = PACKET_MARKS
         .iter()

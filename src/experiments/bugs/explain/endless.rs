@@ -118,13 +118,13 @@ impl<'a> Explainer<'a> {
         let Some(last) = last.or(replay.messages.values().next_back()) else {
             return "The nodes never stop sending.".to_owned();
         };
-        let first_calm_step = replay.last_fault_step();
+        let last_fault_step = replay.last_fault_step();
         let mut repeats = replay
             .messages
             .values()
             .filter(|message| message.has_same_link_and_kind(last));
         let first = repeats
-            .find(|message| message.sending_step > first_calm_step)
+            .find(|message| message.sending_step > last_fault_step)
             .unwrap_or(last);
         let (from, to) = (self.node_name(first.from), self.node_name(first.flight.to));
         self.narrate_message(first.flight.number, 0);
@@ -185,10 +185,10 @@ impl<'a> Explainer<'a> {
     }
 
     /// Returns `, because the condition in line 13 is true`, if one keeps a step from sending a node anything.
-    pub(super) fn blame_silence(&mut self, step: usize, to: NodeId) -> String {
-        let condition = self.what_if.silencing_condition(step, to);
+    pub(super) fn blame_silence(&mut self, step_index: usize, to: NodeId) -> String {
+        let condition = self.what_if.silencing_condition(step_index, to);
         condition.map_or(String::new(), |condition| {
-            format!(", because {}", self.blame_condition(condition, step))
+            format!(", because {}", self.blame_condition(condition, step_index))
         })
     }
 }

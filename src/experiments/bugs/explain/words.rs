@@ -310,13 +310,14 @@ impl Explainer<'_> {
             _ => None,
         };
         let delivery_step = message.delivery?.step;
-        let (before, after) = self.replay.steps[..delivery_step].split_at(message.sending_step);
-        let was_whole = before
+        let (steps_before_sending, steps_in_flight) =
+            self.replay.steps[..delivery_step].split_at(message.sending_step);
+        let was_whole = steps_before_sending
             .iter()
             .rfind(changes_links)
             .and_then(fault_name)
             .is_none();
-        after
+        steps_in_flight
             .iter()
             .find(changes_links)
             .and_then(fault_name)
