@@ -122,7 +122,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
             Callback::from(move |_: MouseEvent| {
                 let mut ids = (*first_side_ids).clone();
                 if is_selected {
-                    ids.retain(|member| *member != id);
+                    ids.retain(|other_id| *other_id != id);
                 } else {
                     ids.push(id);
                 }

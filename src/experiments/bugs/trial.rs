@@ -170,7 +170,7 @@ impl Trial {
         self.judge_round()
     }
 
-    /// Lets time pass up to a deadline, and looks at the nodes' states after each event.
+    /// Lets time pass up to `until`, and looks at the nodes' states after each event.
     fn pass_time(&mut self, until: SimTime) -> SliceEnd {
         let work_limit = self.room.work() + WORK_PER_SLICE;
         while self.room.simulation.step_until(until) {

@@ -13,7 +13,7 @@ const REPEATS_MIN: usize = 3;
 /// A kind of exchange by which news travels.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct ExchangeKind<'a> {
-    opened_by: MessageKind<'a>,
+    opening_message_kind: MessageKind<'a>,
     /// Whether the node that opens it is the one that learns.
     is_pull: bool,
 }
@@ -92,7 +92,7 @@ impl<'a> Explainer<'a> {
                 std::iter::successors(Some(message), |message| replay.message_replied_to(message))
                     .last();
             let kind = opening_message.map(|opening_message| ExchangeKind {
-                opened_by: opening_message.kind(),
+                opening_message_kind: opening_message.kind(),
                 is_pull: opening_message.from == message.flight.to,
             });
             kinds.extend(kind.filter(|kind| !kinds.contains(kind)));
@@ -109,7 +109,7 @@ impl<'a> Explainer<'a> {
         let replay = self.replay;
         let is_opening = move |message: &&SentMessage| {
             message.from == from
-                && message.kind() == kind.opened_by
+                && message.kind() == kind.opening_message_kind
                 && replay.message_replied_to(message).is_none()
                 && message.duplicate_of.is_none()
         };

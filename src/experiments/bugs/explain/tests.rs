@@ -333,7 +333,7 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 #[test]
 fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     let script = include_str!("../../../../tests/scripts/solution.rhai");
-    let (star, line_topology) = (
+    let (star_of_four, line_of_three) = (
         "set peers 0; set topology star; new 4",
         "set peers 0; set topology line; new 3",
     );
@@ -344,7 +344,7 @@ fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     assert_explains(
         script,
         &only_first_peer,
-        star,
+        star_of_four,
         &[
             "but Kiran passes it on only to Alba, at line 21",
             ", not to Daphne.",
@@ -357,14 +357,14 @@ fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     assert_explains(
         script,
         &claims_as_own,
-        line_topology,
+        line_of_three,
         &["but then Ivo tells Alba \"I like The Selfish Gene (version 0)\", at line 21"],
     );
     let wrong_row = [("this.books[m.port] = #{", "this.books[from] = #{")];
     assert_explains(
         script,
         &wrong_row,
-        line_topology,
+        line_of_three,
         &["Alba stores instead that Ivo likes The Selfish Gene (version 1), at line 16"],
     );
 }

@@ -280,8 +280,8 @@ impl InteractivePicture {
         };
         // A second click on a node closes its buttons.
         self.node_with_buttons = match action {
-            Some(Action::Select(target_id)) if ctx.props().room_context.is_interactive => {
-                target_id.filter(|id| self.node_with_buttons != Some(*id))
+            Some(Action::Select(clicked_id)) if ctx.props().room_context.is_interactive => {
+                clicked_id.filter(|id| self.node_with_buttons != Some(*id))
             }
             _ => None,
         };
