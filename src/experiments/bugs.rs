@@ -305,11 +305,11 @@ impl Search {
     /// Returns the search in which it is a bug if a node is wrong so long after the last fault or request.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
-    pub(crate) fn with_time_limit(mut self, time: Span) -> Self {
+    pub(crate) fn with_time_limit(mut self, time_limit: Span) -> Self {
         (
             self.subject.agreement_time_limit,
             self.parameters.time_limit_us,
-        ) = (Some(time), Some(time.as_micros()));
+        ) = (Some(time_limit), Some(time_limit.as_micros()));
         self
     }
 
@@ -375,7 +375,7 @@ impl Search {
         self.shrink_job().map_or(self, Self::run_to_end)
     }
 
-    /// Returns the bug that a checked case shows, if it shows one.
+    /// Returns the bug that a single run shows, if it shows one.
     #[cfg(any(test, not(target_arch = "wasm32")))]
     fn find_bug(self) -> Result<Option<Bug>, String> {
         let finished = self.run_to_end();

@@ -515,7 +515,7 @@ impl Script {
         }
     }
 
-    /// Calls the script's `fn invariant()`, and adds the result to the findings.
+    /// Calls the script's `fn invariant()`, and adds the result to the event's report.
     fn check_invariant(&self, cx: &mut Context<'_>) {
         let mut state = self.state.clone();
         let have_peers_changed = *self.peer_candidates != *cx.pool();
@@ -640,7 +640,7 @@ fn forwarding_of(
     }
 }
 
-/// Adds warnings to the findings of the current event.
+/// Adds warnings to the report of the current event.
 fn add_warnings(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
     if !warnings.is_empty() {
         cx.out.event_report().warnings.extend(warnings);

@@ -60,9 +60,9 @@ fn warnings(node: &NodeView) -> Vec<String> {
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (waiting_clause, frozen) = (messages_wait(node.waiting), status_word(Status::Frozen));
+        let (waiting_clause, frozen_word) = (messages_wait(node.waiting), status_word(Status::Frozen));
         warnings.push(format!(
-            "{waiting_clause} for {name}: it is {frozen}{}.",
+            "{waiting_clause} for {name}: it is {frozen_word}{}.",
             by_schedule_clause.unwrap_or_default()
         ));
     } else if let Some(by_schedule_clause) = by_schedule_clause {
@@ -100,15 +100,15 @@ pub fn variables_table(node: &NodeView) -> Html {
 
 /// Returns a node's numbers and the facts from its protocols, as a paragraph.
 fn facts_text(node: &NodeView) -> String {
-    let (remembered, forgotten) = node.seen;
+    let (remembered_count, forgotten_count) = node.seen;
     let mut text = format!(
         "Sent {}, received {}. Remembers {}",
         node.sent,
         node.delivered,
-        counted(remembered as u64, "message")
+        counted(remembered_count as u64, "message")
     );
-    if forgotten > 0 {
-        text.push_str(&format!(", has forgotten {forgotten}"));
+    if forgotten_count > 0 {
+        text.push_str(&format!(", has forgotten {forgotten_count}"));
     }
     text.push('.');
     for (label, fact) in &node.facts {

@@ -137,7 +137,7 @@ impl<'a> Explainer<'a> {
             .steps
             .iter()
             .rposition(|step| gap.is_news_learned_in(gap.lacking_node, step));
-        let first_lacking_step = learning_step.map(|step| self.narrate_forgetting(gap, step));
+        let first_lacking_step = learning_step.map(|index| self.narrate_forgetting(gap, index));
         if !self.try_narrate_own_row_overwritten(gap.news) {
             // Before the last interception, any change would also change which messages the commands hit.
             let earliest_steps = [
@@ -336,18 +336,18 @@ impl<'a> Explainer<'a> {
             steps[*index].node == Some(lacking_node) && steps[*index].forgotten_rows.contains(&news)
         };
         // Otherwise it is a restart, which has a sentence of its own.
-        let Some(step) = (learning_step..steps.len()).find(is_forgotten_in) else {
+        let Some(step_index) = (learning_step..steps.len()).find(is_forgotten_in) else {
             return learning_step + 1;
         };
-        let lead_up_clause = self.narrate_lead_up(step, lacking_node, 1);
-        let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
+        let lead_up_clause = self.narrate_lead_up(step_index, lacking_node, 1);
+        let citation = self.blame_line(self.changing_line(&steps[step_index], "books"), ", at");
         let (name, title) = (self.node_name(lacking_node), self.title_with_origin(news));
         self.sentences.insert(
-            Slot::Effect.in_step(step),
+            Slot::Effect.in_step(step_index),
             format!("{lead_up_clause}, {name} forgets {title}{citation}."),
         );
-        self.decisive_step = step;
-        step + 1
+        self.decisive_step = step_index;
+        step_index + 1
     }
 
     /// Narrates how a node has come by another book with the version of the news, or a higher one, unless that step has its sentence.
@@ -409,7 +409,7 @@ impl<'a> Explainer<'a> {
         let last_index_with_news = versions
             .iter()
             .rposition(|(_, version)| *version == news.version);
-        let Some(&[(step, _), (_, next_version), ..]) =
+        let Some(&[(step_index, _), (_, next_version), ..]) =
             last_index_with_news.map(|index| &versions[index..])
         else {
             return false;
@@ -417,14 +417,14 @@ impl<'a> Explainer<'a> {
         if next_version > news.version {
             return false;
         }
-        let lead_up_clause = self.narrate_lead_up(step, news.origin, 1);
-        let citation = self.blame_line(self.changing_line(&steps[step], "books"), ", at");
-        let (name, book) = (self.node_name(news.origin), self.versioned_title(news));
+        let lead_up_clause = self.narrate_lead_up(step_index, news.origin, 1);
+        let citation = self.blame_line(self.changing_line(&steps[step_index], "books"), ", at");
+        let (name, title) = (self.node_name(news.origin), self.versioned_title(news));
         let sentence = format!(
-            "{lead_up_clause}, {name}'s own row goes back from {book} to version {next_version}{citation}."
+            "{lead_up_clause}, {name}'s own row goes back from {title} to version {next_version}{citation}."
         );
-        self.sentences.insert(Slot::Effect.in_step(step), sentence);
-        self.decisive_step = step;
+        self.sentences.insert(Slot::Effect.in_step(step_index), sentence);
+        self.decisive_step = step_index;
         true
     }
 
@@ -481,25 +481,25 @@ impl<'a> Explainer<'a> {
             None,
             &|simulation| gap.is_closed(simulation),
         );
-        let Some((&step, Some(message))) = harmful_steps
+        let Some((&step_index, Some(message))) = harmful_steps
             .first()
-            .map(|step| (step, replay.arrived_in(&replay.steps[*step])))
+            .map(|index| (index, replay.arrived_in(&replay.steps[*index])))
         else {
             return;
         };
         self.narrate_message(message.flight.parent, 0);
-        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
+        let (holder_name, lacking_node_name) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
         let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
-            "Only now {holder} gets {message_name} from {lacking}, the answer to the earlier message."
+            "Only now {holder_name} gets {message_name} from {lacking_node_name}, the answer to the earlier message."
         );
-        if critical_step != Some(step) {
+        if critical_step != Some(step_index) {
             sentence += &format!(
-                " Without it, {lacking} would learn {}.",
+                " Without it, {lacking_node_name} would learn {}.",
                 self.title_with_origin(gap.news)
             );
         }
-        self.sentences.insert(Slot::Trigger.in_step(step), sentence);
-        self.decisive_step = step;
+        self.sentences.insert(Slot::Trigger.in_step(step_index), sentence);
+        self.decisive_step = step_index;
     }
 }

@@ -269,14 +269,14 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
 }
 
 /// Returns cases with the last few of the favourites that have changed by themselves, of all nodes or of one, as single actions.
-pub(super) fn with_repick_as_favourites(case: &Case, favourites: &[TimedAction]) -> Vec<Case> {
+pub(super) fn with_repick_as_favourites(case: &Case, favourite_actions: &[TimedAction]) -> Vec<Case> {
     let is_repick = |timed: &TimedAction| matches!(timed.action, CaseAction::Repick(_));
     let mut cases = Vec::new();
     let origins = (0..case.node_count).map(Some).chain([None]);
     for origin in origins.filter(|_| case.actions.iter().any(is_repick)) {
         let is_of_origin = |timed: &&TimedAction| {
             origin.is_none_or(
-                |node| matches!(timed.action, CaseAction::NewFavourite(reader, _) if reader == node),
+                |node| matches!(timed.action, CaseAction::NewFavourite(action_node, _) if action_node == node),
             )
         };
         for count in 1..=3 {
@@ -284,8 +284,8 @@ pub(super) fn with_repick_as_favourites(case: &Case, favourites: &[TimedAction])
                 case.actions.retain(|timed| {
                     !is_repick(timed) && !matches!(timed.action, CaseAction::NewFavourite(..))
                 });
-                let last = favourites.iter().rev().filter(is_of_origin).take(count);
-                case.actions.extend(last);
+                let last_favourites = favourite_actions.iter().rev().filter(is_of_origin).take(count);
+                case.actions.extend(last_favourites);
             }));
         }
     }
@@ -304,7 +304,7 @@ pub(super) fn favourite_action(&(at, node): &(SimTime, NodeId)) -> Option<TimedA
 
 /// Returns cases with something earlier, shorter or rounder.
 pub(super) fn smaller_numbers(case: &Case, round_ms: u64) -> Vec<Case> {
-    // Times and the numbers of messages depend on each other, so they shrink together first.
+    // Times and the ordinals of messages depend on each other, so they shrink together first.
     let mut cases = [8, 3, 2].map(|divisor| scaled_down(case, divisor)).to_vec();
     for (index, &timed) in case.actions.iter().enumerate() {
         cases.extend(with_shorter_pause(case, index, round_ms));
@@ -326,7 +326,7 @@ pub(super) fn smaller_numbers(case: &Case, round_ms: u64) -> Vec<Case> {
     cases
 }
 
-/// Returns the case with all times, delays and numbers of first messages divided.
+/// Returns the case with all times, delays and first ordinals divided.
 fn scaled_down(case: &Case, divisor: u64) -> Case {
     let scale = |timed: &mut TimedAction| {
         timed.at_ms = (timed.at_ms / divisor)

@@ -47,12 +47,12 @@ pub(super) struct WaitState {
     /// The time of that fault or command.
     began_at: SimTime,
     /// The latest progress, or else that fault.
-    last_progress: Checkpoint,
+    last_progress: TrafficSample,
     /// The highest value of [`Trial::progress`] so far.
     best_progress: u64,
     suspicion: Option<SuspectedSymptom>,
     /// The end of the latest round in which a message was sent.
-    last_sending_round_end: Checkpoint,
+    last_sending_round_end: TrafficSample,
     /// The messages of the latest round, and for how many rounds their number has been growing.
     messages_in_round: u64,
     growing_rounds: u32,
@@ -62,7 +62,7 @@ pub(super) struct WaitState {
 
 /// An instant, and the messages sent until then.
 #[derive(Clone, Copy, Debug, Default)]
-struct Checkpoint {
+struct TrafficSample {
     at: SimTime,
     messages_sent: u64,
 }
@@ -79,15 +79,15 @@ impl Trial {
     pub(super) fn restart_wait(&mut self) {
         self.wait_state = WaitState {
             began_at: self.room.now(),
-            last_progress: self.checkpoint(),
+            last_progress: self.sample_traffic(),
             last_sending_round_end: self.wait_state.last_sending_round_end,
             messages_in_round: self.wait_state.messages_in_round,
             ..WaitState::default()
         };
     }
 
-    fn checkpoint(&self) -> Checkpoint {
-        Checkpoint {
+    fn sample_traffic(&self) -> TrafficSample {
+        TrafficSample {
             at: self.room.now(),
             messages_sent: self.messages_sent(),
         }
@@ -99,7 +99,7 @@ impl Trial {
         let new_message_count =
             self.messages_sent() - self.wait_state.last_sending_round_end.messages_sent;
         if new_message_count > 0 {
-            self.wait_state.last_sending_round_end = self.checkpoint();
+            self.wait_state.last_sending_round_end = self.sample_traffic();
         }
         if now < self.plan.last_command_at() {
             self.end_faults_if_crowded();
@@ -191,7 +191,7 @@ impl Trial {
             .is_some_and(|suspicion| suspicion.do_nodes_agree != do_nodes_agree);
         if progress > self.wait_state.best_progress || has_suspicion_changed {
             self.wait_state.best_progress = progress.max(self.wait_state.best_progress);
-            (self.wait_state.last_progress, self.wait_state.suspicion) = (self.checkpoint(), None);
+            (self.wait_state.last_progress, self.wait_state.suspicion) = (self.sample_traffic(), None);
         }
         if self.wait_state.began_at
             > self.plan.last_command_at() + self.span_of_rounds(FAULT_ROUNDS_MAX)

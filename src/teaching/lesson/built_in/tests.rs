@@ -80,7 +80,7 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
         assert!(
             lesson
                 .account
-                .is_some_and(|report| !report.sources.is_empty()),
+                .is_some_and(|account| !account.sources.is_empty()),
             "{slug}"
         );
         // The fix is given before time passes.
@@ -111,14 +111,14 @@ fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
 
 #[test]
 fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
-    for (forget, expected_messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
-        let forget = format!("forget {forget}s");
+    for (forget_seconds, expected_messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
+        let forget_setting = format!("forget {forget_seconds}s");
         let sent = final_count(
             "the-message-that-never-dies",
             None,
-            &[("forget 10s", &forget)],
+            &[("forget 10s", &forget_setting)],
         );
-        assert_eq!(sent, expected_messages, "{forget}");
+        assert_eq!(sent, expected_messages, "{forget_setting}");
     }
 }
 
@@ -172,11 +172,11 @@ fn islands_need_few_peer_slots_and_simultaneous_joins() {
 fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     let slug = "the-repair-that-prevents-repair";
     let lost_link_count = |newcomers: &str, run_command: &str| {
-        let newcomers = format!("new {newcomers} join");
+        let join_command = format!("new {newcomers} join");
         final_count(
             slug,
             None,
-            &[("new 11 join", &newcomers), ("run 1m", run_command)],
+            &[("new 11 join", &join_command), ("run 1m", run_command)],
         )
     };
     // The first node has room for five peers.
@@ -250,8 +250,8 @@ fn a_suspicion_is_not_counted_as_a_death() {
         let room = "set topology complete\nset gossip 1s\nprotocol mail over swim\nnew 2";
         let run = finished(&format!("{room}\nrun 5s\nkill 8002\nrun {time}"));
         let accusations = run.members().values().map(|member| {
-            let (rightly, _) = member.accused;
-            rightly
+            let (true_accusations, _) = member.accused;
+            true_accusations
         });
         (accusations.sum::<u32>(), Count::Deaths.number(&run, None))
     };
