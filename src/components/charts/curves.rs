@@ -64,7 +64,7 @@ pub struct CurvesViewProps {
     pub dispatch: Callback<Action>,
     /// The charts' data.
     pub curves: Rc<Curves>,
-    /// The state of the runs with other seeds.
+    /// The status of the runs with other seeds.
     pub seeds: SeedRunsStatus,
     /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
     pub retold: Option<u64>,
@@ -214,7 +214,7 @@ pub fn replay_progress(replay_percent: Option<u64>) -> Html {
 }
 
 /// The button that runs other seeds, and their progress.
-fn seeds_controls(dispatch: &Callback<Action>, seeds: &SeedRunsStatus) -> Html {
+fn seeds_controls(dispatch: &Callback<Action>, status: &SeedRunsStatus) -> Html {
     let run_button =
         |label: String, should_run| button(dispatch, "small", label, Action::Seeds(should_run));
     let progress = |done: u64| {
@@ -230,7 +230,7 @@ fn seeds_controls(dispatch: &Callback<Action>, seeds: &SeedRunsStatus) -> Html {
             </>
         }
     };
-    let content = match seeds {
+    let content = match status {
         SeedRunsStatus::None => run_button(format!("Compare with {RUNS} other seeds"), true),
         SeedRunsStatus::Going(done) => {
             html! { <>{ run_button("Stop".to_owned(), false) }{ progress(*done) }</> }

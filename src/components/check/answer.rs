@@ -32,7 +32,7 @@ pub(super) fn answer_panel(
         return html! {
             <div class="check-main">
                 <div class="check-top" />
-                { verdict_line(Verdict::Unknown, &format!("{}.", capital(reason))) }
+                { verdict_headline(Verdict::Unknown, &format!("{}.", capital(reason))) }
             </div>
         };
     };
@@ -43,11 +43,11 @@ pub(super) fn answer_panel(
         verdict => verdict,
     };
     let headline = match verdict_to_show(answer.verdict) {
-        Verdict::Running if job.is_running => verdict_line(Verdict::Running, ""),
+        Verdict::Running if job.is_running => verdict_headline(Verdict::Running, ""),
         Verdict::Running => {
-            verdict_line(Verdict::Unknown, "The runs were stopped before their end.")
+            verdict_headline(Verdict::Unknown, "The runs were stopped before their end.")
         }
-        verdict => verdict_line(verdict, &answer.sentence),
+        verdict => verdict_headline(verdict, &answer.sentence),
     };
 
     let problems = problem_items(answer);
@@ -134,7 +134,7 @@ fn problem_items(answer: &Answer) -> Vec<Html> {
 }
 
 /// The headline: the verdict in bold, and its reason.
-fn verdict_line(verdict: Verdict, sentence: &str) -> Html {
+fn verdict_headline(verdict: Verdict, sentence: &str) -> Html {
     let punctuation = if verdict == Verdict::Running {
         "…"
     } else {

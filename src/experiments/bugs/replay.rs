@@ -50,7 +50,7 @@ pub(super) struct Step {
 
 /// A step after which its node gives another answer.
 pub(super) struct AnswerChange<'a> {
-    pub(super) step: usize,
+    pub(super) step_index: usize,
     pub(super) before: &'a Answer,
     pub(super) after: &'a Answer,
 }
@@ -188,7 +188,7 @@ impl Replay {
         let has_no_nodes_yet =
             |replay: &Self| replay.room.members().is_empty() && !replay.pending_commands.is_empty();
         while (has_no_nodes_yet(&replay) || !should_stop(&replay)) && replay.advance() {}
-        replay.note_delays(plan);
+        replay.note_injected_delays(plan);
         replay
     }
 
@@ -397,7 +397,7 @@ impl Replay {
             .or(logged_node.filter(|node| self.room.members().get(*node).is_some()))
     }
 
-    fn note_delays(&mut self, plan: &Plan) {
+    fn note_injected_delays(&mut self, plan: &Plan) {
         for (_, command) in &plan.commands {
             if let Command::Intercept {
                 action: MessageAction::Delay(by),
@@ -491,8 +491,8 @@ impl Replay {
             .filter(move |(_, step)| step.node == Some(node));
         let answers = steps.filter_map(|(index, step)| Some((index, step.answer.as_ref()?)));
         let pairs = answers.clone().zip(answers.skip(1));
-        let changes = pairs.map(|((_, before), (step, after))| AnswerChange {
-            step,
+        let changes = pairs.map(|((_, before), (step_index, after))| AnswerChange {
+            step_index,
             before,
             after,
         });

@@ -101,9 +101,9 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
         let style = format!("top: {:.2}px; height: {cell_px:.2}px", row as f64 * cell_px);
         html! { <span class={classes!("matrix-band", class)} {style} /> }
     };
-    let description = TopicTexts::of(matrix.topic).description;
+    let topic_description = TopicTexts::of(matrix.topic).description;
     let origin_count = matrix.columns.len();
-    let label = format!("{description}, as squares: {node_count} nodes by {origin_count} origins.");
+    let label = format!("{topic_description}, as squares: {node_count} nodes by {origin_count} origins.");
     let drawing_side_px = cell_px * node_count as f64;
     let style = format!("width: {drawing_side_px:.2}px; height: {drawing_side_px:.2}px");
     // A new element for each cell, so that screen readers announce it.
@@ -130,7 +130,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                         {onkeydown}
                         aria-rowcount={node_count.to_string()}
                         aria-colcount={matrix.columns.len().to_string()}
-                        aria-label={format!("{description}; arrow keys move, Enter asks why")}
+                        aria-label={format!("{topic_description}; arrow keys move, Enter asks why")}
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
                             <span

@@ -97,9 +97,9 @@ impl Explainer<'_> {
         let changes = self
             .replay
             .answer_changes(node)
-            .filter(|change| change.step < self.decisive_step);
+            .filter(|change| change.step_index < self.decisive_step);
         let arrived_numbers: Vec<u64> = changes
-            .filter_map(|change| self.replay.steps[change.step].arrived_message_number)
+            .filter_map(|change| self.replay.steps[change.step_index].arrived_message_number)
             .collect();
         for number in arrived_numbers.into_iter().rev().take(CHAIN_MESSAGES_MAX) {
             self.narrate_message(number, 0);
@@ -190,9 +190,9 @@ impl Explainer<'_> {
         let [first_step, _, ..] = taken_for_dead_steps[..] else {
             return false;
         };
-        let (name, member) = (self.node_name(wrong.node), self.node_name(member));
+        let (name, member_name) = (self.node_name(wrong.node), self.node_name(member));
         let sentence =
-            format!("{name} takes {member} for dead again and again, and for alive in between.");
+            format!("{name} takes {member_name} for dead again and again, and for alive in between.");
         self.sentences
             .insert(Slot::Effect.in_step(first_step), sentence);
         self.decisive_step = first_step;
@@ -209,10 +209,10 @@ impl Explainer<'_> {
         };
         let mut changes = replay
             .answer_changes(wrong.node)
-            .filter(|change| change.step > after_step);
+            .filter(|change| change.step_index > after_step);
         let step_index = changes
             .find(|change| !item.is_wrong_in(change.before) && item.is_wrong_in(change.after))?
-            .step;
+            .step_index;
         let (name, line) = (
             self.node_name(wrong.node),
             self.line_that_changes_answer(&replay.steps[step_index]),
@@ -240,8 +240,8 @@ impl Explainer<'_> {
             }
             WrongItem::ListedThoughDead(node) => {
                 let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
-                let (dead, citation) = (self.node_name(node), self.blame_line(line, ", at"));
-                format!("{lead_up_clause}, {name} takes {dead} for alive again{citation}.")
+                let (dead_name, citation) = (self.node_name(node), self.blame_line(line, ", at"));
+                format!("{lead_up_clause}, {name} takes {dead_name} for alive again{citation}.")
             }
             WrongItem::MissingValue(value) => {
                 let lead_up_clause = self.narrate_lead_up(step_index, wrong.node, 1);
@@ -318,7 +318,7 @@ impl Explainer<'_> {
         let after_step = replay
             .answer_changes(node)
             .last()
-            .map_or(after_step, |change| change.step.max(after_step));
+            .map_or(after_step, |change| change.step_index.max(after_step));
         let unchanged_for = replay.room.now().since(self.time_of(after_step));
         if unchanged_for < UNCHANGED_SPAN_MIN {
             return;

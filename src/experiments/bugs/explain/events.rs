@@ -41,7 +41,7 @@ impl Explainer<'_> {
     /// Narrates the messages that have broken a rule of a test in Rust, and returns the last sentence.
     pub(super) fn explain_broken_rust_rule(
         &mut self,
-        name: &str,
+        rule_name: &str,
         at: SimTime,
         subject: &Subject,
     ) -> String {
@@ -49,7 +49,7 @@ impl Explainer<'_> {
         self.narrate_causes(at, subject);
         format!(
             "{lead_up_clause}, the rule {} no longer holds.",
-            quoted(name)
+            quoted(rule_name)
         )
     }
 
