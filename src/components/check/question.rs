@@ -1,4 +1,4 @@
-//! The question: the configuration with what was read at each line, the system, and the circumstances.
+//! The question: the configuration with what was read at each line, the system, and the conditions.
 
 use std::fmt::Write as _;
 
@@ -54,7 +54,7 @@ impl QuestionFormProps {
     }
 }
 
-/// The form: the configuration, its system and the circumstances.
+/// The form: the configuration, its system and the conditions.
 #[component]
 pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let text = &props.question.text;
@@ -129,7 +129,7 @@ fn use_scroll_after_paste(editor: &NodeRef, text_length: usize, first_marked_lin
     });
 }
 
-/// The fields for the circumstances: the size of the cluster, its network, and what it has to survive and notice.
+/// The fields for the conditions: the size of the cluster, its network, and what it has to survive and notice.
 fn condition_fields(props: &QuestionFormProps) -> Html {
     const MICROS_PER_MILLI: f64 = 1e3;
     const PPM_PER_PERCENT: f64 = 1e4;
@@ -257,7 +257,7 @@ struct ConditionFieldProps {
     on_commit: Callback<String, Result<(), String>>,
 }
 
-/// The field for a circumstance. It takes effect with Enter, or when it loses the focus.
+/// The field for a condition. It takes effect with Enter, or when it loses the focus.
 #[component]
 fn ConditionField(props: &ConditionFieldProps) -> Html {
     let draft = use_state_eq(|| props.value.clone());

@@ -176,13 +176,13 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
 /// The two values between which the limit is, where the runs stop reaching agreement, with a button that finds it more precisely.
 fn limit_note(
     dispatch: &Callback<Action>,
-    job: &SweepJob,
+    sweep_job: &SweepJob,
     first_value: &str,
     second_value: &str,
 ) -> Html {
-    let sweep = job.grid.sweep();
+    let sweep = sweep_job.grid.sweep();
     let setting_name = sweep.axes[0].name;
-    let is_narrowest = job.closer().is_none();
+    let is_narrowest = sweep_job.closer().is_none();
     // There is a value between the two, but the runs could not tell on which side of the limit it is.
     let precision_note = if is_narrowest && between(first_value, second_value).is_some() {
         format!(
@@ -224,9 +224,9 @@ fn cell_explanation(gauge: Gauge) -> String {
 }
 
 /// The results of a sweep over one setting as a plot.
-fn results_plot(setting_name: &'static str, gauge: Gauge, job: &SweepJob) -> Html {
-    let value_at = |index| job.grid.values(index).next().unwrap_or("");
-    let points = job.points().iter().zip(0..);
+fn results_plot(setting_name: &'static str, gauge: Gauge, sweep_job: &SweepJob) -> Html {
+    let value_at = |index| sweep_job.grid.values(index).next().unwrap_or("");
+    let points = sweep_job.points().iter().zip(0..);
     let results_by_value =
         points.map(|(point, index)| (value_at(index).to_owned(), gauge.drawn(point)));
     html! { <ResultsPlot {setting_name} {gauge} results_by_value={results_by_value.collect::<Vec<_>>()} /> }
@@ -285,23 +285,23 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
 }
 
 /// The results as a grid: the last varied setting from left to right, all combinations of the others from top to bottom.
-fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, job: &SweepJob) -> Html {
-    let sweep = job.grid.sweep();
+fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, sweep_job: &SweepJob) -> Html {
+    let sweep = sweep_job.grid.sweep();
     let Some((column_axis, row_axes)) = sweep.axes.split_last() else {
         return Html::default();
     };
     let column_count = column_axis.values.len();
-    let results = job.points().iter().filter_map(|point| gauge.drawn(point));
+    let results = sweep_job.points().iter().filter_map(|point| gauge.drawn(point));
     let largest_result = results.map(|[_, middle, _]| middle).fold(0.0, f64::max);
     let row_axis_names: Vec<&str> = row_axes.iter().map(|axis| axis.name).collect();
     let column_headers = column_axis.values.iter().map(|value| {
         html! { <th scope="col">{ &value.text }</th> }
     });
-    let rows = job.points().chunks(column_count).zip(0_u64..).map(|(points, row)| {
+    let rows = sweep_job.points().chunks(column_count).zip(0_u64..).map(|(points, row)| {
         let first_index = row * column_count as u64;
-        let row_values: Vec<&str> = job.grid.values(first_index).take(row_axes.len()).collect();
+        let row_values: Vec<&str> = sweep_job.grid.values(first_index).take(row_axes.len()).collect();
         let cells = points.iter().zip(first_index..).map(|(point, index)| {
-            heat_cell(dispatch, gauge, point, index, &job.grid.called(index), largest_result)
+            heat_cell(dispatch, gauge, point, index, &sweep_job.grid.called(index), largest_result)
         });
         html! {
             <tr key={row.to_string()}>

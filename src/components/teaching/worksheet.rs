@@ -124,9 +124,9 @@ fn student_page(sheet: &Worksheet) -> Html {
         .guesses
         .iter()
         .map(|guess| html! { <li>{ guess }</li> });
-    let experiments = sheet.tries.iter();
-    let experiments = experiments.map(
-        |experiment| html! { <p class="blank">{ format!("{experiment}. What changes?") }</p> },
+    let things_to_try = sheet.tries.iter();
+    let things_to_try = things_to_try.map(
+        |thing_to_try| html! { <p class="blank">{ format!("{thing_to_try}. What changes?") }</p> },
     );
     html! {
         <section class="worksheet">
@@ -142,7 +142,7 @@ fn student_page(sheet: &Worksheet) -> Html {
                 <div class="worksheet-guesses"><p>{ "Tick your guess" }</p><ul>{ for guesses }</ul></div>
             }
             <p class="blank">{ "What happened, and why?" }</p>
-            { for experiments }
+            { for things_to_try }
         </section>
     }
 }

@@ -311,12 +311,12 @@ impl Case {
         peer: NodeIndex,
         subject: &Subject,
     ) -> Vec<Command> {
-        let earlier_joins = join_count(earlier_actions);
-        let (newcomer, name) = match earlier_joins {
+        let earlier_join_count = join_count(earlier_actions);
+        let (newcomer, name) = match earlier_join_count {
             0 => (self.node_count, "newcomer".to_owned()),
             _ => (
-                self.node_count + earlier_joins,
-                format!("newcomer{}", earlier_joins + 1),
+                self.node_count + earlier_join_count,
+                format!("newcomer{}", earlier_join_count + 1),
             ),
         };
         // A link to a dead node is refused. The first node is always linked: if its crash was not refused, this join is.

@@ -159,8 +159,8 @@ impl Subject {
         }
         // A panic shows again in the first run.
         let measure =
-            |nodes| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(nodes)));
-        let [with_two_nodes, with_three_nodes] = [2, 3].map(|nodes| measure(nodes).ok().flatten());
+            |node_count| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(node_count)));
+        let [with_two_nodes, with_three_nodes] = [2, 3].map(|node_count| measure(node_count).ok().flatten());
         self.rounds_to_silence = RoundsToSilence {
             with_two_nodes,
             with_three_nodes,

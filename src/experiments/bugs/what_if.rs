@@ -76,7 +76,7 @@ enum Effect {
 
 /// A condition in a step.
 struct Candidate {
-    step: usize,
+    step_index: usize,
     condition: ConditionResult,
     /// Whether it still has that result in the last rounds of the run, and so keeps the run as it is.
     is_lasting: bool,
@@ -86,7 +86,7 @@ struct Candidate {
 #[derive(Default)]
 struct Occurrences {
     count: u32,
-    last_step: usize,
+    last_step_index: usize,
 }
 
 /// A candidate whose other result was tried for one step.
@@ -128,20 +128,20 @@ impl<'a> WhatIf<'a> {
     /// Returns a condition in one of these steps that keeps the run from a goal. Of equally good ones it is the first.
     pub(super) fn critical_condition(
         &self,
-        steps: impl Iterator<Item = usize>,
+        step_indices: impl Iterator<Item = usize>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<CriticalCondition> {
-        let candidates = self.candidates(steps);
+        let candidates = self.candidates(step_indices);
         let forks_before_step =
-            self.forks_before(candidates.iter().map(|candidate| candidate.step));
+            self.forks_before(candidates.iter().map(|candidate| candidate.step_index));
         let try_reversal = |Candidate {
-                                step,
+                                step_index,
                                 condition,
                                 is_lasting,
                             }| {
-            let fork = self.reversed_fork(&forks_before_step[&step], condition)?;
+            let fork = self.reversed_fork(&forks_before_step[&step_index], condition)?;
             let mut critical = CriticalCondition {
-                step_index: step,
+                step_index,
                 condition,
                 fork,
                 effect: Effect::Invisible,
@@ -195,25 +195,25 @@ impl<'a> WhatIf<'a> {
     /// Changes before the last outage do not count. Without them a node may just fail to notice that outage, which is no cure.
     pub(super) fn harmful_change(
         &self,
-        steps: impl Iterator<Item = usize>,
+        step_indices: impl Iterator<Item = usize>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Option<HarmfulChange> {
         let script = self.replay.room.script()?;
-        let changes_in = |step: usize| {
-            let arrival = Some(&self.replay.steps[step])
+        let changes_in = |step_index: usize| {
+            let arrival = Some(&self.replay.steps[step_index])
                 .filter(|step| step.arrived_message_number.is_some())?;
             let trace = script.trace(arrival.call.as_ref()?);
             let fields = arrival
                 .changed_fields(&trace)
                 .filter(|field| !BUILT_IN_FIELDS.contains(field));
             Some(Vec::from_iter(fields.map(|field| HarmfulChange {
-                step_index: step,
+                step_index,
                 field: field.to_owned(),
             })))
         };
         let last_outage_step = self.replay.last_outage_step();
-        let changes: Vec<HarmfulChange> = steps
-            .filter(|step| Some(*step) > last_outage_step)
+        let changes: Vec<HarmfulChange> = step_indices
+            .filter(|step_index| Some(*step_index) > last_outage_step)
             .filter_map(changes_in)
             .flatten()
             .take(UNDONE_CHANGES_MAX)
@@ -246,29 +246,29 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the conditions that are evaluated in these steps, each a few times for each kind of call.
-    fn candidates(&self, steps: impl Iterator<Item = usize>) -> Vec<Candidate> {
+    fn candidates(&self, step_indices: impl Iterator<Item = usize>) -> Vec<Candidate> {
         let (replay, mut candidates) = (self.replay, Vec::new());
         let mut occurrences: BTreeMap<_, Occurrences> = BTreeMap::new();
-        for step in steps {
-            let arrived = replay.arrived_in(&replay.steps[step]);
+        for step_index in step_indices {
+            let arrived = replay.arrived_in(&replay.steps[step_index]);
             let call_kind = (
-                replay.steps[step].node,
+                replay.steps[step_index].node,
                 arrived.map(|message| (message.from, message.kind())),
             );
-            for condition in self.conditions(step) {
-                let Occurrences { count, last_step } =
+            for condition in self.conditions(step_index) {
+                let Occurrences { count, last_step_index } =
                     occurrences.entry((call_kind, condition)).or_default();
-                (*count, *last_step) = (*count + 1, step.max(*last_step));
+                (*count, *last_step_index) = (*count + 1, step_index.max(*last_step_index));
                 if *count <= REVERSALS_PER_CONDITION && candidates.len() < CANDIDATES_MAX {
-                    candidates.push((step, call_kind, condition));
+                    candidates.push((step_index, call_kind, condition));
                 }
             }
         }
         let lasting_window = Span::from_millis(2 * FORK_ROUNDS * self.subject.round_ms);
-        let candidate = |(step, call_kind, condition)| Candidate {
-            step,
+        let candidate = |(step_index, call_kind, condition)| Candidate {
+            step_index,
             condition,
-            is_lasting: replay.steps[occurrences[&(call_kind, condition)].last_step].at
+            is_lasting: replay.steps[occurrences[&(call_kind, condition)].last_step_index].at
                 + lasting_window
                 > replay.room.now(),
         };
@@ -277,7 +277,7 @@ impl<'a> WhatIf<'a> {
 
     fn effect(&self, critical: &CriticalCondition) -> Effect {
         let learned_row_count =
-            |replay: &Replay, step: usize| replay.steps[step].learned_news().count();
+            |replay: &Replay, step_index: usize| replay.steps[step_index].learned_news().count();
         let has_other_answer =
             critical.fork.steps[0].answer != self.replay.steps[critical.step_index].answer;
         if self.condition_checks_message_kind(critical.condition) {
@@ -295,10 +295,10 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the condition that keeps a step from sending a node any message.
-    pub(super) fn silencing_condition(&self, step: usize, to: NodeId) -> Option<ConditionResult> {
+    pub(super) fn silencing_condition(&self, step_index: usize, to: NodeId) -> Option<ConditionResult> {
         let (script, call) = (
             self.replay.room.script()?,
-            self.replay.steps[step].call.as_ref()?,
+            self.replay.steps[step_index].call.as_ref()?,
         );
         let sends = || {
             script
@@ -312,7 +312,7 @@ impl<'a> WhatIf<'a> {
                 && script.with_reversed_condition(*condition, sends)
         };
         // No condition is to blame if the script does send: a rumor without any TTL does not leave its node.
-        self.conditions(step)
+        self.conditions(step_index)
             .into_iter()
             .find(silences)
             .filter(|_| !sends())
@@ -321,13 +321,13 @@ impl<'a> WhatIf<'a> {
     /// Returns those of these steps without whose message the run would reach a goal, at an instant or some rounds later.
     pub(super) fn harmful_arrival_steps(
         &self,
-        steps: impl Iterator<Item = usize>,
+        step_indices: impl Iterator<Item = usize>,
         goal_at: Option<SimTime>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Vec<usize> {
-        let step_if_harmful = |(step, mut fork): (usize, Replay)| {
+        let step_if_harmful = |(step_index, mut fork): (usize, Replay)| {
             let (number, action) = (
-                self.replay.steps[step].arrived_message_number?,
+                self.replay.steps[step_index].arrived_message_number?,
                 MessageAction::Drop,
             );
             fork.room
@@ -335,20 +335,20 @@ impl<'a> WhatIf<'a> {
                 .apply(&Command::Message { number, action })
                 .ok()?;
             self.run_and_check_goal(&mut fork, goal_at, is_goal_reached)
-                .then_some(step)
+                .then_some(step_index)
         };
-        self.forks_before(steps)
+        self.forks_before(step_indices)
             .into_iter()
             .filter_map(step_if_harmful)
             .collect()
     }
 
-    fn conditions(&self, step: usize) -> Vec<ConditionResult> {
+    fn conditions(&self, step_index: usize) -> Vec<ConditionResult> {
         let script_and_call = self
             .replay
             .room
             .script()
-            .zip(self.replay.steps[step].call.as_ref());
+            .zip(self.replay.steps[step_index].call.as_ref());
         script_and_call.map_or(Vec::new(), |(script, call)| script.trace(call).conditions)
     }
 
@@ -363,14 +363,14 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the run as it was before each of these steps.
-    fn forks_before(&self, steps: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
-        let steps: BTreeSet<usize> = steps.collect();
+    fn forks_before(&self, step_indices: impl Iterator<Item = usize>) -> BTreeMap<usize, Replay> {
+        let step_indices: BTreeSet<usize> = step_indices.collect();
         let mut replay = Replay::new(self.subject, self.plan, self.replay.room.now());
-        let fork = |step: usize| {
-            while replay.steps.len() < step && replay.advance() {}
-            (step, replay.fork())
+        let fork = |step_index: usize| {
+            while replay.steps.len() < step_index && replay.advance() {}
+            (step_index, replay.fork())
         };
-        steps.into_iter().map(fork).collect()
+        step_indices.into_iter().map(fork).collect()
     }
 
     /// Returns a fork that has taken the next step with the other result of a condition, unless the script makes a mistake then.

@@ -217,7 +217,7 @@ pub struct Program {
     variables: Rc<ConstantsAndCaptures>,
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
     explanation_cache: RefCell<Vec<(ExplanationKey, Mistake)>>,
-    /// The number of its [reference protocol](reference_protocol).
+    /// The index of its [reference protocol](reference_protocol) in [`Dissemination::ALL`].
     reference_protocol_index: Option<u8>,
     /// The current call. The engine's functions share it.
     call_state: Rc<RefCell<CallState>>,
@@ -393,7 +393,7 @@ impl Program {
         &self.source
     }
 
-    /// Returns the number of its [reference protocol](reference_protocol), whose random draws it shares.
+    /// Returns the index of its [reference protocol](reference_protocol), whose random draws it shares.
     pub(super) fn reference_protocol_index(&self) -> Option<u8> {
         self.reference_protocol_index
     }
@@ -406,7 +406,7 @@ impl Program {
     /// Returns whether its reference protocol floods.
     fn has_flooding_reference(&self) -> bool {
         self.reference_protocol_index
-            .is_some_and(|number| Dissemination::ALL[usize::from(number)].floods)
+            .is_some_and(|index| Dissemination::ALL[usize::from(index)].floods)
     }
 
     /// Returns whether it defines a hook: one of the [`HOOKS`], or `on_request` if its question has requests.

@@ -51,17 +51,17 @@ pub(super) fn rumor_to_map(rumor: &Message, directory: &Directory, program: &Pro
 /// Converts a script's call of `send` into a message for the network. `conversion_cache` holds the previous rumor, because most scripts
 /// send the same one to many peers.
 pub(super) fn prepare_message<'a>(
-    outgoing: &'a UncheckedMessage,
+    unchecked: &'a UncheckedMessage,
     conversion_cache: &mut Option<(&'a Dynamic, Message)>,
     cx: &Context<'_>,
 ) -> Result<(NodeId, MessageContent), Mistake> {
-    let UncheckedMessage { to, message, place } = outgoing;
+    let UncheckedMessage { to, message, place } = unchecked;
     let mistake_here = |sentence: String| Mistake {
         place: *place,
         sentence,
     };
     let Some(port) = port_of(to) else {
-        return Err(invalid_receiver_mistake(outgoing));
+        return Err(invalid_receiver_mistake(unchecked));
     };
     let to = cx.around.directory.at_port(port);
     if to == cx.me.id() {

@@ -209,9 +209,9 @@ pub fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
         let row = member.node.row(origin);
         *id == origin || row.is_some_and(|row| row.is(version, book))
     });
-    let mut heard: Vec<NodeId> = knowing.map(|(id, _)| id).collect();
-    sort::sort(&mut heard);
-    heard
+    let mut informed: Vec<NodeId> = knowing.map(|(id, _)| id).collect();
+    sort::sort(&mut informed);
+    informed
 }
 
 /// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}` and `{time}`. After the number 1, the

@@ -37,9 +37,9 @@ pub(crate) fn describe_problems(text: &str) -> Vec<String> {
         .flat_map(|raw_lesson| describe_lesson_problems(raw_lesson, &mut work_left))
         .collect();
     if sentences.len() > LISTED_PROBLEMS_MAX {
-        let omitted = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
+        let omitted_count = sentences.len() - (LISTED_PROBLEMS_MAX - 1);
         sentences.truncate(LISTED_PROBLEMS_MAX - 1);
-        sentences.push(format!("and {omitted} more"));
+        sentences.push(format!("and {omitted_count} more"));
     }
     sentences
 }

@@ -230,16 +230,16 @@ impl Explainer<'_> {
     /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it. Empty if no time has passed.
     fn outage_duration_phrase(
         &self,
-        end_step: usize,
+        end_step_index: usize,
         is_beginning: impl Fn(&Command) -> bool,
     ) -> String {
         let steps = &self.replay.steps;
-        let beginning = steps[..end_step]
+        let beginning = steps[..end_step_index]
             .iter()
             .rfind(|step| step.command.as_ref().is_some_and(&is_beginning));
-        let beginning = beginning.filter(|step| step.at < steps[end_step].at);
+        let beginning = beginning.filter(|step| step.at < steps[end_step_index].at);
         beginning.map_or(String::new(), |step| {
-            format!(" after {}", steps[end_step].at.since(step.at))
+            format!(" after {}", steps[end_step_index].at.since(step.at))
         })
     }
 }

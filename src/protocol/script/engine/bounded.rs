@@ -1,8 +1,7 @@
 //! Replacements for those of Rhai's functions that can panic, run without end, or do much more work than their arguments are long.
 //!
 //! They give the same results for the arguments that they accept. All other functions take time and memory in
-//! proportion to their arguments and results, which the
-//! [probes](super::probes) count.
+//! proportion to their arguments and results, which the [probes](super::probes) charge.
 
 use std::rc::Rc;
 
@@ -145,10 +144,10 @@ fn replace(meter: &Meter, text: &mut ImmutableString, old: &str, new: &str) -> R
         return Ok(());
     }
     let occurrence_count = text.matches(old).count() as u64;
-    let length = text.len() as u64 - occurrence_count * old.len() as u64
+    let result_bytes = text.len() as u64 - occurrence_count * old.len() as u64
         + occurrence_count * new.len() as u64;
-    meter.check(Limit::TextBytes, length <= TEXT_BYTES_MAX as u64)?;
-    meter.charge_allocation(length)?;
+    meter.check(Limit::TextBytes, result_bytes <= TEXT_BYTES_MAX as u64)?;
+    meter.charge_allocation(result_bytes)?;
     meter.charge_work(REPLACEMENT_WORK * occurrence_count)?;
     *text = text.replace(old, new).into();
     Ok(())
