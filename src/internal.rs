@@ -238,7 +238,9 @@ pub mod scenario {
 
 pub mod teaching {
     pub mod lesson {
-        pub use crate::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS, fill_placeholders};
+        pub use crate::teaching::lesson::{
+            BuiltInLesson, FAILURE_LESSONS, LESSONS, fill_placeholders,
+        };
     }
 }
 

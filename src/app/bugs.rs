@@ -178,7 +178,7 @@ impl App {
                         dispatch={&self.dispatch}
                         {case}
                         now={view.now}
-                        current_sentence={view.current}
+                        current_sentence_index={view.current}
                         selected={self.selection.node}
                         can_select=true
                     />

@@ -96,7 +96,7 @@ pub(crate) mod protocol_script {
 }
 
 pub(crate) mod protocol_script_values {
-    pub use crate::protocol::script::values::json_text as written;
+    pub use crate::protocol::script::values::{brief_fields as variables, json_text as written};
 }
 
 pub(crate) mod recording {

@@ -60,7 +60,7 @@ pub mod keeping {
 }
 pub mod lesson {
     pub use crate::teaching::lesson::{
-        BuiltInLesson as BuiltIn, CommandButton as Order, Count, FAILURES,
+        BuiltInLesson as BuiltIn, CommandButton as Order, Count, FAILURE_LESSONS as FAILURES,
         IncidentReport as Account, LESSONS, LINK_PREFIX as LINK, Lesson, Stop, Try,
         decode_link_body as text_of_link, encode_link_body as link_of_text,
         fill_placeholders as fill, find_built_in as named, find_node as node,
@@ -143,6 +143,6 @@ pub mod workshop {
 }
 pub mod incidents {
     pub use crate::teaching::lesson::{
-        BuiltInLesson as Incident, FAILURES as INCIDENTS, restore_failure_story as recognise,
+        BuiltInLesson as Incident, FAILURE_LESSONS as INCIDENTS, restore_failure_story as recognise,
     };
 }

@@ -7,7 +7,7 @@ use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};
 use crate::teaching::lesson::{
-    BuiltInLesson, Count, FAILURES, IncidentReport, LESSONS, Lesson, Try, fill_placeholders,
+    BuiltInLesson, Count, FAILURE_LESSONS, IncidentReport, LESSONS, Lesson, Try, fill_placeholders,
     format_run_time,
 };
 
@@ -197,7 +197,7 @@ impl OpenLesson {
     #[inline(never)]
     #[must_use]
     pub fn failure(at: usize) -> Self {
-        Self::built_in(FAILURES, at)
+        Self::built_in(FAILURE_LESSONS, at)
     }
 
     /// Opens the lessons of a file.

@@ -412,7 +412,7 @@ impl Writing {
         Report {
             rows: rows(&self.grading, self.step),
             rooms: rooms
-                .filter_map(|item| item.seeds.as_ref())
+                .filter_map(|item| item.seed_progress.as_ref())
                 .map(|seeds| seeds.total)
                 .sum(),
             problem,
@@ -444,12 +444,12 @@ impl Writing {
         let room = |item: &GradedItem| {
             let report = item.failure_report();
             let result = RoomResult {
-                rooms: item.seeds.as_ref()?.passed + u64::from(report.is_some()),
+                rooms: item.seed_progress.as_ref()?.passed + u64::from(report.is_some()),
                 failed: report.map(|report| (failed_seed(report), report.explanation.clone())),
             };
             Some((item.title.clone(), result))
         };
-        let is_check = |item: &&GradedItem| item.seeds.is_none();
+        let is_check = |item: &&GradedItem| item.seed_progress.is_none();
         let passes = |item: &GradedItem| item.passes();
         WritingView {
             title: self.exercise.title.clone(),
@@ -463,7 +463,7 @@ impl Writing {
             hint,
             printed: self
                 .items_of_step()
-                .flat_map(|item| item.printed.clone())
+                .flat_map(|item| item.printed_lines.clone())
                 .collect(),
             loaded: self.loaded.clone(),
             marks: self.marks().to_string(),

@@ -26,6 +26,7 @@ pub use engine::{
 pub(crate) use engine::{CallTrace, ConditionResult, Token, Tokens};
 use engine::{IdSource, ON_REQUEST, TimerRequest};
 pub(crate) use findings::{EventReport, Finding};
+pub(crate) use memory::BUILT_IN_FIELDS;
 use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
@@ -394,7 +395,7 @@ impl Script {
             .map_err(LimitExceeded::at(last_effect_place))?;
         let mut timers_to_set = Vec::new();
         for TimerRequest {
-            after,
+            delay,
             value,
             place,
         } in call_state.timers.drain(..)
@@ -403,7 +404,7 @@ impl Script {
                 .program
                 .bytes_of(&value)
                 .map_err(LimitExceeded::at(Some(place)))?;
-            timers_to_set.push((after, self.timers.add(value, bytes)));
+            timers_to_set.push((delay, self.timers.add(value, bytes)));
         }
         self.size_guard
             .note_call(call_state.work, call_state.growth_bytes);
@@ -421,8 +422,8 @@ impl Script {
         Budget::check_timer_count(self.timers.len())
             .map_err(LimitExceeded::at(last_timer_place))?;
         let to_send = self.prepare_and_charge_messages(&call_state.sent, mistakes, cx)?;
-        for (after, timer_id) in timers_to_set {
-            cx.wake(after, 0, cx.me.id(), timer_id);
+        for (delay, timer_id) in timers_to_set {
+            cx.wake(delay, 0, cx.me.id(), timer_id);
         }
         Ok(to_send)
     }

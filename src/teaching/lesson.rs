@@ -12,7 +12,7 @@ use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 use crate::teaching::comments::{comment_text, split_at_arrow};
 
-pub use built_in::{BuiltInLesson, FAILURES, LESSONS, find_built_in, restore_failure_story};
+pub use built_in::{BuiltInLesson, FAILURE_LESSONS, LESSONS, find_built_in, restore_failure_story};
 pub(crate) use count::format_run_time;
 pub use count::{Count, fill_placeholders, find_node, informed_nodes};
 pub use link::{LINK_PREFIX, decode_link_body, encode_link_body};

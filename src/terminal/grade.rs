@@ -70,7 +70,7 @@ pub(super) fn one(
     while !grading.advance(WORK_PER_UPDATE) {
         let items = grading.items().iter();
         let left = items.filter(|item| item.outcome == Outcome::Waiting);
-        let left = left.filter_map(|item| item.seeds);
+        let left = left.filter_map(|item| item.seed_progress);
         let left: u64 = left.map(|seeds| seeds.total - seeds.passed).sum();
         progress.show(|| format!("rooms left: {left}"));
     }

@@ -291,7 +291,10 @@ fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, sweep_job: &SweepJob) -
         return Html::default();
     };
     let column_count = column_axis.values.len();
-    let results = sweep_job.points().iter().filter_map(|point| gauge.drawn(point));
+    let results = sweep_job
+        .points()
+        .iter()
+        .filter_map(|point| gauge.drawn(point));
     let largest_result = results.map(|[_, middle, _]| middle).fold(0.0, f64::max);
     let row_axis_names: Vec<&str> = row_axes.iter().map(|axis| axis.name).collect();
     let column_headers = column_axis.values.iter().map(|value| {

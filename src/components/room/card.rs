@@ -10,7 +10,7 @@ use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells,
 };
-use crate::components::widgets::handlers::open_menu_at_pointer;
+use crate::components::widgets::handlers::context_menu_action;
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::geometry::Density;
@@ -113,7 +113,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         props.has_full_card.then_some("open"),
         props.shade.class(),
     );
-    let oncontextmenu = dispatch.reform(move |event: MouseEvent| open_menu_at_pointer(&event, id));
+    let oncontextmenu = dispatch.reform(move |event: MouseEvent| context_menu_action(&event, id));
     let on_select = send_on_click(dispatch, Action::Select(Some(id)));
     let tabindex = if card_props.is_stop { "0" } else { "-1" };
     let action_buttons = node_actions::frequent_actions(node)

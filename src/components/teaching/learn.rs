@@ -12,7 +12,7 @@ use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
-use crate::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS};
+use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS};
 
 /// What each lesson is about.
 const LESSON_SUBTITLES: [&str; LESSONS.len()] = [
@@ -84,7 +84,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             <ul class="gallery">{ further_tiles(dispatch, finished_slugs) }</ul>
             <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
             <ul class="gallery">{ challenge_tiles(dispatch, finished_slugs) }</ul>
-            <h3>{ "Real failures" }{ done_label(FAILURES) }</h3>
+            <h3>{ "Real failures" }{ done_label(FAILURE_LESSONS) }</h3>
             { failure_gallery(dispatch, finished_slugs) }
         </>
     }
@@ -137,7 +137,7 @@ pub(super) fn follow_up_gallery(dispatch: &Callback<Action>) -> Html {
 
 /// The list of real failures. Each opens as a lesson.
 pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
-    let tiles = FAILURES.iter().enumerate().map(|(index, failure)| {
+    let tiles = FAILURE_LESSONS.iter().enumerate().map(|(index, failure)| {
         let tile = Tile {
             title: failure.title(),
             subtitle: failure.reported_for(),

@@ -82,7 +82,7 @@ pub(crate) fn has_shortcut_modifier(event: &KeyboardEvent) -> bool {
 }
 
 /// Returns the action that opens a node's menu at the pointer, instead of the browser's menu.
-pub(crate) fn open_menu_at_pointer(event: &MouseEvent, node: NodeId) -> Action {
+pub(crate) fn context_menu_action(event: &MouseEvent, node: NodeId) -> Action {
     event.prevent_default();
     let (x, y) = (event.client_x().into(), event.client_y().into());
     Action::Menu(Some(MenuAt { node, x, y }))

@@ -19,7 +19,7 @@ use crate::message::{BookId, Liveness, NodeId};
 use crate::network::{Bandwidth, Order, Ratio};
 use crate::node::{KnownBook, Node, Source};
 use crate::protocol::MemberView;
-use crate::protocol::script::values::variables;
+use crate::protocol::script::values::brief_fields;
 use crate::simulation::{Islands, Status};
 use crate::simulation::{NodeEntry, Simulation};
 
@@ -294,7 +294,7 @@ impl Snapshotter {
                 .then(|| why_doubted(simulation, id))
                 .flatten(),
             variables: if rows == usize::MAX {
-                variables(&node.dissemination().variables())
+                brief_fields(&node.dissemination().variables())
             } else {
                 Vec::new()
             },

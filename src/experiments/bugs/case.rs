@@ -48,7 +48,7 @@ pub(super) struct Case {
     /// The commands after the nodes are created, in order of time.
     pub(super) actions: Vec<TimedAction>,
     /// The time for which it runs at least.
-    pub(super) end_ms: u64,
+    pub(super) earliest_end_ms: u64,
 }
 
 /// An action with its time.
@@ -237,7 +237,7 @@ impl Case {
         Plan {
             seed: self.seed,
             commands: setup.chain(action_commands).collect(),
-            earliest_end: time(self.end_ms),
+            earliest_end: time(self.earliest_end_ms),
             is_random: true,
         }
     }

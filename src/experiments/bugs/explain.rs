@@ -42,7 +42,7 @@ const PAUSE_ROUNDS: u64 = 5;
 /// The place of a sentence among the others.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct SentencePosition {
-    step: usize,
+    step_index: usize,
     slot: Slot,
 }
 
@@ -60,8 +60,11 @@ enum Slot {
 }
 
 impl Slot {
-    fn in_step(self, step: usize) -> SentencePosition {
-        SentencePosition { step, slot: self }
+    fn in_step(self, step_index: usize) -> SentencePosition {
+        SentencePosition {
+            step_index,
+            slot: self,
+        }
     }
 }
 
@@ -285,7 +288,7 @@ impl Explainer<'_> {
         if is_last && self.lead_up_position == Some(position) {
             self.decisive_step
         } else {
-            position.step
+            position.step_index
         }
     }
 

@@ -142,7 +142,7 @@ pub(super) fn random_case(
         topology_index: draws.topology_index(subject, node_count),
         node_count,
         actions: Vec::new(),
-        end_ms: rounds * subject.round_ms,
+        earliest_end_ms: rounds * subject.round_ms,
     };
     // In a line that is longer than the TTL, only a slow shortcut connects the ends. The copy that arrives first may
     // have too few hops left.
@@ -231,9 +231,10 @@ impl<'a> CaseBuilder<'a> {
         let times = self.case.actions.iter().map(|timed| timed.at_ms);
         let times: Vec<u64> = times.filter(|at_ms| *at_ms > 0).collect();
         if times.is_empty() || self.draws.one_in(2) {
-            let max = self
-                .draws
-                .pick(&[self.case.end_ms.min(3 * self.round_ms), self.case.end_ms]);
+            let max = self.draws.pick(&[
+                self.case.earliest_end_ms.min(3 * self.round_ms),
+                self.case.earliest_end_ms,
+            ]);
             return self.pick_span_ms(max);
         }
         let (anchor, divisor) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
@@ -247,7 +248,7 @@ impl<'a> CaseBuilder<'a> {
 
     /// Returns the beginning and the end of an outage, or of a time with repicks.
     fn pick_interval_ms(&mut self) -> (u64, u64) {
-        let (start_ms, end_ms) = (self.pick_instant_ms(), self.case.end_ms);
+        let (start_ms, end_ms) = (self.pick_instant_ms(), self.case.earliest_end_ms);
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
         if end_ms >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
             return (
@@ -456,7 +457,7 @@ impl<'a> CaseBuilder<'a> {
 
     /// Returns a guess at the number of messages on a link during the time with faults.
     fn guess_messages_on_link(&mut self) -> u64 {
-        let rounds = (self.case.end_ms / self.round_ms).max(2);
+        let rounds = (self.case.earliest_end_ms / self.round_ms).max(2);
         let node_count = u64::from(self.case.node_count);
         self.draws
             .pick(&[node_count, rounds, 2 * rounds, node_count * rounds])
@@ -482,7 +483,7 @@ impl<'a> CaseBuilder<'a> {
                     self.round_ms / 4,
                     self.round_ms,
                     3 * self.round_ms,
-                    self.case.end_ms,
+                    self.case.earliest_end_ms,
                 ];
                 let max = self.draws.pick(&max);
                 Interception::Delayed(self.pick_span_ms(max) + 50)

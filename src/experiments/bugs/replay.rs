@@ -75,7 +75,7 @@ pub(super) struct SentMessage {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Delivery {
     outcome: DeliveryOutcome,
-    pub(super) step: usize,
+    pub(super) step_index: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,7 +133,7 @@ impl SentMessage {
     pub(super) fn arrival_step(&self) -> Option<usize> {
         self.delivery
             .filter(|delivery| delivery.outcome == DeliveryOutcome::Arrived)
-            .map(|delivery| delivery.step)
+            .map(|delivery| delivery.step_index)
     }
 
     pub(super) fn outcome(&self) -> Option<DeliveryOutcome> {
@@ -365,7 +365,7 @@ impl Replay {
             self.messages.entry(number).and_modify(|message| {
                 message.delivery = Some(Delivery {
                     outcome,
-                    step: self.steps.len(),
+                    step_index: self.steps.len(),
                 });
             });
         }
@@ -383,7 +383,7 @@ impl Replay {
             step.arrived_message_number = Some(message.flight.number);
             message.delivery = Some(Delivery {
                 outcome: DeliveryOutcome::Arrived,
-                step: self.steps.len(),
+                step_index: self.steps.len(),
             });
         }
     }

@@ -386,7 +386,7 @@ fn trimmed_to_failure(case: &Case, trial: &Trial, failure: &Failure, subject: &S
     actions.reverse();
     Case {
         actions,
-        end_ms: failed_at_ms.next_multiple_of(100).max(100),
+        earliest_end_ms: failed_at_ms.next_multiple_of(100).max(100),
         ..case.clone()
     }
 }

@@ -1,11 +1,9 @@
 //! The lines of a script, as an explanation cites and classifies them.
 
-use crate::protocol::script::{CallTrace, Program, Token, Tokens};
+use crate::protocol::script::{BUILT_IN_FIELDS, CallTrace, Program, Token, Tokens};
 
 /// The most characters of a line that are quoted.
 const QUOTED_CHARS_MAX: usize = 80;
-/// The fields of `this` that every node has.
-pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 /// The methods that change a list or a map.
 const CHANGING_METHODS: [&str; 10] = [
     "set", "mixin", "remove", "clear", "push", "pop", "shift", "append", "insert", "truncate",

@@ -158,9 +158,13 @@ impl Subject {
             return;
         }
         // A panic shows again in the first run.
-        let measure =
-            |node_count| catch_unwind(AssertUnwindSafe(|| self.measure_rounds_to_silence(node_count)));
-        let [with_two_nodes, with_three_nodes] = [2, 3].map(|node_count| measure(node_count).ok().flatten());
+        let measure = |node_count| {
+            catch_unwind(AssertUnwindSafe(|| {
+                self.measure_rounds_to_silence(node_count)
+            }))
+        };
+        let [with_two_nodes, with_three_nodes] =
+            [2, 3].map(|node_count| measure(node_count).ok().flatten());
         self.rounds_to_silence = RoundsToSilence {
             with_two_nodes,
             with_three_nodes,

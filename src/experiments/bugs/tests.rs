@@ -406,7 +406,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         ]
         .map(|action| TimedAction { at_ms: 0, action })
         .to_vec(),
-        end_ms: 12_000,
+        earliest_end_ms: 12_000,
     };
     let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
     let Some(ShrinkResult::Smallest(plan, _)) = std::iter::repeat_with(|| shrinker.advance())

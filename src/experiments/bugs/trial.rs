@@ -57,7 +57,7 @@ pub(super) struct Trial {
     pub(super) command_acceptances: Vec<bool>,
     /// The time and the node of each new favourite.
     pub(super) favourite_picks: Vec<(SimTime, NodeId)>,
-    entries_read: u64,
+    journal_entries_read: u64,
     chains: Chains,
     tables: TableSnapshots,
     round_ends_at: SimTime,
@@ -83,7 +83,7 @@ impl Trial {
             patience,
             command_acceptances: Vec::new(),
             favourite_picks: Vec::new(),
-            entries_read: 0,
+            journal_entries_read: 0,
             chains: Chains::default(),
             tables: TableSnapshots::default(),
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),

@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::plan::Plan;
 use super::replay::{Replay, SentMessage};
-use super::source::{BUILT_IN_FIELDS, ScriptSource};
+use super::source::ScriptSource;
 use super::subject::Subject;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::message::NodeId;
-use crate::protocol::script::ConditionResult;
+use crate::protocol::script::{BUILT_IN_FIELDS, ConditionResult};
 use crate::scenario::room::Room;
 
 /// The rounds after the faults for which a fork runs.
@@ -256,8 +256,10 @@ impl<'a> WhatIf<'a> {
                 arrived.map(|message| (message.from, message.kind())),
             );
             for condition in self.conditions(step_index) {
-                let Occurrences { count, last_step_index } =
-                    occurrences.entry((call_kind, condition)).or_default();
+                let Occurrences {
+                    count,
+                    last_step_index,
+                } = occurrences.entry((call_kind, condition)).or_default();
                 (*count, *last_step_index) = (*count + 1, step_index.max(*last_step_index));
                 if *count <= REVERSALS_PER_CONDITION && candidates.len() < CANDIDATES_MAX {
                     candidates.push((step_index, call_kind, condition));
@@ -295,7 +297,11 @@ impl<'a> WhatIf<'a> {
     }
 
     /// Returns the condition that keeps a step from sending a node any message.
-    pub(super) fn silencing_condition(&self, step_index: usize, to: NodeId) -> Option<ConditionResult> {
+    pub(super) fn silencing_condition(
+        &self,
+        step_index: usize,
+        to: NodeId,
+    ) -> Option<ConditionResult> {
         let (script, call) = (
             self.replay.room.script()?,
             self.replay.steps[step_index].call.as_ref()?,

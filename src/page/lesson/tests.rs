@@ -169,7 +169,7 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
 #[test]
 fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers() {
     let mut found = Vec::new();
-    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURE_LESSONS) {
         let mut class = class(slug);
         let screens = class.page_down();
         let lesson = &class.open.lesson;
@@ -186,7 +186,7 @@ fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers()
 
 #[test]
 fn no_question_and_no_thumbnail_gives_its_answer_away() {
-    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURE_LESSONS) {
         let mut class = class(slug);
         let screen = class.screen();
         if let Plan::Columns(columns) = &screen.figure.plan {

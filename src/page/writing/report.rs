@@ -85,7 +85,7 @@ pub(crate) struct Row {
 pub(super) fn rooms(items: &[GradedItem], step: usize) -> impl Iterator<Item = &GradedItem> {
     let (earlier, current) = items.split_at(items.partition_point(|item| item.step_index < step));
     let all = current.iter().chain(earlier);
-    all.filter(|item| item.seeds.is_some())
+    all.filter(|item| item.seed_progress.is_some())
 }
 
 /// Returns the rows of a step, after those of the earlier steps.
@@ -168,7 +168,7 @@ fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
     let has_run = report.is_some_and(|report| report.run.is_some());
     // One run needs no count.
     let seeds = item
-        .seeds
+        .seed_progress
         .filter(|seeds| seeds.passed > 0 && seeds.total > 1);
     Row {
         title: if item.step_index == step {

@@ -133,7 +133,7 @@ pub struct UncheckedMessage {
 /// A timer that a script has set.
 #[derive(Clone, Debug)]
 pub(super) struct TimerRequest {
-    pub(super) after: Span,
+    pub(super) delay: Span,
     pub(super) value: Dynamic,
     /// The place of the call.
     pub(super) place: Place,

@@ -10,7 +10,7 @@ use crate::base::time::{SimTime, Span};
 use crate::protocol::Context;
 
 /// The fields of `this` that the simulator sets at every node.
-pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+pub(crate) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 
 /// The bytes of a row in the node's stored table.
 const STORED_ROW_BYTES: u64 = 64;

@@ -124,11 +124,7 @@ fn the_name_selects_the_reference_protocol_only_without_same_as() {
     let events_after_checking_warnings = |name: &str, text: &str, warning_count: usize| {
         let mut run = scripted_room(1, name, text, "new 20");
         run.run("5s").expect("time passes");
-        assert_eq!(
-            run.script_warnings().len(),
-            warning_count,
-            "{name}: {text}"
-        );
+        assert_eq!(run.script_warnings().len(), warning_count, "{name}: {text}");
         let events = run.journal().entries().map(|entry| (entry.at, entry.node));
         events.collect::<Vec<_>>()
     };

@@ -132,7 +132,7 @@ pub fn brief(value: &Value, chars_max: usize) -> String {
 
 /// Returns the fields of a node's `state` for display, as names and shortened values.
 #[must_use]
-pub fn variables(state: &Value) -> Vec<(String, String)> {
+pub fn brief_fields(state: &Value) -> Vec<(String, String)> {
     /// The length of a value, in characters.
     const VALUE_CHARS_MAX: usize = 200;
     let fields = state.as_object().into_iter().flatten();

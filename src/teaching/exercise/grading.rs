@@ -27,10 +27,10 @@ pub(crate) struct GradedItem {
     /// The index of its step.
     pub(crate) step_index: usize,
     pub(crate) title: String,
-    /// The seeds of a room; `None` for a check.
-    pub(crate) seeds: Option<SeedProgress>,
+    /// How many seeds a room has passed; `None` for a check.
+    pub(crate) seed_progress: Option<SeedProgress>,
     /// What a check printed.
-    pub(crate) printed: Vec<String>,
+    pub(crate) printed_lines: Vec<String>,
     pub(crate) outcome: Outcome,
     /// What the requests of a room have cost with its latest seed.
     pub(crate) cost: Option<RequestCost>,
@@ -152,8 +152,8 @@ impl Grading {
         GradedItem {
             step_index,
             title: title.to_owned(),
-            seeds: None,
-            printed: Vec::new(),
+            seed_progress: None,
+            printed_lines: Vec::new(),
             outcome: self
                 .reason_nothing_runs
                 .clone()
@@ -176,7 +176,7 @@ impl Grading {
                     .failure
                     .map(|failure| FailureReport::from_check_failure(failure, &result.warnings));
                 item.outcome = report.map_or(Outcome::Passed, Outcome::Failed);
-                item.printed = result.printed_lines;
+                item.printed_lines = result.printed_lines;
                 self.add_warnings(result.warnings);
             }
             self.items.push(item);
@@ -187,7 +187,7 @@ impl Grading {
     fn add_room(&mut self, step_index: usize, mut room: TestRoom, scope: Scope) {
         let item_index = self.items.len();
         self.items.push(GradedItem {
-            seeds: Some(SeedProgress {
+            seed_progress: Some(SeedProgress {
                 passed: 0,
                 total: room.seed_count(),
             }),
@@ -210,7 +210,7 @@ impl Grading {
             return true;
         };
         let item = &mut self.items[*item_index];
-        let seed = item.seeds.map_or(0, |seeds| seeds.passed) + 1;
+        let seed = item.seed_progress.map_or(0, |progress| progress.passed) + 1;
         let attempt = match self.attempt.take() {
             Some(attempt) => Ok(attempt),
             None => self.exercise.attempt(room, &self.code, seed),
@@ -298,9 +298,9 @@ impl GradedItem {
     fn record_seed(&mut self, result: Result<(), FailureReport>) {
         if let Err(report) = result {
             self.outcome = Outcome::Failed(report);
-        } else if let Some(seeds) = &mut self.seeds {
-            seeds.passed += 1;
-            if seeds.passed == seeds.total {
+        } else if let Some(progress) = &mut self.seed_progress {
+            progress.passed += 1;
+            if progress.passed == progress.total {
                 self.outcome = Outcome::Passed;
             }
         }

@@ -55,7 +55,10 @@ fn failing_step_and_explanation(grading: &Grading) -> Option<(usize, &str)> {
 }
 
 fn failures_of_rooms(grading: &Grading) -> Vec<Option<&FailureReport>> {
-    let rooms = grading.items().iter().filter(|item| item.seeds.is_some());
+    let rooms = grading
+        .items()
+        .iter()
+        .filter(|item| item.seed_progress.is_some());
     rooms.map(|item| item.failure_report()).collect()
 }
 
@@ -68,7 +71,7 @@ fn the_solution_passes_with_every_seed() {
         (None, &[][..])
     );
     assert!((0..5).all(|step_index| grading.passes_step(step_index)) && !grading.passes_step(5));
-    let seeds = grading.items().iter().filter_map(|item| item.seeds);
+    let seeds = grading.items().iter().filter_map(|item| item.seed_progress);
     assert!(seeds.map(|seeds| seeds.passed).eq([5, 10, 3, 1]));
 }
 
@@ -572,7 +575,7 @@ fn the_rooms_find_what_the_checks_cannot_see() {
         let grading = grade_fully(&exercise, &code, Scope::All);
         let (item, report) = grading.first_failure().expect(hint);
         assert!(
-            item.seeds.is_some() && report.explanation.contains(hint),
+            item.seed_progress.is_some() && report.explanation.contains(hint),
             "{to}: {}",
             report.explanation
         );

@@ -34,7 +34,7 @@ impl BuiltInLesson {
     /// Parses its lesson.
     ///
     /// # Panics
-    /// Not for [`LESSONS`] and [`FAILURES`]: a test reads them all.
+    /// Not for [`LESSONS`] and [`FAILURE_LESSONS`]: a test reads them all.
     #[must_use]
     pub fn lesson(&self) -> Lesson {
         Lesson::read(self.text, 0).expect("a test reads every built-in lesson")
@@ -43,7 +43,7 @@ impl BuiltInLesson {
     /// Parses its scenario.
     ///
     /// # Panics
-    /// Not for [`LESSONS`] and [`FAILURES`]: a test reads them all.
+    /// Not for [`LESSONS`] and [`FAILURE_LESSONS`]: a test reads them all.
     #[must_use]
     pub fn scenario(&self) -> ScenarioFile {
         ScenarioFile::parse(self.text).expect("a test reads every built-in lesson")
@@ -61,16 +61,16 @@ pub const LESSONS: &[BuiltInLesson] =
     lessons!("lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector");
 
 /// Real failures of gossip systems, in order. Each is a scenario that fails in the same way, with a command that fixes it.
-pub const FAILURES: &[BuiltInLesson] = lessons!(
+pub const FAILURE_LESSONS: &[BuiltInLesson] = lessons!(
     "scenarios/incidents":
     "the-slow-accuser" "the-message-that-never-dies" "one-flipped-bit" "restart-with-amnesia" "the-split-that-never-heals"
     "waiting-for-a-coin" "the-dead-return" "the-blast-amplifier" "deleted-data-returns" "graft-and-prune-for-ever"
     "the-repair-that-prevents-repair" "published-into-a-void" "starved-by-gossip-about-gossip" "island-of-three" "the-year-old-cluster"
 );
 
-/// Finds the built-in lesson with that slug. Returns its series, [`LESSONS`] or [`FAILURES`], and its index there.
+/// Finds the built-in lesson with that slug. Returns its series, [`LESSONS`] or [`FAILURE_LESSONS`], and its index there.
 ///
-/// Not inlined: the page's code is split, and any part that refers to [`FAILURES`] directly would have to load their texts.
+/// Not inlined: the page's code is split, and any part that refers to [`FAILURE_LESSONS`] directly would have to load their texts.
 #[inline(never)]
 #[must_use]
 pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
@@ -78,7 +78,7 @@ pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
         let index = series.iter().position(|lesson| lesson.slug == slug)?;
         Some((series, index))
     };
-    find_in(LESSONS).or_else(|| find_in(FAILURES))
+    find_in(LESSONS).or_else(|| find_in(FAILURE_LESSONS))
 }
 
 /// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.
@@ -86,7 +86,7 @@ pub fn restore_failure_story(loaded_run: &mut LoadedRun) {
     if !loaded_run.story.is_empty() || loaded_run.scenario.is_some() {
         return;
     }
-    let mut failures = FAILURES.iter().map(BuiltInLesson::scenario);
+    let mut failures = FAILURE_LESSONS.iter().map(BuiltInLesson::scenario);
     if let Some(failure) =
         failures.find(|failure| begins_like(&loaded_run.beginning.simulation, failure))
     {

@@ -421,7 +421,7 @@ fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::teaching::lesson::{FAILURES, LESSONS};
+    use crate::teaching::lesson::{FAILURE_LESSONS, LESSONS};
 
     const GOOD_LESSON: &str = "# Two\n\nnew ada\nnew bob join ada\nrun 9s\n\n# question: Who hears?\n# guesses: \
         *Bob* / nobody\n# about: ada\n\
@@ -502,7 +502,10 @@ mod tests {
     fn scenarios_and_the_lessons_that_we_ship_have_no_problems() {
         let released = include_str!("../../../tests/released/c190ec9/lessons.txt");
         let scenario = "# A room\n#\n# Question: why?\n# Note: it is small.\nnew 3";
-        let built_in = LESSONS.iter().chain(FAILURES).map(|lesson| lesson.text);
+        let built_in = LESSONS
+            .iter()
+            .chain(FAILURE_LESSONS)
+            .map(|lesson| lesson.text);
         for text in built_in.chain([released, scenario]) {
             assert_eq!(describe_problems(text), [""; 0], "{text}");
         }

@@ -187,7 +187,7 @@ impl<'a> Sheet<'a> {
         json!({
             "step": item.step_index + 1,
             "check": item.title,
-            "is_room": item.seeds.is_some(),
+            "is_room": item.seed_progress.is_some(),
             "passes": item.passes(),
             "why": report.map(|report| &report.explanation),
             "line": mistake.map(|mistake| mistake.place.line),

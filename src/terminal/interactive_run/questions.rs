@@ -7,7 +7,7 @@ use crate::base::time::seconds;
 use crate::command::NodeRef;
 use crate::journal::Entry;
 use crate::message::NodeId;
-use crate::protocol::script::values::variables;
+use crate::protocol::script::values::brief_fields;
 use crate::protocol::script::{Call, Program};
 use crate::simulation::{Simulation, Status};
 
@@ -130,7 +130,7 @@ pub(super) fn memory(run: &Simulation, word: &str) -> Result<String, String> {
     let id = node(run, word)?;
     let state = run.members().get(id);
     let state = state.map(|member| member.node.dissemination().variables());
-    let all = variables(&state.unwrap_or_default()).into_iter();
+    let all = brief_fields(&state.unwrap_or_default()).into_iter();
     let text: String = all
         .map(|(name, is)| format!("this.{name} = {is}\n"))
         .collect();

@@ -13,7 +13,7 @@ use watercooler::base::time::Span;
 use watercooler::command::{Statement, Until, parse, statements};
 use watercooler::internal::analysis::narration::Narrator;
 use watercooler::internal::history::session::Session;
-use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURES, LESSONS};
+use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS};
 use watercooler::journal::Entry;
 use watercooler::node::Source;
 use watercooler::page::action::LessonAction;
@@ -48,7 +48,7 @@ fn every_scenario_has_the_results_in_its_file() {
 #[test]
 fn every_lesson_says_what_is_in_its_file() {
     let mut played = String::new();
-    let series = [LESSONS, FAILURES].into_iter();
+    let series = [LESSONS, FAILURE_LESSONS].into_iter();
     for (series, at) in series.flat_map(|all| (0..all.len()).map(move |at| (all, at))) {
         let mut visitor = Visitor::open(series, at);
         visitor.looks(&mut played);

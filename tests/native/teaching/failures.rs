@@ -2,7 +2,7 @@
 //! --test native failures::` updates it.
 
 use watercooler::internal::scenario::file::ScenarioFile;
-use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURES, fill_placeholders};
+use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, fill_placeholders};
 
 use crate::manual::APP;
 
@@ -57,7 +57,7 @@ fn section(failure: &BuiltInLesson) -> String {
 
 #[test]
 fn the_page_of_real_failures_is_current() {
-    let sections: Vec<String> = FAILURES.iter().map(section).collect();
+    let sections: Vec<String> = FAILURE_LESSONS.iter().map(section).collect();
     let text = format!(
         "# Real failures of gossip\n\nFailures that operators and developers of real systems have reported, with their sources. \
          Each is a [lesson](lessons.md) that reproduces the failure, measures it with one number, and names a command that fixes it. \

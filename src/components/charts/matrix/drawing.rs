@@ -103,7 +103,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     };
     let topic_description = TopicTexts::of(matrix.topic).description;
     let origin_count = matrix.columns.len();
-    let label = format!("{topic_description}, as squares: {node_count} nodes by {origin_count} origins.");
+    let label =
+        format!("{topic_description}, as squares: {node_count} nodes by {origin_count} origins.");
     let drawing_side_px = cell_px * node_count as f64;
     let style = format!("width: {drawing_side_px:.2}px; height: {drawing_side_px:.2}px");
     // A new element for each cell, so that screen readers announce it.

@@ -124,7 +124,7 @@ pub(super) struct InteractivePicture {
     links_canvas: NodeRef,
     nodes_canvas: NodeRef,
     messages_canvas: NodeRef,
-    layout: NodeLayout,
+    node_layout: NodeLayout,
     /// The positions on the screen: with the zoom and the glide applied.
     screen_seating: Rc<Seating>,
     /// Where each node's name stands relative to its disc.
@@ -201,7 +201,7 @@ impl Component for InteractivePicture {
             }
             PictureMsg::ForceLayoutStep => {
                 self.force_layout_timer = None;
-                self.layout.advance_force_layout();
+                self.node_layout.advance_force_layout();
                 self.update_seating_and_names(ctx);
                 self.schedule_force_layout_step(ctx);
                 true
@@ -236,14 +236,14 @@ impl Component for InteractivePicture {
         let link = ctx.link();
         let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
         let followed = ctx.props().room_context.followed_news.as_ref();
-        let has_news_rings = !self.layout.ring_radii.is_empty();
+        let has_news_rings = !self.node_layout.ring_radii.is_empty();
         let is_unzoomed_and_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
             has_nodes_on_canvas.then_some("large"),
             followed.map(|_| "followed"),
             (self.viewport != Viewport::default()).then_some("enlarged"),
-            (self.layout.is_settling() || self.glide.is_some()).then_some("settling"),
+            (self.node_layout.is_settling() || self.glide.is_some()).then_some("settling"),
             format!("tool-{}", self.tool.slug()),
         );
 
@@ -276,7 +276,7 @@ impl Component for InteractivePicture {
                     onkeydown={link.callback(PictureMsg::KeyDown)}
                 >
                     if has_news_rings && is_unzoomed_and_at_rest {
-                        { following::ring_guides(&self.layout.ring_radii, size) }
+                        { following::ring_guides(&self.node_layout.ring_radii, size) }
                     }
                     if has_nodes_on_canvas {
                         <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
@@ -290,7 +290,7 @@ impl Component for InteractivePicture {
                             link_marks={Rc::clone(&picture_props.snapshot.marks)}
                             doubt_counts={Rc::clone(&picture_props.snapshot.doubts)}
                             sides={Rc::clone(&picture_props.snapshot.sides)}
-                            colour_indexes={Rc::clone(&self.layout.colour_indexes)}
+                            colour_indexes={Rc::clone(&self.node_layout.colour_indexes)}
                             seating={Rc::clone(&self.screen_seating)}
                             // With rings, the names have a layer of their own.
                             name_placements={if has_news_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
@@ -331,7 +331,7 @@ impl Component for InteractivePicture {
             selected: picture_props.selected,
             highlights: Rc::clone(&picture_props.lit),
             size: *size,
-            colour_indexes: Rc::clone(&self.layout.colour_indexes),
+            colour_indexes: Rc::clone(&self.node_layout.colour_indexes),
             text_scale: picture_props.text,
             allows_titles: allows_titles(picture_props),
             draws_static_arrows: picture_props.is_still,
@@ -339,7 +339,7 @@ impl Component for InteractivePicture {
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
             followed_news: ctx.props().room_context.followed_news.clone(),
             verdicts: Rc::clone(&ctx.props().room_context.verdicts),
-            has_news_rings: !self.layout.ring_radii.is_empty(),
+            has_news_rings: !self.node_layout.ring_radii.is_empty(),
         };
         let canvases = Canvases {
             links: self.links_canvas.cast(),
@@ -372,7 +372,7 @@ impl InteractivePicture {
             dispatch,
             &callbacks,
             *chosen_layout,
-            self.layout.layout(),
+            self.node_layout.layout(),
             self.tool,
             self.viewport,
         )
@@ -387,16 +387,16 @@ impl InteractivePicture {
             room_context,
             ..
         } = ctx.props();
-        let old_seating = Rc::clone(&self.layout.unzoomed_seating);
+        let old_seating = Rc::clone(&self.node_layout.unzoomed_seating);
         let rings = room_context
             .followed_news
             .as_ref()
             .and_then(|followed| followed.rings.clone());
         // Rings that stay the same are shared, so their addresses can be compared.
         let have_rings_changed =
-            self.layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        self.layout.refresh(picture_props, rings, *size);
-        let new_seating = &self.layout.unzoomed_seating;
+            self.node_layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
+        self.node_layout.refresh(picture_props, rings, *size);
+        let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
             let has_same_node_count = old_seating.seats.len() == new_seating.seats.len();
             let starts_glide = !picture_props.is_still
@@ -441,7 +441,7 @@ impl InteractivePicture {
 
     /// Schedules the next step of the force layout, if it is still running.
     fn schedule_force_layout_step(&mut self, ctx: &Context<Self>) {
-        if self.layout.is_settling() && self.force_layout_timer.is_none() {
+        if self.node_layout.is_settling() && self.force_layout_timer.is_none() {
             let link = ctx.link().clone();
             self.force_layout_timer = Some(Timeout::new(0, move || {
                 link.send_message(PictureMsg::ForceLayoutStep);
@@ -457,7 +457,7 @@ impl InteractivePicture {
 
     /// Applies the glide and the zoom to the positions.
     fn update_screen_seating(&mut self) {
-        let unzoomed = &self.layout.unzoomed_seating;
+        let unzoomed = &self.node_layout.unzoomed_seating;
         self.screen_seating = Rc::new(match &self.glide {
             Some(glide) => unzoomed
                 .arriving(&glide.from, glide.progress)
@@ -493,7 +493,7 @@ impl InteractivePicture {
             *size,
             &preferred_indexes,
         );
-        if !self.layout.ring_radii.is_empty() {
+        if !self.node_layout.ring_radii.is_empty() {
             if nodes.len() > FULL_CARDS_MAX && self.viewport == Viewport::default() {
                 // A few names at random would only hide the news.
                 placements.fill(NamePlacement::Hidden);

@@ -120,7 +120,7 @@ pub(crate) fn built_in_search_page(
                         {dispatch}
                         {case}
                         now={view.now}
-                        current_sentence={view.current}
+                        current_sentence_index={view.current}
                         selected={None}
                         can_select=false
                     />

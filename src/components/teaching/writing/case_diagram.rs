@@ -33,7 +33,7 @@ pub(crate) struct CaseDiagramProps {
     /// The time of the cursor.
     pub(crate) now: SimTime,
     /// The index of the sentence that the cursor has reached.
-    pub(crate) current_sentence: Option<usize>,
+    pub(crate) current_sentence_index: Option<usize>,
     pub(crate) selected: Option<NodeId>,
     /// The case's nodes are those of the room, so a click on a name selects one.
     pub(crate) can_select: bool,
@@ -109,7 +109,10 @@ pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
                 Action::Write(WriteAction::Bugs(BugAction::Sentence(index))),
             );
             html! {
-                <g class={classes!("order", (Some(index) == props.current_sentence).then_some("current"))} {onclick}>
+                <g
+                    class={classes!("order", (Some(index) == props.current_sentence_index).then_some("current"))}
+                    {onclick}
+                >
                     <path d={format!("M{} -14L{} -4V{}", px(number_x), px(x_of(*time)), px(bottom))} />
                     <circle cx={px(number_x)} cy="-22" r="9.5" />
                     <text x={px(number_x)} y="-18">{ index + 1 }</text>

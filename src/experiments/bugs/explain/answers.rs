@@ -191,8 +191,9 @@ impl Explainer<'_> {
             return false;
         };
         let (name, member_name) = (self.node_name(wrong.node), self.node_name(member));
-        let sentence =
-            format!("{name} takes {member_name} for dead again and again, and for alive in between.");
+        let sentence = format!(
+            "{name} takes {member_name} for dead again and again, and for alive in between."
+        );
         self.sentences
             .insert(Slot::Effect.in_step(first_step), sentence);
         self.decisive_step = first_step;

@@ -423,7 +423,8 @@ impl<'a> Explainer<'a> {
         let sentence = format!(
             "{lead_up_clause}, {name}'s own row goes back from {title} to version {next_version}{citation}."
         );
-        self.sentences.insert(Slot::Effect.in_step(step_index), sentence);
+        self.sentences
+            .insert(Slot::Effect.in_step(step_index), sentence);
         self.decisive_step = step_index;
         true
     }
@@ -488,7 +489,8 @@ impl<'a> Explainer<'a> {
             return;
         };
         self.narrate_message(message.flight.parent, 0);
-        let (holder_name, lacking_node_name) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
+        let (holder_name, lacking_node_name) =
+            (self.node_name(gap.holder), self.node_name(gap.lacking_node));
         let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
             "Only now {holder_name} gets {message_name} from {lacking_node_name}, the answer to the earlier message."
@@ -499,7 +501,8 @@ impl<'a> Explainer<'a> {
                 self.title_with_origin(gap.news)
             );
         }
-        self.sentences.insert(Slot::Trigger.in_step(step_index), sentence);
+        self.sentences
+            .insert(Slot::Trigger.in_step(step_index), sentence);
         self.decisive_step = step_index;
     }
 }

@@ -58,7 +58,7 @@ impl<'a> Explainer<'a> {
             .sentences
             .keys()
             .next_back()
-            .map(|position| position.step);
+            .map(|position| position.step_index);
         let after_step = first_calm_step
             .max(self.decisive_step)
             .max(last_narrated_step.unwrap_or_default());

@@ -309,7 +309,7 @@ impl Explainer<'_> {
             Some(Command::Cut(_)) => Some("cut"),
             _ => None,
         };
-        let delivery_step = message.delivery?.step;
+        let delivery_step = message.delivery?.step_index;
         let (steps_before_sending, steps_in_flight) =
             self.replay.steps[..delivery_step].split_at(message.sending_step);
         let was_whole = steps_before_sending

@@ -24,11 +24,11 @@ pub(super) fn random_candidate(
     let mut case = best.clone();
     let last_at_ms = case.actions.last().map_or(0, |timed| timed.at_ms);
     // A bug that shows by waiting needs no more time than its last action. Any other may come a little later after a change.
-    case.end_ms = match bug_kind {
+    case.earliest_end_ms = match bug_kind {
         BugKind::Disagreement | BugKind::WrongAnswers | BugKind::Late => {
             last_at_ms + 4 * subject.round_ms
         }
-        _ => case.end_ms + 2 * subject.round_ms,
+        _ => case.earliest_end_ms + 2 * subject.round_ms,
     };
     let mut has_fewer_nodes = false;
     if case.node_count > 2 && draws.one_in(3) {

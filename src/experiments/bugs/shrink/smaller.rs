@@ -269,7 +269,10 @@ pub(super) fn with_repick(case: &Case, round_ms: u64) -> Vec<Case> {
 }
 
 /// Returns cases with the last few of the favourites that have changed by themselves, of all nodes or of one, as single actions.
-pub(super) fn with_repick_as_favourites(case: &Case, favourite_actions: &[TimedAction]) -> Vec<Case> {
+pub(super) fn with_repick_as_favourites(
+    case: &Case,
+    favourite_actions: &[TimedAction],
+) -> Vec<Case> {
     let is_repick = |timed: &TimedAction| matches!(timed.action, CaseAction::Repick(_));
     let mut cases = Vec::new();
     let origins = (0..case.node_count).map(Some).chain([None]);
@@ -284,7 +287,11 @@ pub(super) fn with_repick_as_favourites(case: &Case, favourite_actions: &[TimedA
                 case.actions.retain(|timed| {
                     !is_repick(timed) && !matches!(timed.action, CaseAction::NewFavourite(..))
                 });
-                let last_favourites = favourite_actions.iter().rev().filter(is_of_origin).take(count);
+                let last_favourites = favourite_actions
+                    .iter()
+                    .rev()
+                    .filter(is_of_origin)
+                    .take(count);
                 case.actions.extend(last_favourites);
             }));
         }
@@ -464,7 +471,7 @@ mod tests {
                 timed((0, 1), 2, 3, Interception::Lost),
                 timed((1, 0), 3, 1, Interception::Delayed(70)),
             ],
-            end_ms: 0,
+            earliest_end_ms: 0,
         };
         let merged = [
             timed((1, 0), 1, 8, Interception::Delayed(70)),

@@ -191,7 +191,8 @@ impl Trial {
             .is_some_and(|suspicion| suspicion.do_nodes_agree != do_nodes_agree);
         if progress > self.wait_state.best_progress || has_suspicion_changed {
             self.wait_state.best_progress = progress.max(self.wait_state.best_progress);
-            (self.wait_state.last_progress, self.wait_state.suspicion) = (self.sample_traffic(), None);
+            (self.wait_state.last_progress, self.wait_state.suspicion) =
+                (self.sample_traffic(), None);
         }
         if self.wait_state.began_at
             > self.plan.last_command_at() + self.span_of_rounds(FAULT_ROUNDS_MAX)

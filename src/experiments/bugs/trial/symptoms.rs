@@ -111,7 +111,7 @@ impl Trial {
         let (cascade_max, mut has_fault) = (self.cascade_max(), false);
         let journal = self.room.simulation.journal();
         for entry_number in
-            std::mem::replace(&mut self.entries_read, journal.length())..journal.length()
+            std::mem::replace(&mut self.journal_entries_read, journal.length())..journal.length()
         {
             let Some(Entry { at, node, what, .. }) = journal.get(entry_number) else {
                 continue;

@@ -204,7 +204,11 @@ fn register_random_peers(engine: &mut Engine, call_state: SharedCallState, meter
 }
 
 /// Registers `random_peers(count, message)`, which always picks the same peers for the same origin and version.
-fn register_random_peers_for_rumor(engine: &mut Engine, call_state: SharedCallState, meter: Rc<Meter>) {
+fn register_random_peers_for_rumor(
+    engine: &mut Engine,
+    call_state: SharedCallState,
+    meter: Rc<Meter>,
+) {
     engine.register_fn("random_peers", move |count: i64, message: rhai::Map| {
         let mut call_state = call_state.borrow_mut();
         let port = message.get("port").and_then(port_of).unwrap_or_default();
@@ -244,16 +248,20 @@ fn register_now(engine: &mut Engine, call_state: SharedCallState) {
 }
 
 /// Registers `wake(after_ms)` and `wake(after_ms, value)`. A timer waits at least 1 ms.
-fn register_wake(engine: &mut Engine, call_state: SharedCallState, variables: Rc<ConstantsAndCaptures>) {
+fn register_wake(
+    engine: &mut Engine,
+    call_state: SharedCallState,
+    variables: Rc<ConstantsAndCaptures>,
+) {
     let wake = move |context: NativeCallContext<'_>, after_ms: i64, mut value: Dynamic| {
         let after_ms = u64::try_from(after_ms)
             .map_err(|_| "a timer cannot be in the past; write it like wake(500, \"ping\")")?;
         variables.refuse_capturing_closures(&mut value, "a timer")?;
         let timers = &mut call_state.borrow_mut().timers;
         check_output_count(timers.len(), "timers")?;
-        let after = Span::from_micros(after_ms.max(1).saturating_mul(1_000));
+        let delay = Span::from_micros(after_ms.max(1).saturating_mul(1_000));
         timers.push(TimerRequest {
-            after,
+            delay,
             value,
             place: to_place(context.call_position()),
         });

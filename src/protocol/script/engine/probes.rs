@@ -52,7 +52,7 @@ pub(super) struct EntryPoint {
 }
 
 /// What a probe does.
-enum Action {
+enum ProbeAction {
     /// Charges a copy of the value.
     ChargeCopy(Path),
     /// Charges passes through the value.
@@ -136,7 +136,7 @@ pub(super) struct ProbeEnvironment {
 
 /// One probe in a script.
 struct Probe {
-    action: Action,
+    action: ProbeAction,
     /// The number of steps that Rhai counts for the probe itself.
     overhead_steps: u64,
     position: Position,
@@ -194,7 +194,7 @@ impl Probe {
         meter.set_latest_step_number(*steps);
         meter.position.set(self.position);
         match &self.action {
-            Action::FunctionBody(body) => Err(body.run(environment, context)),
+            ProbeAction::FunctionBody(body) => Err(body.run(environment, context)),
             _ => self.run_without_calls(environment, context),
         }
     }
@@ -211,19 +211,23 @@ impl Probe {
             meter.note_books_write(None);
         }
         let result = match &self.action {
-            Action::ChargeCopy(path) => return self.run_copy_probe(path, environment, context),
-            Action::ChargeRead { path, passes } => self.charge_in_place(path, context, |value| {
-                meter.charge_passes(value, *passes).map(drop)
-            }),
-            Action::ChargeLookup(path) => {
+            ProbeAction::ChargeCopy(path) => {
+                return self.run_copy_probe(path, environment, context);
+            }
+            ProbeAction::ChargeRead { path, passes } => {
+                self.charge_in_place(path, context, |value| {
+                    meter.charge_passes(value, *passes).map(drop)
+                })
+            }
+            ProbeAction::ChargeLookup(path) => {
                 self.charge_in_place(path, context, |value| meter.charge_lookup(value))
             }
-            Action::ChargeShallowMethod { path, method } => {
+            ProbeAction::ChargeShallowMethod { path, method } => {
                 self.charge_in_place(path, context, |value| {
                     meter.charge_shallow_method(value, method)
                 })
             }
-            Action::ChargeResult => {
+            ProbeAction::ChargeResult => {
                 let value = context
                     .scope_mut()
                     .get_mut(PROBE_PREFIX)
@@ -234,10 +238,10 @@ impl Probe {
                 // No failure: this ends the loop around the probe, with the value as its result.
                 Err(EvalAltResult::LoopBreak(true, value, self.position).into())
             }
-            Action::Search { container, item } => {
+            ProbeAction::Search { container, item } => {
                 return search_container(container, item, meter, context);
             }
-            Action::Capture { name, is_receiver } => {
+            ProbeAction::Capture { name, is_receiver } => {
                 return variables.capture(
                     name,
                     self.position,
@@ -246,12 +250,12 @@ impl Probe {
                     meter,
                 );
             }
-            Action::DefineConstant(name) => variables.define_constant(name, context.scope()),
-            Action::CopyThis(closure_name) => {
+            ProbeAction::DefineConstant(name) => variables.define_constant(name, context.scope()),
+            ProbeAction::CopyThis(closure_name) => {
                 variables.copy_this_for(closure_name, context.this_ptr(), meter)
             }
             // `run` has handled this.
-            Action::FunctionBody(_) => Ok(()),
+            ProbeAction::FunctionBody(_) => Ok(()),
         };
         result.map(|()| Dynamic::UNIT)
     }

@@ -42,7 +42,7 @@ fn people_named_in(text: &str) -> impl Iterator<Item = String> {
 
 #[test]
 fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
-    for BuiltInLesson { slug, text } in LESSONS.iter().chain(FAILURES) {
+    for BuiltInLesson { slug, text } in LESSONS.iter().chain(FAILURE_LESSONS) {
         let lesson = Lesson::read(text, 0).expect(slug);
         let run = finished(text);
         let mut texts = vec![lesson.question.clone(), lesson.answer.clone()];
@@ -72,7 +72,7 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
 
 #[test]
 fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
-    for BuiltInLesson { slug, text } in FAILURES
+    for BuiltInLesson { slug, text } in FAILURE_LESSONS
         .iter()
         .filter(|failure| failure.slug != ISLAND_SLUG)
     {
@@ -234,8 +234,8 @@ fn a_link_to_a_failure_opens_with_its_story() {
         (loaded.title, !loaded.story.is_empty())
     };
     assert_eq!(
-        title_and_has_story(FAILURES[0].text),
-        (FAILURES[0].title(), true)
+        title_and_has_story(FAILURE_LESSONS[0].text),
+        (FAILURE_LESSONS[0].title(), true)
     );
     // Another run with the same seed is not recognised.
     assert_eq!(

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::components::room::picture::scene::{Hit, hit_test, message_near};
 use crate::components::room::picture::tools::Zoom;
-use crate::components::widgets::handlers::{has_shortcut_modifier, open_menu_at_pointer};
+use crate::components::widgets::handlers::{context_menu_action, has_shortcut_modifier};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
@@ -294,7 +294,7 @@ impl InteractivePicture {
     pub(super) fn on_context_menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
         let nearest_node = || node_id_of_index(ctx, self.node_index_at(self.position_of(event)));
         if let Some(node) = target_node_id(event).or_else(nearest_node) {
-            let action = open_menu_at_pointer(event, node);
+            let action = context_menu_action(event, node);
             ctx.props().picture_props.dispatch.emit(action);
         }
         false
@@ -355,7 +355,7 @@ impl InteractivePicture {
         else {
             return;
         };
-        if let Some(seat) = self.layout.unzoomed_seating.seats.get(to_index) {
+        if let Some(seat) = self.node_layout.unzoomed_seating.seats.get(to_index) {
             self.viewport = self.viewport.showing(seat.place, ctx.props().size);
         }
         picture_props.dispatch.emit(Action::GoTo(node.id));

@@ -12,7 +12,7 @@ use rhai::{
 
 use super::path::{CHAIN_STACK_LEVELS, ChainLink, Path, field_name, split_chain};
 use super::{
-    Action, BooksWrite, EntryPoint, FunctionBody, OperandDescription, PROBE_PREFIX, Probe,
+    BooksWrite, EntryPoint, FunctionBody, OperandDescription, PROBE_PREFIX, Probe, ProbeAction,
     ProbeEnvironment, ProbedScript, Shortcut, WatchedOperand,
 };
 use crate::base::sort;
@@ -210,7 +210,7 @@ impl Instrumenter<'_> {
     /// Returns a new probe, and the expression that runs it.
     fn new_probe(
         &mut self,
-        action: Action,
+        action: ProbeAction,
         overhead_steps: u64,
         position: Position,
     ) -> (ProbeId, Expr) {
@@ -235,7 +235,7 @@ impl Instrumenter<'_> {
     }
 
     /// Puts a probe before an expression.
-    fn probe_before(&mut self, expr: &mut Expr, action: Action) -> ProbeId {
+    fn probe_before(&mut self, expr: &mut Expr, action: ProbeAction) -> ProbeId {
         let position = expr.position();
         let (id, probe) = self.new_probe(action, PROBE_STEPS, expr.start_position());
         *expr = Expr::Coalesce(
@@ -256,7 +256,7 @@ impl Instrumenter<'_> {
             take(expr),
             None,
         ));
-        let (id, probe) = self.new_probe(Action::ChargeResult, RESULT_PROBE_STEPS, position);
+        let (id, probe) = self.new_probe(ProbeAction::ChargeResult, RESULT_PROBE_STEPS, position);
         let single_pass = FlowControl {
             expr: Expr::Unit(position),
             body: StmtBlock::new([Stmt::Expr(probe.into())], position, position),
@@ -273,7 +273,7 @@ impl Instrumenter<'_> {
     /// Gives a probe a shortcut, if it copies a path and the shortcut saves work.
     fn allow_shortcut(&mut self, id: Option<ProbeId>, shortcut: Shortcut) {
         if let Some(probe) = id.map(|id| &mut self.probes[id])
-            && matches!(&probe.action, Action::ChargeCopy(path) if !path.is_root() || shortcut == Shortcut::Presence)
+            && matches!(&probe.action, ProbeAction::ChargeCopy(path) if !path.is_root() || shortcut == Shortcut::Presence)
         {
             probe.shortcut = Some(shortcut);
         }
@@ -312,7 +312,7 @@ impl Instrumenter<'_> {
                 Stmt::Var(parts, flags, position) if flags.contains(ASTFlags::CONSTANT) => {
                     let (constant, ..) = &**parts;
                     Some(self.new_probe(
-                        Action::DefineConstant(constant.name.clone()),
+                        ProbeAction::DefineConstant(constant.name.clone()),
                         PROBE_STEPS,
                         *position,
                     ))
@@ -341,7 +341,7 @@ impl Instrumenter<'_> {
             .clone()
             .unwrap_or_else(|| function.name.clone());
         let parameters = function.params.to_vec();
-        let action = Action::FunctionBody(FunctionBody {
+        let action = ProbeAction::FunctionBody(FunctionBody {
             code: Expr::Stmt(body.into()),
             stack_levels: self.deepest_stack_levels + CALL_STACK_LEVELS,
             parameters: parameters.clone(),
@@ -475,9 +475,9 @@ impl Instrumenter<'_> {
         }
         let rejects_write_to_read_only = path.variable.is_none() || self.is_in_closure;
         let action = if is_lookup {
-            Action::ChargeLookup(path)
+            ProbeAction::ChargeLookup(path)
         } else {
-            Action::ChargeRead { path, passes: 1 }
+            ProbeAction::ChargeRead { path, passes: 1 }
         };
         // The left side has to stay something that can be assigned to, so its probe stands on the right.
         let id = self.probe_before(&mut sides.rhs, action);
@@ -514,7 +514,7 @@ impl Instrumenter<'_> {
             return Some(if may_be_cell {
                 self.probe_after(expr)
             } else {
-                self.probe_before(expr, Action::ChargeCopy(path))
+                self.probe_before(expr, ProbeAction::ChargeCopy(path))
             });
         }
         let search = self.search_action(expr);
@@ -545,14 +545,14 @@ impl Instrumenter<'_> {
             *expr = Expr::DynamicConstant(literal_value.into(), expr.position());
         }
         if let Some(closure) = closure_that_gets_this {
-            self.probe_before(expr, Action::CopyThis(closure));
+            self.probe_before(expr, ProbeAction::CopyThis(closure));
             return None;
         }
         is_large.then(|| self.probe_after(expr))
     }
 
     /// Returns the action that does the search in `item in list` or `list.contains(item)`, if both are paths.
-    fn search_action(&self, expr: &mut Expr) -> Option<Action> {
+    fn search_action(&self, expr: &mut Expr) -> Option<ProbeAction> {
         let is_search =
             |call: &FnCallExpr| call.name == "contains" && !self.is_script_function("contains");
         let (root, mut links) = split_chain(expr);
@@ -574,7 +574,7 @@ impl Instrumenter<'_> {
             }
             _ => return None,
         };
-        Some(Action::Search { container, item })
+        Some(ProbeAction::Search { container, item })
     }
 
     /// Adds probes to an operand. Returns the probe that sees its value, if one does.
@@ -681,7 +681,7 @@ impl Instrumenter<'_> {
                 let (_, name) = &**variable;
                 let (name, is_receiver) = (name.clone(), self.method_receivers.contains(name));
                 (_, *argument) =
-                    self.new_probe(Action::Capture { name, is_receiver }, 0, *position);
+                    self.new_probe(ProbeAction::Capture { name, is_receiver }, 0, *position);
             }
         }
     }
@@ -704,12 +704,12 @@ impl Instrumenter<'_> {
             let books_write = path.may_overlap_books().then_some(BooksWrite::AnyRow);
             let is_search = name == "contains" && !self.is_script_function(&name);
             let action = if is_search {
-                Action::ChargeShallowMethod {
+                ProbeAction::ChargeShallowMethod {
                     path,
                     method: name.clone(),
                 }
             } else {
-                Action::ChargeCopy(path)
+                ProbeAction::ChargeCopy(path)
             };
             let id = self.probe_before(expr, action);
             self.probes[id].books_write = books_write;
@@ -732,7 +732,7 @@ impl Instrumenter<'_> {
             SHALLOW_READ_METHODS.contains(&name) || SHALLOW_WRITE_METHODS.contains(&name)
         };
         let action = match &chain.later_links[..] {
-            _ if is_lookup => Action::ChargeLookup(path),
+            _ if is_lookup => ProbeAction::ChargeLookup(path),
             // The function has probes of its own. But they notice no write to `this.books` if its `this` is a part of that.
             [VisitedLink::Method(name)]
                 if self.is_unambiguous_script_function(name)
@@ -740,11 +740,11 @@ impl Instrumenter<'_> {
             {
                 return true;
             }
-            [VisitedLink::Method(name)] if is_shallow(name) => Action::ChargeShallowMethod {
+            [VisitedLink::Method(name)] if is_shallow(name) => ProbeAction::ChargeShallowMethod {
                 path,
                 method: name.clone(),
             },
-            links => Action::ChargeRead {
+            links => ProbeAction::ChargeRead {
                 path,
                 passes: links.len() as u64,
             },
