@@ -50,7 +50,7 @@ pub struct PictureProps {
     pub lit: Rc<Highlights>,
     /// The layout; `None` chooses one that suits the room.
     pub layout: Option<Layout>,
-    /// The text size; 1 is the default.
+    /// The factor by which its text is scaled; 1 is the default.
     pub text: f64,
     /// Draws messages as arrows that do not move.
     pub is_still: bool,

@@ -336,8 +336,8 @@ fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
 #[test]
 fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
     let solution = include_str!("../../../tests/scripts/solution.rhai");
-    let one_id_each = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
-    let code = solution.replace("{ send(peer, m); }\n}", one_id_each);
+    let new_uuid_per_peer = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
+    let code = solution.replace("{ send(peer, m); }\n}", new_uuid_per_peer);
     assert_ne!(code, solution);
     let (trial, verdict) = run_as_random(&code, "new 5; freeze 8003; at 170s thaw 8003; run 1s");
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
