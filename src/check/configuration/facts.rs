@@ -5,12 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use super::keys::Role;
 use super::names::before;
 use super::{Configuration, Found, Recognised, System};
 use crate::check::amount::Amount;
-use crate::check::document::{Entry, Form, is_variable_name};
+use crate::check::document::{Entry, Form};
 
 mod formation;
+mod reach;
 
 /// The beginning of a setting that states a fact, like `fact.is-a-client = true`.
 pub(crate) const STATED: &str = "fact.";
@@ -53,7 +55,7 @@ pub(crate) const DEFAULTS: Fact = fact("has-the-defaults", Holds(has_defaults));
 
 /// The facts of all systems.
 #[rustfmt::skip]
-static COMMON: [Fact; 9] = [
+static COMMON: [Fact; 7] = [
     DOUBTFUL_SYSTEM, UNKNOWN_SETTING, PIECE, DEFAULTS,
     fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
@@ -61,10 +63,6 @@ static COMMON: [Fact; 9] = [
         settings; paste that file too, in place of the reference")),
     fact("section-is-a-variable", Doubt(has_variable_section, "a variable or a template fills a section about gossip; put in the \
         settings that it gives")),
-    fact("needs-its-image", Obstacle(has_variable_of_image, "a setting stands in an environment variable, which only some images read; \
-        check the file that your image writes")),
-    fact("is-broken-yaml", Obstacle(is_broken_yaml, "it is not valid YAML, so the program may refuse it; check its indentation, and the \
-        space after each colon")),
 ];
 
 impl System {
@@ -72,6 +70,7 @@ impl System {
         COMMON
             .iter()
             .chain(&formation::FACTS)
+            .chain(&reach::FACTS)
             .chain(self.info.facts)
     }
 
@@ -129,6 +128,13 @@ impl Text<'_> {
 
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.config.document.entries.iter()
+    }
+
+    /// Returns the entries of the settings that the model reads, each with what was found in it.
+    pub(crate) fn modelled(&self) -> impl Iterator<Item = (&Found, &Entry)> {
+        let (config, all) = (self.config, self.config.readings.iter());
+        let modelled = all.filter(move |it| config.role(it.key) == Role::Modelled);
+        modelled.filter_map(move |it| Some((it, config.entry_of(it)?)))
     }
 
     /// Returns the text without its comments.
@@ -222,20 +228,6 @@ pub(crate) fn is_piece(text: &Text<'_>) -> bool {
 fn has_defaults(text: &Text<'_>) -> bool {
     let is_content = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with(STATED);
     text.config.readings.is_empty() && text.code().lines().any(is_content)
-}
-
-fn has_variable_of_image(text: &Text<'_>) -> bool {
-    let (config, known) = (text.config, text.config.system.info.variables);
-    let found = config.modelled().filter_map(|key| config.value_of(key));
-    let mut names = found.filter_map(|it| Some(&config.entry_of(it)?.name));
-    names.any(|it| is_variable_name(it) && known.is_none_or(|start| !it.starts_with(start)))
-}
-
-/// Returns whether only the tolerant reader takes a file of keys that is no template.
-fn is_broken_yaml(text: &Text<'_>) -> bool {
-    let is_tolerated = !text.config.document.is_parsed && !text.has_one_of("{{ {% <% <# ${");
-    let has_keys = text.entries().count() > 0 && text.entries().all(|it| it.form == Form::Yaml);
-    is_tolerated && has_keys && text.config.system.info.form == Form::Yaml
 }
 
 fn uses_another_file(text: &Text<'_>) -> bool {

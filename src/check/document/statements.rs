@@ -216,7 +216,10 @@ fn has_flags(words: &str) -> bool {
 
 fn unquoted(value: &str) -> &str {
     let inside = |quote| value.strip_prefix(quote)?.strip_suffix(quote);
-    inside('"').or_else(|| inside('\'')).unwrap_or(value)
+    ["\"\"\"", "\"", "'"]
+        .into_iter()
+        .find_map(inside)
+        .unwrap_or(value)
 }
 
 fn begins_assignment(text: &str) -> bool {

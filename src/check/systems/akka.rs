@@ -142,6 +142,9 @@ impl Vendor for Akka {
         if let Some(stable) = stable {
             setup.split = Split::Downs(stable);
             weigh_patience(stable, &mut setup);
+            if watchers < given.nodes - 1 {
+                weigh_late_watchers(stable, values.number("acceptable-pause"), &mut setup);
+            }
             weigh_strategy(values, &mut setup);
         }
         Ok(setup)
@@ -226,6 +229,19 @@ fn weigh_patience(stable: f64, setup: &mut Setup) {
     } else if nodes > 100 && stable < 30.0 {
         let note = "For 1,000 nodes the manual asks for a stable-after of 30 s.";
         setup.notes.push(note.to_owned());
+    }
+}
+
+/// Nodes that did not watch the other side of a split begin to when its first nodes are unreachable, and notice it one pause later.
+fn weigh_late_watchers(stable: f64, pause: f64, setup: &mut Setup) {
+    if stable <= pause {
+        let [calm, forgiven] = [stable * 1e3, pause * 1e3].map(write_time);
+        setup.flaw = Some(format!(
+            "stable-after {calm} is too short for acceptable-heartbeat-pause {forgiven}: the resolver decides before all nodes have \
+             noticed a split, and can down them all"
+        ));
+        let why = "The resolver must not decide before all nodes have noticed a split.";
+        setup.cure("stable-after", Amount::Time((2e3 * pause).max(20e3)), why);
     }
 }
 
@@ -339,12 +355,9 @@ fn lacks_resolver(config: &Configuration) -> Option<Mistake> {
 
 fn hasty_resolver(config: &Configuration) -> Option<Mistake> {
     let [stable, pause] = config.effective(["stable-after", "acceptable-pause"])?;
-    let [calm, forgiven] = [stable.number, pause.number].map(write_time);
     let sentence = format!(
-        "stable-after {calm} is too short for acceptable-heartbeat-pause {forgiven}: the resolver decides before all nodes have noticed a \
-         split, and can down them all"
+        "with {stable} and {pause}, the resolver can down all nodes once not every node watches every other"
     );
-    let mistake = failure(sentence, "akka/akka-core#29540")
-        .fixed_by(stable.name, Amount::Time((2.0 * pause.number).max(20e3)));
-    (stable.number <= pause.number && config.has(&DOWNING)).then_some(mistake)
+    let is_hasty = stable.number <= pause.number && config.has(&DOWNING);
+    is_hasty.then(|| caution(sentence, "akka/akka-core#29540"))
 }

@@ -100,7 +100,7 @@ fn has_malformed_peer(text: &Text<'_>) -> bool {
     let mut peers = values.filter_map(|it| it.split(['"', '\'']).find(|part| !part.is_empty()));
     peers.any(|it| {
         !it.contains(['$', '{', '<', '%'])
-            && (!it.contains(':') || it.trim_end_matches(',').contains(','))
+            && (!it.contains(':') || it.contains("//") || it.trim_end_matches(',').contains(','))
     })
 }
 

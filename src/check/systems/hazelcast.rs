@@ -21,6 +21,8 @@ const FACTS: &[Fact] = &[
     fact("is-a-client", NoCluster(is_client, "it configures a client, and only members watch each other; \
         check the configuration of a member")),
     fact("has-no-peer", NoCluster(has_no_peer, "every way to join is turned off, so no member has a peer; turn on the one that you use")),
+    fact("has-a-setting-under-join", Doubt(|text| text.modelled().any(|(_, it)| it.after("join.").is_some()), "a setting stands among \
+        the properties of a way to join, which the failure detector does not read; move it to hazelcast.properties")),
 ];
 
 #[derive(Debug)]

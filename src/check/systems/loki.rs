@@ -57,6 +57,8 @@ const FACTS: &[Fact] = &[
         gossip; check a configuration with the store memberlist")),
     fact("has-no-peer", NoCluster(has_no_peer, "without join_members no instance has a peer to join or to join again; \
         add it if a flag sets it")),
+    fact("has-a-section-of-loki", Doubt(has_section_of_loki, "it looks like Mimir's file, which has neither common.ring nor a lifecycler; \
+        move the setting to ingester.ring, or choose the product")),
     fact("another-ring-is-hasty", Doubt(has_hasty_ring, "the heartbeat_timeout of another ring may not be above its heartbeat_period, and \
         only the ring of the ingesters is modelled; set both there, the timeout to four periods")),
 ];
@@ -85,7 +87,7 @@ impl Vendor for Loki {
             facts: FACTS,
             rules: &[misspelt, without_label, late_heartbeat],
             port: (7946, "tcp"),
-            announced: &["memberlist.advertise_addr common.instance_addr"],
+            announced: &["memberlist.advertise_addr common.instance_addr lifecycler.address"],
             files: "config.file",
             ..Info::default()
         }
@@ -213,6 +215,15 @@ fn has_live_store(text: &Text<'_>) -> bool {
 
 fn has_common_ring(text: &Text<'_>) -> bool {
     text.entries().any(|it| it.path.contains("common.ring."))
+}
+
+fn has_section_of_loki(text: &Text<'_>) -> bool {
+    let is_of_loki = |it: &Entry| {
+        it.after("common.ring.")
+            .or(it.after("lifecycler."))
+            .is_some()
+    };
+    product(text) == "mimir" && text.modelled().any(|(_, entry)| is_of_loki(entry))
 }
 
 fn ring_is_elsewhere(text: &Text<'_>) -> bool {

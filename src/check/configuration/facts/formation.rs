@@ -9,7 +9,7 @@ use crate::check::document::{Entry, Form};
 /// The words that put containers into one network, or publish a port in another way.
 const SHARED: &str = "--net --link network_mode ipv4_address published:";
 /// The words in the names of the settings that give a node its peers.
-const PEERS: [&str; 3] = ["join", "seed", "peer"];
+pub(super) const PEERS: [&str; 3] = ["join", "seed", "peer"];
 /// The most lines of a list of peers that are read.
 const LIST_LINES_MAX: usize = 20;
 

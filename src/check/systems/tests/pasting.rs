@@ -1,6 +1,7 @@
 //! Advice is pasted back into the configuration, and read again.
 
 use super::*;
+use crate::check::configuration::Doubt;
 use crate::check::configuration::paste::Place;
 
 /// Gives a setting another value, and checks that nothing else changes.
@@ -15,7 +16,10 @@ fn paste_back(config: &Configuration, name: &str, factor: f64) {
     let changed = config.pasted(&config.document.text, &paste);
     let again = read(&changed, config.system.name);
     assert_eq!(again.amount(name), paste.amount, "{name}: {changed}");
-    assert!(again.doubts().len() <= config.doubts().len(), "{changed}");
+    // A new flag goes into one service, and the answer then asks for it in the others.
+    let is_for_all = |it: &Doubt| it.sentence.ends_with("give it to all");
+    let doubts = again.doubts().iter().filter(|it| !is_for_all(it)).count();
+    assert!(doubts <= config.doubts().len(), "{changed}");
     let is_refused = |it: &Mistake| it.warning.sentence.contains("without a unit");
     let refusals = |config: &Configuration| config.failures().filter(is_refused).count();
     assert!(refusals(&again) <= refusals(config), "{changed}");
