@@ -64,6 +64,8 @@ const FACTS: &[Fact] = &[
         not gossip; add that if another file sets it")),
     fact("has-both-libraries", Doubt(has_both_libraries, "it has settings of both Akka and Pekko, and each ignores \
         those of the other; keep those of the library that you run")),
+    fact("has-a-cluster-elsewhere", Doubt(has_cluster_elsewhere, "a section cluster does not stand directly in akka or pekko, so its \
+        settings are ignored; move it there")),
     fact("has-its-own-provider", Doubt(|text| text.config.is(PROVIDER, NOT_SHARED), "only the split brain \
         resolver is modelled, and not this downing provider; test it in a real cluster")),
     fact("has-a-static-quorum", Doubt(|text| text.config.is("active-strategy", "static-quorum"), "static-quorum \
@@ -288,6 +290,17 @@ fn has_wrong_package(text: &Text<'_>) -> bool {
     let mut providers = text.all(PROVIDER);
     !has_both_libraries(text)
         && providers.any(|it| is(it, "pekko.", "akka.") || is(it, "akka.", PEKKO))
+}
+
+fn has_cluster_elsewhere(text: &Text<'_>) -> bool {
+    let is_in = |it: &Entry, sections: [&str; 2]| {
+        sections.iter().any(|section| it.after(section).is_some())
+    };
+    let has_library = text.entries().any(|it| is_in(it, ["akka.", "pekko."]));
+    let mut read = text
+        .modelled()
+        .filter(|(found, entry)| found.is_understood() && !entry.is_loose());
+    has_library && read.any(|(_, entry)| !is_in(entry, ["akka.cluster.", "pekko.cluster."]))
 }
 
 fn has_both_libraries(text: &Text<'_>) -> bool {

@@ -7,7 +7,7 @@ use super::{Fact, Test, Text, fact};
 use crate::check::document::{Entry, Form};
 
 /// The words that put containers into one network, or publish a port in another way.
-const SHARED: &str = "--net --link network_mode ipv4_address published:";
+const SHARED: &str = "--net --link network_mode ipv4_address .IPAddress published:";
 /// The words in the names of the settings that give a node its peers.
 pub(super) const PEERS: [&str; 3] = ["join", "seed", "peer"];
 /// The most lines of a list of peers that are read.
@@ -85,10 +85,14 @@ fn publishes(word: &str, port: u32, transport: &str) -> bool {
     has_port && of == transport && !hosts(mapping).iter().any(Ipv4Addr::is_loopback)
 }
 
-/// Returns whether a container has a network of its own. Services share one, unless they are known by the address of their host.
+/// Returns whether a container has a network of its own. Services share one, unless they or their peers are known by the address of a host.
 fn has_closed_port(text: &Text<'_>) -> bool {
     let (system, address) = (text.config.system, address(text).unwrap_or_default());
-    let is_known_by_host = hosts(address).iter().any(|it| !it.is_unspecified()) && is_compose(text);
+    let mut addresses = peer_texts(text)
+        .into_iter()
+        .chain([address])
+        .flat_map(hosts);
+    let is_known_by_host = addresses.any(|it| !it.is_unspecified()) && is_compose(text);
     let is_apart = text.has("docker run") || text.has("podman run") || is_known_by_host;
     let (usual, transports) = system.info.port;
     let in_address = address
