@@ -125,8 +125,8 @@ fn lacks_cluster(text: &Text<'_>) -> bool {
 fn has_malformed_line(text: &Text<'_>) -> bool {
     let is_malformed = |line: &str| match Vec::from_iter(line.split_whitespace().take(3))[..] {
         [SWITCH, "true" | "on", ..] => true,
-        [name, value, next] => {
-            name.starts_with("cluster-") && (value == "=" || next.starts_with('#'))
+        [name, value, next] if name.starts_with("cluster-") => {
+            value == "=" || next.starts_with('#') && !value.starts_with(['"', '\''])
         }
         _ => false,
     };
