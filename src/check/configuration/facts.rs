@@ -241,7 +241,7 @@ fn uses_another_file(text: &Text<'_>) -> bool {
     };
     let mut files = system.info.files.split_whitespace().peekable();
     let has_volume = files.peek().is_some() && text.has("configMap:");
-    let is_mounted = has_volume || files.any(|it| text.has(it));
+    let is_mounted = has_volume || files.any(|it| text.has(it)) || has_config_directory(text);
     let has_variables = text.has_one_of("env_file: configMapRef:");
     let has_environment = system.info.reads_environment && has_variables;
     let is_deployment = text.has("image:") || entries().any(|it| it.form == Form::Flag);
@@ -250,6 +250,21 @@ fn uses_another_file(text: &Text<'_>) -> bool {
         || entries().any(|it| it.form == Form::Yaml && system.in_section(it).is_some())
         || !text.config.readings.is_empty();
     entries().any(is_reference) || (is_mounted || has_environment) && is_deployment && !has_file
+}
+
+/// Returns whether it names the directory of the system's files, like `/etc/NAME` or `/opt/NAME/conf`.
+fn has_config_directory(text: &Text<'_>) -> bool {
+    let words = || text.config.system.info.words.split(' ');
+    let is_system = |name: &str| name.len() > 3 && words().any(|word| word.starts_with(name));
+    let mut paths = text
+        .code()
+        .split(|c: char| c.is_whitespace() || "\"':,[]".contains(c));
+    paths.any(
+        |path| match Vec::from_iter(path.trim_end_matches('/').rsplitn(3, '/'))[..] {
+            [name, "etc", _] | ["conf" | "config", name, _] => is_system(name),
+            _ => false,
+        },
+    )
 }
 
 /// Returns whether a section of known settings gets its content from somewhere else.

@@ -55,7 +55,8 @@ impl Words {
                 Some(unit) => format!("{value} {unit}"),
                 None => value.to_owned(),
             };
-            let is_value = !word.starts_with("--") && flag(word).is_none() && !word.contains('=');
+            let is_setting = word.contains('=') && !word.starts_with("<%=");
+            let is_value = !word.starts_with("--") && flag(word).is_none() && !is_setting;
             if is_value && let Some(waiting) = self.waiting.take() {
                 let Entry { name, form, .. } = &waiting;
                 let entry = Entry::new("", name, &with_unit(word), waiting.line, *form);

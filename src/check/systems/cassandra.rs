@@ -22,8 +22,8 @@ impl Vendor for Cassandra {
             name: "Cassandra",
             words: "cassandra",
             protocol: "mail over phi exponential",
-            marks: "seed_provider, num_tokens, commitlog_sync, endpoint_snitch, CASSANDRA_, image: cassandra, bitnami/cassandra, \
-                ~cassandra, ~cluster_name",
+            marks: "seed_provider, num_tokens, commitlog_sync, endpoint_snitch, CASSANDRA_, image: cassandra, image: \
+                \"cassandra, bitnami/cassandra, ~cassandra, ~cluster_name",
             keys: KEYS,
             sections: "fd_ gossip_ failure_detector",
             harmless: "settle_*",

@@ -74,9 +74,10 @@ impl Vendor for Consul {
                 words: "consul",
                 pool: Some("LAN pool"),
                 protocol: "mail over memberlist",
-                marks: "gossip_lan, retry_join, retry-join, consul agent, hashicorp/consul, bitnami/consul, image: consul, \
-                    CONSUL_LOCAL_CONFIG, client_addr, ui_config, enable_script_checks, leave_on_terminate, skip_leave_on_interrupt, \
-                    =bootstrap_expect, ~bootstrap_expect, ~node_name, ~acl, ~consul, ~encrypt, ~datacenter, ~data_dir, ~bind_addr",
+                marks: "gossip_lan, retry_join, retry-join, consul agent, hashicorp/consul, bitnami/consul, image: \
+                    consul, image: \"consul, CONSUL_LOCAL_CONFIG, client_addr, ui_config, enable_script_checks, \
+                    leave_on_terminate, skip_leave_on_interrupt, =bootstrap_expect, ~bootstrap_expect, ~node_name, \
+                    ~acl, ~consul, ~encrypt, ~datacenter, ~data_dir, ~bind_addr",
                 foreign: "gossip_wan",
                 keys: LAN,
                 example: Some(Example {
