@@ -260,10 +260,10 @@ impl Explainer<'_> {
             Symptom::WrongAnswers(waited) => self.explain_wrong_answers(*waited),
             Symptom::ImpossibleAnswer(answer) => self.explain_impossible_answer(answer),
             Symptom::AnswerMistake => self.explain_answer_mistake(),
-            Symptom::Late(time_limit) if subject.question.is_some() => {
-                self.explain_late_answer(*time_limit)
+            Symptom::Late(waited) if subject.question.is_some() => {
+                self.explain_late_answer(*waited)
             }
-            Symptom::Late(time_limit) => self.explain_late_favourite(*time_limit),
+            Symptom::Late(waited) => self.explain_late_favourite(*waited),
             Symptom::NeverSilent(waited) => self.explain_never_silent(*waited),
             Symptom::BusyTimers(node) => self.explain_busy_timers(*node),
         }

@@ -124,14 +124,14 @@ impl Explainer<'_> {
     }
 
     /// Narrates how an answer has become wrong, and returns the last sentence. Being slow is the fault of no single line.
-    pub(super) fn explain_late_answer(&mut self, time_limit: Span) -> String {
+    pub(super) fn explain_late_answer(&mut self, waited: Span) -> String {
         let Some(wrong) = self.wrong_answer() else {
-            return format!("Some answers are wrong {time_limit} after the last fault or request.");
+            return format!("Some answers are wrong {waited} after the last fault or request.");
         };
         self.narrate_turn_to_wrong(&wrong);
         (self.decisive_step, self.blamed_line) = (self.replay.steps.len().saturating_sub(1), None);
         format!(
-            "{} {time_limit} after the last fault or request.",
+            "{} {waited} after the last fault or request.",
             self.wrong_answer_clause(&wrong) + ","
         )
     }

@@ -242,7 +242,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// Returns the last sentence about a favourite that is missing so long after the last fault.
-    pub(super) fn explain_late_favourite(&mut self, time_limit: Span) -> String {
+    pub(super) fn explain_late_favourite(&mut self, waited: Span) -> String {
         let Some(Gap {
             news,
             lacking_node,
@@ -250,13 +250,13 @@ impl<'a> Explainer<'a> {
         }) = find_missing_news(&self.replay.room).map(|missing| missing.first_gap())
         else {
             return format!(
-                "Some favourites are missing {time_limit} after the last fault or new favourite."
+                "Some favourites are missing {waited} after the last fault or new favourite."
             );
         };
         self.relevant_news = vec![news];
         self.narrate_path_of_news(holder, news, self.replay.steps.len());
         format!(
-            "{} has not learned that {}, {time_limit} after the last fault or new favourite.",
+            "{} has not learned that {}, {waited} after the last fault or new favourite.",
             self.node_name(lacking_node),
             self.likes_clause(news)
         )
