@@ -19,7 +19,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-npm packages e2e e2e-firefox looks pictures fuzz bench pin clean
+.PHONY: test-npm packages dev-site e2e e2e-firefox looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
@@ -101,8 +101,12 @@ test-npm: ## test the npm package (run make dist first)
 packages: ## test the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
 	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/packages.test.mjs git
 
-e2e: ## test the released site in headless Chromium; E2E="words" picks tests by name, SLOW=6 slows the CPU down, LAG=500 the server (run make dist first)
-	@SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
+# What "make serve" builds, without its script for reloading.
+dev-site:
+	@$(WITH) wasm32 wasm_bindgen node trunk editor -- trunk build --locked --dist target/dev-site
+
+e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium: that of make dist, or with BUILD=dev that of make serve; E2E="words" picks tests by name
+	@BUILD=$(BUILD) SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/firefox.mjs

@@ -21,7 +21,8 @@ import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
-const DIST = here("../dist/");
+/** The site under test: the released one, or with `make e2e BUILD=dev` the build of `make serve`. */
+const DIST = here(process.env.BUILD === "dev" ? "../target/dev-site/" : "../dist/");
 const OUT = here("./out/");
 
 /** The site is served below a path, as most static hosts do for a project. */
