@@ -12,7 +12,7 @@
 //! `scenarios/incidents/the-repair-that-prevents-repair.txt`.
 //!
 //! Views of 5 and 30, walks of 6 and 3 steps and shuffles of 3 and 4 nodes are from the paper (section 5.1).
-//! `tests/native/protocol/iroh.rs` compares it with `iroh-gossip`, which is used in production.
+//! `tests/comparisons/src/iroh.rs` compares it with `iroh-gossip`, which is used in production.
 //!
 //! # Differences
 //!

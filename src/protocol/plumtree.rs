@@ -10,7 +10,7 @@
 //!
 //! All origins share one tree. When many nodes have news at the same time, copies of different news break a cycle at different
 //! links, and the tree is cut and repaired again and again. This is inherent in the protocol:
-//! `tests/native/protocol/iroh.rs` compares the two implementations. Over the same links both need as many messages for
+//! `tests/comparisons/src/iroh.rs` compares the two implementations. Over the same links both need as many messages for
 //! the first news, for later news, and when all nodes have news at once.
 //!
 //! # Differences

@@ -13,7 +13,7 @@
 //! *nack*. A suspected node learns of the suspicion from the next ping: the *buddy system*. And a suspicion that no other node
 //! confirms lasts six times as long.
 //!
-//! `tests/native/protocol/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash equally fast,
+//! `tests/comparisons/src/foca.rs` compares it with the crate foca, which is used in production. Both detect a crash equally fast,
 //! and a split room recovers equally fast.
 //!
 //! # Differences

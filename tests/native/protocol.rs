@@ -15,8 +15,6 @@ use watercooler::simulation::{Ran, Simulation};
 use crate::runs::{command, give, set_up};
 
 mod agents;
-mod foca;
-mod iroh;
 
 /// The faults, two seconds apart. At the end all of them are repaired.
 const FAULTS: [&str; 9] = [

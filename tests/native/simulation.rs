@@ -1,7 +1,6 @@
 //! Tests of whole runs: golden scenarios, faults, properties and hostile input.
 
 mod accounting;
-pub(crate) mod draws;
 mod faults;
 mod golden;
 mod hostile;

@@ -31,7 +31,7 @@ use watercooler::network::{
 };
 use watercooler::simulation::Simulation;
 
-use crate::simulation::draws::Draws;
+use crate::Draws;
 
 // Parameters of both. The time for an ack and the number of transmissions are those that Watercooler uses for 10 to 99 nodes.
 const PERIOD: Span = Span::from_secs(1);

@@ -18,7 +18,7 @@ use watercooler::base::time::Span;
 use watercooler::message::NodeId;
 use watercooler::simulation::{NodeEntry, Simulation, Status};
 
-use crate::simulation::draws::Draws;
+use crate::Draws;
 
 const SEEDS: u64 = 4;
 const NODES: u32 = 64;

@@ -1,8 +1,9 @@
 //! The production implementation `iroh-gossip` as a protocol in a simulated room, beside the built-in Plumtree over HyParView: `cargo run
-//! --no-default-features --example iroh_gossip`.
+//! --manifest-path tests/comparisons/Cargo.toml --example iroh_gossip`.
 
 use std::time::{Duration, Instant};
 
+use comparisons::Draws;
 use iroh_gossip::proto::Scope;
 use iroh_gossip::proto::topic::{Command, Config, Event, InEvent, OutEvent, State, Timer};
 use uuid::Uuid;
@@ -10,11 +11,6 @@ use watercooler::{
     BookId, CustomPacket, CustomProtocol, Host, Message, NodeId, Purpose, Room, Seed, SimTime,
     Span, Stream,
 };
-
-use draws::Draws;
-
-#[path = "../tests/native/simulation/draws.rs"]
-mod draws;
 
 /// A favourite as the content of a gossip message: its identity, origin, version and book.
 type Content = (u128, u32, u64, u32);

@@ -7,14 +7,14 @@ use watercooler::base::rng::Stream;
 
 /// The random draws of one node.
 #[derive(Debug)]
-pub(crate) struct Draws {
+pub struct Draws {
     from: Stream,
     drawn: u64,
 }
 
 impl Draws {
     /// Returns the draws of a stream, from its beginning.
-    pub(crate) fn of(from: Stream) -> Self {
+    pub fn of(from: Stream) -> Self {
         Self { from, drawn: 0 }
     }
 }
