@@ -13,6 +13,8 @@ pub(crate) mod place;
 pub(crate) mod sliders;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod story;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod things;
 pub mod writing;
 
 pub use crate::compat::renamed::page::*;

@@ -11,6 +11,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::keep_if_equal;
 use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
+use crate::page::things::ThingAction;
 use crate::protocol::guide::Entry;
 use crate::scenario::showcase::Timing;
 
@@ -19,6 +20,8 @@ use crate::scenario::showcase::Timing;
 pub(crate) struct RoomContext {
     /// Clicks on books and people have an effect.
     pub is_interactive: bool,
+    /// The only actions that the picture offers; `None` for those of the playground.
+    pub allowed_actions: Option<Rc<Vec<ThingAction>>>,
     /// The protocol spreads favourite books.
     pub has_books: bool,
     /// The user's choice of the news to follow.

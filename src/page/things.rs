@@ -1,0 +1,55 @@
+//! The things in the picture that take a click, and their actions as data.
+
+use crate::message::NodeId;
+use crate::page::action::Action;
+
+/// A thing in the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Thing {
+    Person(NodeId),
+    /// A link in both directions, the smaller id first: see [`Thing::link`].
+    Link(NodeId, NodeId),
+    /// A message in flight, by its number.
+    Message(u64),
+}
+
+impl Thing {
+    /// Returns the link between two people, given in any order.
+    pub(crate) fn link(a: NodeId, b: NodeId) -> Self {
+        Self::Link(a.min(b), a.max(b))
+    }
+}
+
+/// A button beside a thing.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ThingAction {
+    pub thing: Thing,
+    pub icon: Icon,
+    pub label: String,
+    pub effect: Effect,
+}
+
+/// The icon of a button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Icon {
+    Freeze,
+    Thaw,
+    Power,
+    Link,
+    Unlink,
+    Cut,
+    Heal,
+    Drop,
+    Delay,
+    Duplicate,
+    Details,
+    Add,
+}
+
+/// The effect of a button.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Effect {
+    Send(Action),
+    /// Waits for a click on one of these people, and sends that person's action.
+    PickPerson(Vec<(NodeId, Action)>),
+}
