@@ -9,6 +9,15 @@ use crate::simulation::Simulation;
 
 pub(crate) mod sessions;
 
+/// Returns the number of cases of a slow property test: `few`, or with `CASES=all` as many as CI tries. `CASES=N` asks for N.
+pub(crate) fn cases(few: u64, all: u64) -> u64 {
+    match std::env::var("CASES").as_deref() {
+        Err(_) | Ok("") => few,
+        Ok("all") => all,
+        Ok(number) => number.parse().expect("CASES is a number, or all"),
+    }
+}
+
 /// Returns the run of a scenario file, at its end.
 pub(crate) fn played(text: &str) -> Simulation {
     let script = ScenarioFile::parse(text).expect(text);
