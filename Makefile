@@ -4,8 +4,14 @@ PORT ?= 8080
 SECONDS ?= 20
 WITH := scripts/with.sh
 WASM := --target wasm32-unknown-unknown
-# The benchmarks that are packages of their own.
-BENCHES := $(wildcard benches/*/Cargo.toml)
+# The benchmarks and comparisons that are packages of their own.
+BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
+# The suites that "make test" leaves out. Each part is a job on GitHub.
+PARTS ?= core page packages
+SUITES_core := fmt lint tools test-native test-comparisons
+SUITES_page := test-browser test-wasm doc dist e2e e2e-firefox
+SUITES_packages := test-npm deny lint-benches packages
+FEW_CASES := , and most cases of the slowest property tests
 # These tests run for seconds, so optimising them would take longer than it saves.
 TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
 # With their folders, which change when a file is deleted.
@@ -19,21 +25,31 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-npm packages dev-site e2e e2e-firefox looks pictures fuzz bench pin clean
+.PHONY: test-all test-rest test-native test-comparisons test-npm packages dev-site e2e e2e-firefox looks pictures fuzz bench pin clean
 
 help: ## list these commands
-	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-13s %s\n", $$1, $$2 }'
+	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
 
 serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds on change
 	@scripts/serve.sh $(PORT)
 
-test: ## run the suites below, from fmt to e2e-firefox
-	@scripts/test.sh fmt lint tools test-core test-browser test-wasm doc dist test-npm e2e e2e-firefox
+test: ## test the core and the page's logic; needs only Rust. CASES=all gives the property tests all their cases
+	@$(WITH) -- cargo test --lib --quiet
+	@echo 'Left out: the terminal command, golden runs, other implementations, browsers, linters, packages$(if $(filter all,$(CASES)),,$(FEW_CASES)).'
+	@echo '"make test-all" runs everything.'
+
+test-all: export CASES := all
+test-all: ## run all tests and linters, and install their tools: make test, then make test-rest
+	@$(MAKE) --no-print-directory test
+	@$(MAKE) --no-print-directory test-rest
+
+test-rest: ## run all that make test leaves out; PARTS picks some of core, page and packages
+	@scripts/test.sh $(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages)))
 
 test-more: ## run the suites that seldom fail: deny, lint-benches and packages
 	@scripts/test.sh deny lint-benches packages
 
-check: clippy test-core ## lint the core and the page, and test the core: the quick loop
+check: clippy test-core ## lint the core and the page, and run the native tests
 
 format: ## format all code
 	@$(WITH) checkers yew_fmt e2e -- scripts/format.sh
@@ -43,7 +59,7 @@ fmt: ## check the formatting and the length of lines
 
 clippy:
 	@$(WITH) checkers wasm32
-	cargo clippy --no-default-features --all-targets -- -D warnings
+	cargo clippy --all-targets -- -D warnings
 	cargo clippy $(WASM) --lib --bins --tests --example released-api --example seek --example throughput -- -D warnings
 
 lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
@@ -51,7 +67,7 @@ lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
 	shellcheck .ci/run scripts/bench scripts/*.sh
 	e2e/node_modules/.bin/eslint .
 
-lint-benches: ## run Clippy on the benchmarks that are packages of their own
+lint-benches: ## run Clippy on the benchmarks and comparisons that are packages of their own
 	@$(WITH) checkers wasm32
 	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package --target-dir target/benches -- -D warnings || exit; done
 
@@ -63,8 +79,17 @@ tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/names.test.mjs
 	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs
 
-test-core: ## test the core natively: unit, property, golden and architecture tests
-	@$(WITH) -- cargo test --no-default-features
+test-core: ## run the native tests: those of make test and make test-native
+	@$(WITH) -- cargo test
+
+# The first command builds the examples, which some tests run.
+test-native: ## test the library and the terminal command from outside: property, golden and architecture tests
+	@$(WITH) -- cargo build --profile test --examples --test '*'
+	@cargo test --test '*'
+	@cargo test --doc
+
+test-comparisons: ## compare our protocols with foca and iroh-gossip
+	@$(WITH) -- cargo test --locked --manifest-path tests/comparisons/Cargo.toml --target-dir target/benches
 
 test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js
 	@$(WITH) wasm32 wasm_bindgen node -- $(TEST_WASM) --test fingerprints
@@ -78,7 +103,7 @@ doc: ## build the API documentation; warnings are errors
 dist: dist/offline.js ## build the released site in dist/, for any static host, if its sources have changed
 
 # Only a finished build has this file, dated to its beginning.
-# Compiles before it needs Trunk: on a first run "make test" installs Trunk in the meantime.
+# Compiles before it needs Trunk: on a first run "make test-all" installs Trunk in the meantime.
 dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) editor && mkdir -p target && touch target/dist.began
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler

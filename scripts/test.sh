@@ -1,10 +1,7 @@
 #!/usr/bin/env bash
-# `make test`: runs the given targets of the Makefile in order and stops at the first failure.
+# `make test-rest`: runs the given targets of the Makefile in order and stops at the first failure.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-
-# Every build in CI is a first one, for which incremental compilation is lost time.
-[ "${CI:-}" != true ] || export CARGO_INCREMENTAL=0
 
 set_up() {
   scripts/with.sh chromium firefox e2e editor wasm_opt &
@@ -27,7 +24,9 @@ trap 'kill -- ${groups[@]+"${groups[@]}"} 2>/dev/null || true' EXIT
 # and reports the error.
 # Without flock, which prevents two installations of one tool at a time, the suites start after the installation.
 quietly() { "$@" 2>&1 | awk '{ print "  set-up | " $0; fflush() }'; }
-if command -v flock >/dev/null 2>&1; then begin quietly set_up; else set_up; fi
+if [[ " $* " = *" e2e "* ]]; then
+  if command -v flock >/dev/null 2>&1; then begin quietly set_up; else set_up; fi
+fi
 
 # Most of the time of `dist` is the compiler optimising the page on one core. So it begins beside the tests of the core.
 site=
@@ -45,15 +44,15 @@ run_suite() {
 for suite in "$@"; do
   printf '\n==> %s: %s\n' "$suite" "$(sed -n "s/^$suite:.*## //p" Makefile)"
   began=$SECONDS
-  if [ "$suite" = test-core ] && [[ " $* " = *" dist "* ]]; then
+  if [ "$suite" = test-native ] && [[ " $* " = *" dist "* ]]; then
     mkdir -p target
     begin build_site
     site=$group
   fi
   if ! run_suite "$suite"; then
-    printf '\nmake test: %s failed after %d s; "make %s" runs it alone.\n' "$suite" $((SECONDS - began)) "$suite" >&2
+    printf '\n%s failed after %d s; "make %s" runs it alone.\n' "$suite" $((SECONDS - began)) "$suite" >&2
     exit 1
   fi
   printf '<== %s: passed in %d s\n' "$suite" $((SECONDS - began))
 done
-printf '\nmake test: all %d suites passed in %d s.\n' $# "$SECONDS"
+printf '\nAll %d suites passed in %d s.\n' $# "$SECONDS"

@@ -2,7 +2,7 @@
 //!
 //! This file is compiled natively and to WebAssembly. A fingerprint is a hash over every event. If one differs on one target
 //! only, runs depend on the target: never release that. If it differs on both, old recordings now give other runs. If that is
-//! intended, `BLESS=1 cargo test --no-default-features --test fingerprints` updates the table.
+//! intended, `BLESS=1 cargo test --test fingerprints` updates the table.
 
 use watercooler::base::rng::Seed;
 use watercooler::internal::scenario::file::{SCENARIOS, ScenarioFile};

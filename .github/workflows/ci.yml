@@ -22,33 +22,25 @@ defaults:
 # Warnings are errors, so a newer compiler could stop a release. A rust-toolchain.toml would make every clone download this one.
 env:
   RUSTUP_TOOLCHAIN: 1.95.0
+  CARGO_INCREMENTAL: 0
 
 jobs:
-  test:
+  core:
     # Not the latest, for the same reason: the image brings ShellCheck.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - name: Install Rust
-        run: |
-          rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal \
-            --component clippy,rustfmt --target wasm32-unknown-unknown
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 22
-      - uses: taiki-e/install-action@v2
-        with:
-          tool: cargo-deny@0.19.0
-      # The tools and the compiled dependencies; the project itself is compiled anew.
-      - uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/watercooler
-            ~/.cargo/registry
-            target
-          key: ci-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'scripts/with.sh') }}
-      - run: .ci/run
+      - uses: ./.github/actions/set-up
+      - run: make test-all PARTS=core
+
+  page:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/set-up
+      - run: make test-rest PARTS=page
       # The jobs below publish the very site that was tested.
       - uses: actions/upload-artifact@v7
         with:
@@ -66,8 +58,24 @@ jobs:
           path: e2e/out
           if-no-files-found: ignore
 
+  packages:
+    needs: page
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/set-up
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-deny@0.19.0
+      - uses: actions/download-artifact@v8
+        with:
+          name: site
+          path: dist
+      - run: make test-rest PARTS=packages
+
   pages:
-    needs: test
+    needs: [core, page, packages]
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
@@ -83,7 +91,7 @@ jobs:
 
   # It runs on the main branch too, so that a tag is not the first to try a system. docs/terminal.md lists the files.
   command:
-    needs: test
+    needs: [core, page, packages]
     if: github.event_name != 'pull_request'
     strategy:
       fail-fast: false

@@ -177,3 +177,31 @@ impl Room {
             .map(move |entry| narrator.timed(entry))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_exercise_goes_from_the_first_node_to_agreement() -> Result<(), ScenarioError> {
+        let mut room = Room::new(81);
+        room.tell("watercooler new jimmy:81 book gatsby\nnew tod:82 book dune join 81\nnew sally:83 book emma join 82")?;
+        room.run("until converged")?;
+        assert_eq!(room.knows("jimmy", "sally"), Some("emma"));
+
+        room.tell("freeze sally\nbook jimmy ulysses")?;
+        room.run("10s")?;
+        assert_eq!(
+            [room.knows("tod", "jimmy"), room.knows("sally", "jimmy")],
+            [Some("ulysses"), Some("gatsby")]
+        );
+
+        room.tell("thaw sally")?;
+        room.run("until converged")?;
+        for name in ["jimmy", "tod", "sally"] {
+            let table = ["jimmy", "tod", "sally"].map(|origin| room.knows(name, origin));
+            assert_eq!(table, ["ulysses", "dune", "emma"].map(Some), "{name}");
+        }
+        Ok(())
+    }
+}

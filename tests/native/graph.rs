@@ -1,7 +1,7 @@
 //! Tests of graph imports: the files in `tests/graphs`, the output of common tools, and random graphs that
 //! are written and read in every format.
 //!
-//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test --no-default-features --test native graphs::` tries other
+//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test --test native graphs::` tries other
 //! graphs.
 
 use std::collections::BTreeSet;

@@ -257,7 +257,10 @@ fn a_setting_that_is_listed_as_modelled_changes_the_model() {
 
 #[test]
 fn an_impossible_value_is_never_safe_and_an_extreme_one_is_refused_or_simulated() {
-    for (system, name) in modelled_settings() {
+    let settings = Vec::from_iter(modelled_settings());
+    let count = crate::test_support::cases(10, settings.len() as u64);
+    let step = settings.len().div_ceil(count as usize);
+    for (system, name) in settings.into_iter().step_by(step) {
         let with = |value| asked(&format!("{name} = {value}"), system, among(3, 2.0));
         for value in ["\"18446744073709551616\"", "\"0,2s\"", "\"${TIME}\""] {
             let answer = with(value).report();

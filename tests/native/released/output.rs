@@ -2,7 +2,7 @@
 //!
 //! A release's `output.txt` has lines of arguments, each followed by the indented shape of the output. A new release
 //! fills in its file once:
-//! `PIN=path/to/its/watercooler cargo test --no-default-features --test native released::output`. Shapes that are there never change.
+//! `PIN=path/to/its/watercooler cargo test --test native released::output`. Shapes that are there never change.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

@@ -2,7 +2,7 @@
 //!
 //! Each line of `tests/links/w1.txt` and its successors has a link, the fingerprint of the run at the link's moment (or at the
 //! beginning), a later instant and the fingerprint at that instant. Never change these lines: people have such links.
-//! `BLESS=1 cargo test --no-default-features --test native links::` writes the file for a new format version.
+//! `BLESS=1 cargo test --test native links::` writes the file for a new format version.
 
 use crate::runs::command;
 use std::fs;

@@ -2,7 +2,7 @@
 //!
 //! A scenario consists of prose and blocks: commands, a line `----`, and the journal entries that the
 //! commands cause. Two commands exist only here: `table NODE` shows what a node knows, and `summary` the
-//! figures of the run. `BLESS=1 cargo test --no-default-features --test native golden::` writes the actual results
+//! figures of the run. `BLESS=1 cargo test --test native golden::` writes the actual results
 //! into the files; review the difference and keep it only if you can explain it.
 
 use std::fs;

@@ -1,4 +1,4 @@
-//! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test --no-default-features
+//! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test
 //! --test native failures::` updates it.
 
 use watercooler::internal::scenario::file::ScenarioFile;

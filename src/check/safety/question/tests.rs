@@ -126,7 +126,8 @@ fn answer(question: &Question) -> Option<String> {
 fn a_link_has_no_secret_and_gets_the_same_answer() {
     let examples = examples();
     let (mut simulated, mut mistaken) = (0, 0);
-    for seed in 0..400 {
+    let count = crate::test_support::cases(40, 400);
+    for seed in 0..count {
         let mut choices = Choices(Seed(1).nth(seed));
         let mut question = Question::default();
         let system = if seed % 2 == 0 {
@@ -161,10 +162,13 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
         assert!(!has_secret, "seed {seed}: {question:?} gives {public}");
 
         received(&question);
-        simulated += usize::from(safety.is_ok());
-        mistaken += usize::from(config.is_ok_and(|config| !config.warnings().is_empty()));
+        simulated += u64::from(safety.is_ok());
+        mistaken += u64::from(config.is_ok_and(|config| !config.warnings().is_empty()));
     }
-    assert!(simulated > 100 && mistaken > 50, "{simulated} {mistaken}");
+    assert!(
+        simulated > count / 4 && mistaken > count / 8,
+        "{simulated} {mistaken}"
+    );
 }
 
 #[test]

@@ -27,7 +27,9 @@ const FILES: [(&str, &str); 14] = [
 #[test]
 fn advice_that_is_pasted_back_is_safe() {
     let mut advised = 0;
-    for case in 0..4 * FILES.len() {
+    let all = 4 * FILES.len() as u64;
+    let count = crate::test_support::cases(all / 8, all);
+    for case in 0..count as usize {
         let stream = Stream::new(Seed(case as u64), Purpose::Choice, 0);
         let pick = |nth, count: usize| stream.draw(nth).below(count as u32) as usize;
         let (file, values) = FILES[case % FILES.len()];
@@ -59,7 +61,7 @@ fn advice_that_is_pasted_back_is_safe() {
         assert_eq!((again.mistakes, again.advice), (vec![], vec![]), "{text}");
         advised += 1;
     }
-    assert!(advised > 25, "{advised}");
+    assert!(advised > 25 * count / all, "{advised}");
 }
 
 #[test]

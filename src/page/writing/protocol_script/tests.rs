@@ -300,10 +300,16 @@ fn each_thing_to_try_has_its_effect() {
 #[test]
 fn a_script_passes_the_search_unless_it_says_that_it_cannot() {
     for protocol in with_rules() {
-        let search = Search::of_script(protocol.code(), protocol.faults(), 100, Seed(1));
+        let is_lesson = protocol.code().contains("// It cannot pass Find a bug");
+        // A search ends at the first bug.
+        let runs = if is_lesson {
+            100
+        } else {
+            crate::test_support::cases(15, 100)
+        };
+        let search = Search::of_script(protocol.code(), protocol.faults(), runs, Seed(1));
         let search = search.expect("it compiles").run_to_end();
         let passes = search.bug.is_none() && search.tried.is_conclusive();
-        let is_lesson = protocol.code().contains("// It cannot pass Find a bug");
         assert_eq!(
             (passes, search.bug.is_some()),
             (!is_lesson, is_lesson),
