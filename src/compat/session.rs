@@ -69,8 +69,11 @@ pub mod import {
 }
 pub mod keeping {
     pub use crate::scenario::storage::{
-        IN_ALL_MAX, LEFT_MAX, PREFIX, SavedRun as KeptRun, SavedRuns as Shelf,
+        IN_ALL_MAX, PREFIX, SavedRun as KeptRun, SavedRuns as Shelf,
     };
+
+    /// The most runs kept per page, besides the open one.
+    pub const LEFT_MAX: usize = IN_ALL_MAX - 1;
 }
 pub mod lesson {
     pub use crate::teaching::lesson::{

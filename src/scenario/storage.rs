@@ -14,10 +14,10 @@ pub(crate) mod backend;
 
 /// The prefix of all keys. The first version used the prefix alone as the key of its only run.
 pub const PREFIX: &str = "watercooler.run";
-/// The most runs kept per page, besides the open one.
-pub const LEFT_MAX: usize = 5;
-/// The most runs kept in all, of all pages.
-pub const IN_ALL_MAX: usize = 24;
+/// The most bytes of all kept runs. Browsers allow about five million, and drafts need room too.
+const BYTES_MAX: usize = 2_000_000;
+/// The most runs kept in all, of all pages, however small they are: each is read whenever one is stored.
+pub const IN_ALL_MAX: usize = 500;
 /// The version of the format.
 const VERSION: u32 = 2;
 /// The most bytes of a story that is kept with its run.
@@ -185,8 +185,7 @@ impl SavedRuns {
     }
 
     /// Adds a run: at `open` if it has a key already, or else at a new key, which `unlike` makes different from those of other pages.
-    /// `is_left`: it is no longer the open run. Returns the key, the text to write there, and the runs that must be removed, with their
-    /// keys.
+    /// Returns the key, the text to write there, and the runs that must be removed, with their keys. `_is_left` has no effect.
     #[must_use]
     pub fn take(
         &mut self,
@@ -194,7 +193,7 @@ impl SavedRuns {
         open: Option<&str>,
         unlike: &str,
         (title, story, link): (&str, &[String], String),
-        is_left: bool,
+        _is_left: bool,
     ) -> (String, String, Vec<(String, SavedRun)>) {
         let last = self.runs.iter().map(|(_, kept)| kept.number).max();
         let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
@@ -216,16 +215,21 @@ impl SavedRuns {
             .partition_point(|(_, other)| other.number <= number);
         self.runs.insert(at, (key.clone(), kept));
         let mut gone = Vec::new();
-        let page_max = LEFT_MAX + usize::from(!is_left);
-        let is_other = |other: &str, _: &SavedRun| other != key;
-        let is_of_page = |other: &str, kept: &SavedRun| other != key && kept.is_of(page);
-        while self.latest().filter(|(_, kept)| kept.is_of(page)).count() > page_max {
-            gone.extend(self.drop_oldest(is_of_page));
-        }
-        while self.runs.len() > IN_ALL_MAX {
-            gone.extend(self.drop_oldest(is_other));
+        while (self.runs.len() > IN_ALL_MAX || self.bytes() > BYTES_MAX)
+            && let Some(oldest) = self.drop_oldest(|other, _| other != key)
+        {
+            gone.push(oldest);
         }
         (key, text, gone)
+    }
+
+    /// Returns the size of the texts of all runs.
+    fn bytes(&self) -> usize {
+        let texts = self
+            .runs
+            .iter()
+            .flat_map(|(_, kept)| kept.story.iter().chain([&kept.title, &kept.link]));
+        texts.map(String::len).sum()
     }
 
     /// Removes the oldest run for which `is_one` returns true, and returns it.
@@ -254,13 +258,12 @@ mod tests {
         page: &str,
         open: Option<&str>,
         title: &str,
-        is_left: bool,
     ) -> (String, Vec<String>) {
         // Like a page, read the storage before each write.
         let (mut shelf, damaged) = SavedRuns::read(storage.clone());
         assert_eq!(damaged, []);
         let unlike = format!("{page}-{title}");
-        let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)), is_left);
+        let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)), false);
         storage.retain(|(other, _)| *other != key && gone.iter().all(|(gone, _)| gone != other));
         storage.push((key.clone(), text));
         (key, gone.into_iter().map(|(_, kept)| kept.title).collect())
@@ -272,28 +275,23 @@ mod tests {
     }
 
     #[test]
-    fn the_last_five_before_the_open_one_are_kept_and_the_oldest_goes_first() {
+    fn the_runs_before_the_open_one_are_kept_in_order() {
         let mut storage = Vec::new();
         let mut open = String::new();
         for title in ["a", "b", "c", "d", "e", "f"] {
-            let (key, gone) = keep(&mut storage, "p", None, title, false);
+            let (key, gone) = keep(&mut storage, "p", None, title);
             assert_eq!(gone, [""; 0]);
             open = key;
         }
         // The open run is overwritten in place.
         assert_eq!(
-            keep(&mut storage, "p", Some(&open), "F", false),
+            keep(&mut storage, "p", Some(&open), "F"),
             (open.clone(), vec![])
         );
         assert_eq!(titles(&storage), ["F", "e", "d", "c", "b", "a"]);
-        // Once it is left, it counts as one of the five.
-        assert_eq!(
-            keep(&mut storage, "p", Some(&open), "F", true),
-            (open.clone(), vec!["a".to_owned()])
-        );
-        let (_, gone) = keep(&mut storage, "p", None, "g", false);
+        let (_, gone) = keep(&mut storage, "p", None, "g");
         assert_eq!(gone, [""; 0]);
-        assert_eq!(titles(&storage), ["g", "F", "e", "d", "c", "b"]);
+        assert_eq!(titles(&storage), ["g", "F", "e", "d", "c", "b", "a"]);
         let (shelf, _) = SavedRuns::read(storage);
         let before =
             |open: Option<&str>| shelf.before("p", open).map(|(_, kept)| kept.title.as_str());
@@ -305,35 +303,35 @@ mod tests {
     #[test]
     fn two_pages_at_once_never_write_over_each_others_runs() {
         let mut storage = Vec::new();
-        let (p, _) = keep(&mut storage, "p", None, "of p", false);
-        let (q, _) = keep(&mut storage, "q", None, "of q", false);
+        let (p, _) = keep(&mut storage, "p", None, "of p");
+        let (q, _) = keep(&mut storage, "q", None, "of q");
         assert_ne!(p, q);
-        keep(&mut storage, "p", Some(&p), "of p, later", false);
+        keep(&mut storage, "p", Some(&p), "of p, later");
         assert_eq!(titles(&storage), ["of q", "of p, later"]);
-        for turn in 0..30 {
-            keep(&mut storage, "q", None, &format!("{turn}"), false);
+    }
+
+    #[test]
+    fn hundreds_of_small_runs_fit_and_the_oldest_goes_first() {
+        for (bytes, fitting) in [(200, 500), (190_000, 10)] {
+            let mut shelf = SavedRuns::default();
+            let mut add = |title: &str| {
+                shelf
+                    .take("p", None, title, (title, &[], "x".repeat(bytes)), true)
+                    .2
+            };
+            for number in 0..fitting {
+                assert_eq!(add(&number.to_string()), []);
+            }
+            let gone = Vec::from_iter(add("one more").into_iter().map(|(_, kept)| kept.title));
+            assert_eq!(gone, ["0"]);
         }
-        assert!(
-            titles(&storage).contains(&"of p, later".to_owned()),
-            "it has not filled its own room"
-        );
-        for page in 0..30 {
-            keep(
-                &mut storage,
-                &format!("page {page}"),
-                None,
-                "another",
-                false,
-            );
-        }
-        assert_eq!(titles(&storage).len(), IN_ALL_MAX);
     }
 
     #[test]
     fn a_run_kept_by_the_first_version_is_the_oldest() {
         let old = format!(r#"{{"version": 1, "link": "{}"}}"#, link(4));
         let mut storage = vec![(PREFIX.to_owned(), old)];
-        keep(&mut storage, "p", None, "new", false);
+        keep(&mut storage, "p", None, "new");
         assert_eq!(titles(&storage), ["new", "A run from a link"]);
     }
 
@@ -374,7 +372,7 @@ mod tests {
             let key = "watercooler.run.1.newer".to_owned();
             let mut storage = vec![(key.clone(), text.clone())];
             for turn in 0..30 {
-                keep(&mut storage, "p", None, &format!("{turn}"), false);
+                keep(&mut storage, "p", None, &format!("{turn}"));
             }
             assert!(storage.contains(&(key.clone(), text)), "{storage:?}");
             let (shelf, damaged) = SavedRuns::read(storage);
@@ -386,8 +384,8 @@ mod tests {
     #[test]
     fn a_full_storage_loses_the_oldest_but_never_what_is_open() {
         let mut storage = Vec::new();
-        let (first, _) = keep(&mut storage, "p", None, "a", false);
-        keep(&mut storage, "p", None, "b", false);
+        let (first, _) = keep(&mut storage, "p", None, "a");
+        keep(&mut storage, "p", None, "b");
         let (mut shelf, _) = SavedRuns::read(storage);
         let mut make_room = || shelf.drop_oldest(|key, _| key != first);
         assert_eq!(

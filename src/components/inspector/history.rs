@@ -75,7 +75,7 @@ fn run_list(dispatch: &Callback<Action>, panel: &PanelData) -> Html {
                     { paragraph("refused", "This browser cannot store runs, so these are lost when you close the page. \
                         Use Share to save a run as a file.") }
                 } else {
-                    { paragraph("note", "Stored in this browser: the last five of this tab, and those of other tabs.") }
+                    { paragraph("note", "Stored in this browser, from all its tabs. The latest come first.") }
                 }
                 <ul class="runs kept">
                     { for panel.kept.iter().map(|(key, label)| stored_run_item(dispatch, key, label)) }
