@@ -78,6 +78,16 @@ test("writing: a protocol opens as a script in its room, which never runs old co
   assert.equal(await page.getByRole("checkbox", { name: "Join" }).isChecked(), false);
 });
 
+test("writing: a change to a protocol's script survives a reload", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?scenario=ping-ask-suspect", viewport: LAPTOP });
+  await button(page, "Read and change the code").click();
+  await write(page, "// My own SWIM.");
+  await page.locator(".code-status.outdated").waitFor();
+  await page.reload();
+  await becomes(() => page.locator(".cm-content").innerText(), /My own SWIM/);
+  assert.equal(await page.locator("#draft option:checked").innerText(), "SWIM as a script");
+});
+
 test("writing: from the first step to a protocol that runs in the room", async ({ newPage }) => {
   const page = await newPage({ path: "?write", viewport: LAPTOP });
   const panel = page.getByRole("complementary", { name: "Your protocol" });

@@ -200,7 +200,7 @@ impl App {
                     Some(OpenedFrom::Kept(returning)) => self.returned(*opened, returning),
                     Some(OpenedFrom::Link(is_loaded_with)) => {
                         let place = is_loaded_with.then(|| self.recognize()).flatten();
-                        let is_own = place.is_some();
+                        let is_own = place.is_some() || is_loaded_with && is_reloaded();
                         self.open(*opened, "opened the link", place);
                         self.show_script_of_run(is_own);
                         if is_loaded_with && self.mode.is_playing {

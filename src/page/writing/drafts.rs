@@ -244,12 +244,30 @@ impl Drafts {
         self.open(draft)
     }
 
-    /// Opens the script of a built-in protocol as a new draft, unless a draft has it unchanged.
+    /// Opens the script of a built-in protocol, with the changes that the user has made to it.
     pub(crate) fn open_protocol(&mut self, protocol: ProtocolScript) -> Writing {
         self.tab.remove(GUEST_KEY);
-        let draft =
-            self.add(Draft::main(Assignment::Free).beside(&protocol.draft_name(), protocol.code()));
-        self.open(draft)
+        let original =
+            Draft::main(Assignment::Free).beside(&protocol.draft_name(), protocol.code());
+        let mut changed = self.written();
+        changed.retain(|draft| {
+            (&draft.exercise, draft.stem()) == (&original.exercise, original.stem())
+                && draft.code != original.code
+        });
+
+        // Of several copies, the one that this tab had last.
+        let last = self.tab.get(&original.tab_key());
+        let Some(draft) = changed
+            .into_iter()
+            .max_by_key(|draft| (Some(draft.key()) == last, draft.key()))
+        else {
+            let draft = self.add(original);
+            return self.open(draft);
+        };
+        let writing = self.open(draft);
+        self.notice =
+            Some("This script has your changes. Delete the draft to get the original.".to_owned());
+        writing
     }
 
     /// Returns the built-in protocol whose script the open draft began as.
@@ -443,8 +461,11 @@ impl Drafts {
 
     // -- deleting --
 
-    /// Deletes the open draft. An example returns to its original code, and any other draft gives way to the exercise's first.
+    /// Deletes the open draft. A changed example or protocol returns to its original code; others give way to the exercise's first.
     pub(crate) fn delete(&mut self) -> Writing {
+        let protocol = self
+            .protocol()
+            .filter(|protocol| protocol.code() != self.open.draft.code);
         let held = std::mem::take(&mut self.open);
         let name = &held.draft.name;
         let notice = if self.has_unseen_code(&held) {
@@ -456,8 +477,11 @@ impl Drafts {
         // There may be room for the others now.
         self.flush();
         let mut originals = EXAMPLES.iter().chain(&[(PUZZLE_NAME, PUZZLE_SCRIPT)]);
-        let writing = self.open(match originals.find(|(original, _)| original == name) {
-            Some((name, code)) => held.draft.beside(name, code),
+        let example = originals
+            .find(|(original, _)| original == name)
+            .map(|(_, code)| *code);
+        let writing = self.open(match example.or(protocol.map(ProtocolScript::code)) {
+            Some(code) => held.draft.beside(name, code),
             None => Draft::main(held.draft.exercise.clone()),
         });
         (self.notice, self.deleted) = (Some(notice), Some(held.draft));

@@ -356,7 +356,7 @@ fn a_file_opens_with_what_it_is_written_for() {
 }
 
 #[test]
-fn the_script_of_a_protocol_is_a_new_draft_that_keeps_its_room() {
+fn the_script_of_a_protocol_keeps_its_changes_and_its_room() {
     let protocol = ProtocolScript::all().last().expect("a script");
     let mut tab = Tab::new(&Memory::default());
     tab.writing = tab.drafts.open_protocol(protocol);
@@ -367,6 +367,8 @@ fn the_script_of_a_protocol_is_a_new_draft_that_keeps_its_room() {
         ("// Changed.", Some(protocol))
     );
     tab.writing = tab.drafts.open_protocol(protocol);
+    assert_eq!(tab.writing.code(), "// Changed.");
+    tab.writing = tab.drafts.delete();
     assert_eq!(
         (tab.writing.code(), tab.drafts.protocol()),
         (protocol.code(), Some(protocol))
