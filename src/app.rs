@@ -412,7 +412,7 @@ impl Component for App {
             .story
             .teller
             .shown()
-            .filter(|_| words.buttons.is_empty());
+            .filter(|_| words.buttons.is_empty() && !words.text.is_empty());
         let untold = Story::default();
         let class = classes!(
             "app",

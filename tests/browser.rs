@@ -1334,7 +1334,7 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
     let delivered = "ada before and after; delivered at ";
     assert!(caption.starts_with(delivered), "{caption}");
     assert_eq!(bench.texts(".compare .changed").len(), 3);
-    let again = "If you deliver it again, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): the same message came before. \
+    let again = "If you deliver it, ada hears about 196.18.1.0:80's favourite, gatsby (version 0): the same message came before. \
         A new message needs a new uuid.";
     let notes = bench.texts(".note");
     assert!(notes.iter().any(|note| note == again), "{notes:?}");

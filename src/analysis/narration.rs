@@ -248,6 +248,11 @@ impl<'a> Narrator<'a> {
     /// you deliver it`.
     #[must_use]
     pub fn predicted(self, entry: &Entry) -> String {
+        self.predicted_delivery(entry, false)
+    }
+
+    /// The same for a message that may have been delivered before.
+    pub(crate) fn predicted_delivery(self, entry: &Entry, is_repeat: bool) -> String {
         let node = self.name(entry.node);
         let what = match &entry.what {
             EventKind::Heard {
@@ -302,7 +307,8 @@ impl<'a> Narrator<'a> {
             // Delivering a message has no other effects.
             _ => return String::new(),
         };
-        format!("If you deliver it, {what}.")
+        let again = if is_repeat { " again" } else { "" };
+        format!("If you deliver it{again}, {what}.")
     }
 
     /// Returns the entry as a sentence with its time first: `At 1.200 s ada was frozen.`

@@ -11,7 +11,7 @@ use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::caption;
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
-use crate::display::highlight::{Highlights, named_in};
+use crate::display::highlight::Highlights;
 use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::cards::{TABLE_ROWS_MAX, Viewer};
 use crate::display::snapshot::titles::titles;
@@ -208,7 +208,7 @@ impl App {
         });
         let outcome = command.and_then(|(id, command)| {
             draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
-            snapshot::preview(simulation, id, &command)
+            snapshot::Preview::of(simulation, id, &command, draft.delivered.is_some())
         });
         draft.outcome = Some(outcome.map(Rc::new).map_err(AttrValue::from));
     }
@@ -249,11 +249,25 @@ impl App {
         if self.session.is_moving() {
             return self.selection.lit.named.clone();
         }
-        let said = match self.lesson.open {
-            Some(_) => &self.lesson.view.text,
-            None => &self.voice.words.text,
+
+        // At a command or a suspicion the caption tells of that event.
+        let run = self.session.run();
+        let latest = run.journal().latest_first().next().map(|(_, entry)| entry);
+        let mut named = match latest.filter(|entry| entry.at == run.now()) {
+            Some(entry) => entry
+                .what
+                .line()
+                .map_or(vec![entry.node], |line| line.nodes.clone()),
+            None => Vec::new(),
         };
-        named_in(self.session.run(), said)
+        named.extend(
+            self.story
+                .teller
+                .shown()
+                .iter()
+                .flat_map(|story| &story.named),
+        );
+        named
     }
 
     pub(super) fn refresh_frame(&self) {
@@ -358,10 +372,12 @@ impl App {
             "."
         };
         let text = format!("{title}{stop} {}", sentence.trim_end());
-        // A graph's story contains its size already.
-        let is_new = |note: &&String| !text.contains(note.as_str());
-        let notes = self.session.notes.iter().filter(is_new);
-        let notes = notes.map(|note| capital(note) + ".").collect();
+        let notes = self
+            .session
+            .notes
+            .iter()
+            .map(|note| capital(note) + ".")
+            .collect();
         let offer = self
             .task_offer()
             .filter(|_| !self.session.playback.is_playing);
@@ -375,8 +391,8 @@ impl App {
     /// Returns the caption with the notes on what was opened that it does not contain already.
     pub(super) fn caption_with_notes(&self) -> Words {
         let mut words = self.voice.words.clone();
-        for note in &self.voice.notes {
-            let note = capital(note) + ".";
+        let later = self.voice.notes.iter().map(|note| capital(note) + ".");
+        for note in std::mem::take(&mut words.notes).into_iter().chain(later) {
             if !words.text.contains(&note) && !words.notes.contains(&note) {
                 words.notes.push(note);
             }

@@ -87,11 +87,21 @@ impl Story {
 
     /// Returns all its sentences.
     pub(crate) fn text(&self) -> String {
+        let (lead, rest) = self.lead_and_rest();
+        lead + &rest
+    }
+
+    /// Returns its text in two parts. The second begins with the space between them.
+    pub(crate) fn lead_and_rest(&self) -> (String, String) {
         let state = self.outcome.as_ref().unwrap_or(&self.progress);
         let mut parts = vec![&*self.lead, state, &self.left_out];
         parts.retain(|part| !part.is_empty());
+        parts.dedup();
+
+        let text = parts.join(" ");
+        let (lead, rest) = text.split_at(self.lead.len());
         // Titles and names may contain anything.
-        printable(&parts.join(" ")).into_owned()
+        (printable(lead).into_owned(), printable(rest).into_owned())
     }
 }
 

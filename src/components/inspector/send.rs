@@ -131,17 +131,12 @@ fn outcome_view(
         };
     };
     let caption = format!("{name} before and after; delivered at {}", seconds(*time));
-    // The public `Preview` has only the finished sentence, which `Narrator::predicted` begins with these words.
-    let redelivery_sentence =
-        preview
-            .reason
-            .replacen("If you deliver it,", "If you deliver it again,", 1);
     html! {
         <>
             { for notes }
             { paragraph("reason", effect.reason.clone()) }
             { before_and_after(effect, caption) }
-            { paragraph("note", redelivery_sentence) }
+            { paragraph("note", preview.reason.clone()) }
         </>
     }
 }

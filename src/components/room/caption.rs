@@ -33,18 +33,19 @@ pub fn caption(
     )
 }
 
-/// The [`caption`] with a story's aside and its one thing to try. If the text begins with the story's lead, the lead is bold.
+/// The [`caption`] with a story's aside and its one thing to try. A story with a lead takes the place of the text; its lead is bold.
 pub(crate) fn story_caption(
     dispatch: &Callback<Action>,
     content: &Words,
     story: &Story,
     notice: Option<&Words>,
 ) -> Html {
-    let (lead, offer) = (&*story.lead, story.offer.as_ref());
-    let (lead, rest) = content
-        .text
-        .strip_prefix(lead)
-        .map_or(("", &*content.text), |rest| (lead, rest));
+    let offer = story.offer.as_ref();
+    let (lead, rest) = if story.lead.is_empty() {
+        (String::new(), content.text.clone())
+    } else {
+        story.lead_and_rest()
+    };
     // A notice has its own button, so the offer is hidden.
     let offer_button = offer
         .filter(|_| notice.is_none())
@@ -65,8 +66,8 @@ pub(crate) fn story_caption(
             <div class="caption">
                 <div class="caption-text">
                     <p>
-                        if !lead.is_empty() { <strong>{ bind_units_to_numbers(lead) }</strong> }
-                        { bind_units_to_numbers(rest) }
+                        if !lead.is_empty() { <strong>{ bind_units_to_numbers(&lead) }</strong> }
+                        { bind_units_to_numbers(&rest) }
                     </p>
                     if !story.aside.is_empty() {
                         <div class="caption-aside">{ bind_units_to_numbers(&story.aside) }</div>

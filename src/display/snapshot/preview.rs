@@ -41,6 +41,22 @@ impl Change {
 }
 
 impl Preview {
+    /// Returns the [`preview`] of a message that may have been delivered before.
+    pub(crate) fn of(
+        simulation: &Simulation,
+        id: NodeId,
+        command: &crate::command::Command,
+        is_repeat: bool,
+    ) -> Result<Self, String> {
+        let mut copy = simulation.clone();
+        copy.apply(command)?;
+        let (mut rehearsal, entry) = transition(simulation, &copy, id)?;
+        rehearsal.reason = entry.map_or(String::new(), |entry| {
+            Narrator::of(&copy).predicted_delivery(entry, is_repeat) + &remedy(entry)
+        });
+        Ok(rehearsal)
+    }
+
     /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
     #[must_use]
     pub fn comparisons(&self) -> Vec<Change> {
@@ -84,13 +100,7 @@ pub fn preview(
     id: NodeId,
     command: &crate::command::Command,
 ) -> Result<Preview, String> {
-    let mut copy = simulation.clone();
-    copy.apply(command)?;
-    let (mut rehearsal, entry) = transition(simulation, &copy, id)?;
-    rehearsal.reason = entry.map_or(String::new(), |entry| {
-        Narrator::of(&copy).predicted(entry) + &remedy(entry)
-    });
-    Ok(rehearsal)
+    Preview::of(simulation, id, command, false)
 }
 
 /// Returns the effect that such a command has had.
