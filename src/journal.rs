@@ -16,6 +16,7 @@ pub use entry::{
 use note::Note;
 
 mod entry;
+pub(crate) mod loss;
 pub(crate) mod note;
 pub(crate) mod turn;
 

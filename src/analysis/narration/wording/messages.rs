@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Sentence, Wording, Writer};
 use crate::analysis::narration::{Tone, names};
 use crate::base::english::counted;
+use crate::journal::loss::Loss;
 use crate::journal::{EventKind, Intervention, Transit};
 use crate::message::{Kind, Message, NodeId, Packet};
 use crate::protocol::{Forwarding, Verdict, kind};
@@ -221,7 +222,7 @@ impl Writer<'_> {
     fn fate(self, what: &EventKind, transit: &Transit) -> Fate {
         let (node, from) = (self.node, format!("from {}", self.sender(transit)));
         let way = format!("on its way {from} to {node}");
-        let lost = |effect, clause| Fate::new(effect, "", Tone::Lost, clause);
+        let lost = |loss: Loss, clause| Fate::new(loss.word(), "", Tone::Lost, clause);
         match what {
             EventKind::Unread(..) => {
                 let clause =
@@ -240,18 +241,18 @@ impl Writer<'_> {
                 Tone::Act,
                 format!("{from} waits in line for {node}, which is slow"),
             ),
-            EventKind::Lost(..) => lost("lost", format!("was lost {way}")),
-            EventKind::Cut(..) => lost("cut off", format!("was cut off {way}")),
+            EventKind::Lost(..) => lost(Loss::Lost, format!("was lost {way}")),
+            EventKind::Cut(..) => lost(Loss::Cut, format!("was cut off {way}")),
             EventKind::Dead(..) => lost(
-                "undeliverable",
+                Loss::Dead,
                 format!("{from} could not be delivered to {node}"),
             ),
             EventKind::Dropped(..) => lost(
-                "dropped",
+                Loss::Overflow,
                 format!("{from} to {node} was dropped: too many messages were in flight"),
             ),
             EventKind::Crowded(..) => lost(
-                "queue full",
+                Loss::QueueFull,
                 format!("{from} to {node} was dropped: the queue of their link was full"),
             ),
             EventKind::Duplicated { of, .. } => Fate::new(
@@ -281,7 +282,7 @@ impl Writer<'_> {
         let way = format!("from {} to {}", self.sender(transit), self.node);
         let (effect, predicate) = match touch {
             Intervention::Dropped => (
-                "dropped by you".to_owned(),
+                Loss::Intercepted.word().to_owned(),
                 format!("dropped {message}, {said}, on its way {way}"),
             ),
             Intervention::Delivered => (

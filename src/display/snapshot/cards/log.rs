@@ -75,10 +75,10 @@ impl LogLine {
                 count => format!("{} +{}", names[0], count - 1),
             },
             outcome: outcome(burst),
-            tone: if burst.lost > 0 {
-                Tone::Lost
-            } else {
+            tone: if burst.losses.is_empty() {
                 Tone::Said
+            } else {
+                Tone::Lost
             },
             sentence: format!(
                 "At {} {} sent {}: {content}.",
@@ -177,10 +177,20 @@ impl LogLine {
 }
 
 fn outcome(burst: &Burst<'_>) -> String {
-    match burst.lost {
-        0 => "sent".to_owned(),
-        lost if lost == burst.to.len() => "lost".to_owned(),
-        lost => format!("{lost} lost"),
+    let Some(first) = burst.losses.first() else {
+        return "sent".to_owned();
+    };
+
+    let are_alike = burst.losses.iter().all(|loss| loss == first);
+    let word = if are_alike {
+        first.word()
+    } else {
+        "not delivered"
+    };
+    if burst.losses.len() == burst.to.len() {
+        word.to_owned()
+    } else {
+        format!("{} {word}", burst.losses.len())
     }
 }
 

@@ -4,6 +4,7 @@
 
 use crate::base::sort;
 use crate::base::time::SimTime;
+use crate::journal::loss::Loss;
 use crate::journal::note::{Note, Outline};
 use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Message, NodeId, Packet};
@@ -59,7 +60,7 @@ struct Sent<'a> {
     entry: Option<u64>,
     transit: Transit,
     content: Content<'a>,
-    is_lost: bool,
+    loss: Option<Loss>,
 }
 
 /// Messages of the same content that a node sent at one instant.
@@ -70,8 +71,8 @@ pub(super) struct Burst<'a> {
     pub at: SimTime,
     pub content: Content<'a>,
     pub to: Vec<NodeId>,
-    /// The number of them that were not delivered, and never will be.
-    pub lost: usize,
+    /// The fates of those that were not delivered, and never will be.
+    pub losses: Vec<Loss>,
 }
 
 /// Returns the latest bursts of each of these nodes, latest first.
@@ -87,7 +88,7 @@ pub(super) fn latest<'a>(run: &'a Simulation, nodes: &[NodeId]) -> Vec<Vec<Burst
                 entry: None,
                 transit: Transit::of(flight),
                 content: Content::Packet(&flight.packet),
-                is_lost: false,
+                loss: None,
             });
         }
     }
@@ -104,7 +105,7 @@ pub(super) fn latest<'a>(run: &'a Simulation, nodes: &[NodeId]) -> Vec<Vec<Burst
                 entry: Some(number),
                 transit,
                 content,
-                is_lost: entry.what.undelivered().is_some(),
+                loss: entry.what.loss(),
             });
         }
     }
@@ -124,7 +125,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
             entry,
             transit,
             content,
-            is_lost,
+            loss,
         } in instant
         {
             let same = bursts[first..]
@@ -137,14 +138,14 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
                     at: transit.sent_at,
                     content: *content,
                     to: Vec::new(),
-                    lost: 0,
+                    losses: Vec::new(),
                 });
             }
             // A message has an entry for each piece of news in it, and the network may have copied it.
             let burst = &mut bursts[place];
             if !burst.to.contains(&transit.to) {
                 burst.to.push(transit.to);
-                burst.lost += usize::from(*is_lost);
+                burst.losses.extend(*loss);
             }
         }
         bursts[first..].reverse();

@@ -43,6 +43,21 @@ fn hand(uuid: &str, version: u64, title: &str) -> String {
 }
 
 #[test]
+fn sender_and_receiver_name_the_same_fate() {
+    for (fault, fate) in [
+        ("cut ada -> tod", "cut off"),
+        ("kill tod", "undeliverable"),
+        ("message 1 drop", "dropped by you"),
+    ] {
+        let lines = format!("protocol mail\n{LINE}\nbook ada Kim\n{fault}\nrun 1s");
+        for (port, way) in [(81, "to tod"), (82, "from ada")] {
+            let log = log(&card(&lines, port));
+            assert!(log.contains(&format!("{way}: Kim, {fate}")), "{log:?}");
+        }
+    }
+}
+
+#[test]
 fn rows_have_the_same_order_on_every_card() {
     let rows = |port| rows(&card(LINE, port));
     assert_eq!(rows(81), ["tod Missing", "ada Current", "flo Missing"]);
@@ -220,7 +235,7 @@ fn a_line_says_what_its_message_is_about() {
     let room = "latency 50ms\nset gossip 1s\nset topology complete\nnew ada:1 book Dune\nnew tod:2 join ada\nnew flo:3 join ada";
     for (protocol, then, expected) in [
         ("mail over swim", "kill flo", "to tod: ping-req flo, sent"),
-        ("mail over swim", "kill flo", "to flo: ping, lost"),
+        ("mail over swim", "kill flo", "to flo: ping, undeliverable"),
         (
             "mail over swim",
             "kill flo",
