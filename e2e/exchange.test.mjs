@@ -42,3 +42,12 @@ test("exchange: a line of a log follows it, and the rules come on request", asyn
   await rest(page);
   assert.deepEqual(await labels(page), []);
 });
+
+test("exchange: late in a busy room, a click tells of its message and counts the flood", async ({ newPage }) => {
+  const page = await open(newPage, { path: "#new 8" });
+  await run(page, "20s");
+  await page.locator(".card-log li", { hasText: "←" }).first().click();
+  await becomes(() => caption(page), /^At [\d.]+\ss \w+ sends “.+” to \w+\./);
+  await run(page, "5s");
+  await becomes(() => caption(page), /: [1-9]\d messages in all/);
+});

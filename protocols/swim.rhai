@@ -50,7 +50,7 @@ fn on_message(m, from) {
     if m.kind == "ping-req" { this.say(m.target, "ping", m.target, m.asker); }
     if m.kind == "ack" && m.asker != this.port { this.say(m.asker, "ack", m.target, m.asker); }
 
-    // 4. Answer every ping with an ack.
+    // 4. Answer every ping with an ack. News of members rides on both.
     if m.kind == "ping" { this.say(from, "ack", m.target, m.asker); }
 }
 

@@ -21,7 +21,7 @@ pub use config::{
 pub use context::{
     Arrival, Context, DrawKey, Forwarding, NodeEnv, Output, ProtocolTimer, Report, Timer, Verdict,
 };
-pub(crate) use context::{Citation, Outbox};
+pub(crate) use context::{Citation, Effect, Outbox};
 pub use guide::Guide;
 pub use host::{CloneProtocol, CustomProtocol, Host};
 pub(crate) use mark::{Circumstances, Mark};

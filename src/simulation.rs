@@ -497,6 +497,9 @@ impl Simulation {
         if !self.mode.is_only_measured() {
             fingerprint_entry(&mut self.fingerprint, at, id, &what);
         }
+        if let Some(trail) = &mut self.trail {
+            trail.journeys.note_entry(at, &what);
+        }
         self.add_entry(at, id, what);
     }
 

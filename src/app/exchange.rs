@@ -91,6 +91,10 @@ impl App {
             |exchange| exchange.protocol,
         );
         room.rules = protocol.filter(|entry| !entry.guide.rules.is_empty());
+        let config = exchange.map_or(run.choice(), |exchange| &exchange.acts[0].config);
+        room.rule_texts = protocol
+            .map(|entry| entry.rules(config))
+            .unwrap_or_default();
         room.shows_rules = room.rules.is_some()
             && self.story.wants_rules.unwrap_or(showcase.is_some())
             && self.stage.view == View::Both

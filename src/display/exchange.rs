@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::display::news::News;
-use crate::journal::EventKind;
+use crate::journal::loss::Loss;
 use crate::message::{NodeId, Packet};
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, running};
 use crate::simulation::Simulation;
-use crate::simulation::trail::{Act, By};
+use crate::simulation::trail::{Act, By, Trail};
 
 pub(crate) use target::{Promise, Target};
 
@@ -19,24 +19,16 @@ pub(crate) mod drawing;
 pub(crate) mod inset;
 mod target;
 pub(crate) mod view;
-mod words;
+pub(crate) mod words;
 
 /// The most acts of an exchange; later ones are left out.
-const ACTS_MAX: usize = 600;
+const ACTS_MAX: usize = 2_000;
 /// The real time for all steps of an exchange, and the least and the most for one, in seconds.
 const READING_S: f64 = 24.0;
 const STEP_S: (f64, f64) = (0.6, 2.2);
 /// The most real time for a long wait between two steps, and for the wait before the first, in seconds.
 const WAIT_S: f64 = 4.0;
 const LEAD_IN_S: f64 = 0.8;
-
-/// The way in which a message ended without being read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Loss {
-    Lost,
-    Cut,
-    Dead,
-}
 
 /// A message of an exchange.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,6 +41,8 @@ pub(crate) struct Arrow {
     pub words: String,
     /// When it reaches its receiver, or would.
     pub arrives_at: SimTime,
+    /// When its receiver reads it.
+    pub read_at: Option<SimTime>,
     /// When and how it ends before it is read.
     pub loss: Option<(SimTime, Loss)>,
     /// It tells its receiver something new.
@@ -89,6 +83,11 @@ pub(crate) struct Exchange {
     pub arrows: Vec<Arrow>,
     /// In order of time, and never empty.
     pub steps: Vec<Step>,
+    /// The replay has reached its first act, and its last.
+    pub has_beginning: bool,
+    pub has_end: bool,
+    /// The number of the message that was asked for.
+    chosen: Option<u64>,
     /// The node that it is about, or whose news it is about.
     subject: NodeId,
     /// The news that it spreads, if that is a single piece.
@@ -102,19 +101,17 @@ pub(crate) struct Exchange {
 impl Exchange {
     /// Returns the exchange that a replay has for a target.
     pub(crate) fn find(replay: &Simulation, target: &Target) -> Option<Self> {
-        let all = &replay.trail()?.acts;
-        let fates = fates(replay);
-        let key = target.act(replay, &|number| {
-            fates.get(&number).is_some_and(|fate| fate.loss.is_some())
-        })?;
+        let trail = replay.trail()?;
+        let (all, key) = (&trail.acts, target.act(replay)?);
         let path: Vec<usize> = std::iter::successors(Some(key), |act| all[*act].cause).collect();
-        let root = *path.last()?;
+        let members = trail.exchange(key);
+        let root = members[0];
 
         let (mut acts, mut places) = (Vec::<Act>::new(), BTreeMap::new());
-        for (index, act) in all.iter().enumerate().skip(root) {
+        for &index in &members {
+            let act = &all[index];
             let cause = act.cause.and_then(|cause| places.get(&cause).copied());
-            if index == root || cause.is_some() && (acts.len() < ACTS_MAX || path.contains(&index))
-            {
+            if acts.len() < ACTS_MAX || path.contains(&index) || act.cause == Some(key) {
                 places.insert(index, acts.len());
                 let about = act.about.or_else(|| acts[cause?].about);
                 // The other protocol of a node has rules of its own, with the same numbers.
@@ -139,8 +136,10 @@ impl Exchange {
                 .sent
                 .iter()
                 .chain(&all[root].sent)
-                .find_map(|sent| fates.get(&sent.number));
-            let flight = flight.map_or(Span::ZERO, |fate| fate.arrives_at.since(fate.sent_at));
+                .find_map(|sent| trail.journeys.get(sent.number));
+            let flight = flight.map_or(Span::ZERO, |journey| {
+                journey.arrives_at.since(journey.sent_at)
+            });
             let spreading = acts
                 .iter()
                 .filter(|act| !act.learned.is_empty() && act.tables.is_none());
@@ -168,6 +167,12 @@ impl Exchange {
                 .map(|news| news.origin)
                 .or(acts[path[0]].about)
                 .unwrap_or(first.node),
+            has_beginning: !first.is_reaction,
+            has_end: acts.len() == members.len() && replay.has_exchange_ended(key),
+            chosen: match target {
+                Target::Message { number, .. } => Some(trail.journeys.original(*number)),
+                Target::Deed { .. } | Target::Promise { .. } => None,
+            },
             news,
             path,
             arrows: Vec::new(),
@@ -175,29 +180,30 @@ impl Exchange {
             stops: Vec::new(),
             acts,
         };
-        exchange.add_arrows(replay, &fates);
+        exchange.add_arrows(replay, trail);
         exchange.add_steps(replay);
         exchange.title = words::title(replay, &exchange);
         exchange.stops = exchange.stops();
         Some(exchange).filter(|exchange| !exchange.steps.is_empty())
     }
 
-    fn add_arrows(&mut self, replay: &Simulation, fates: &BTreeMap<u64, Fate>) {
+    fn add_arrows(&mut self, replay: &Simulation, trail: &Trail) {
+        let learners = self.acts.iter().filter(|act| !act.learned.is_empty());
+        let with_news: Vec<u64> = learners.filter_map(|act| act.arrival).collect();
         for (index, act) in self.acts.iter().enumerate() {
             for sent in &act.sent {
-                let Some(fate) = fates.get(&sent.number) else {
+                let Some(journey) = trail.journeys.get(sent.number) else {
                     continue;
                 };
-                let is_news =
-                    |other: &Act| other.arrival == Some(sent.number) && !other.learned.is_empty();
                 self.arrows.push(Arrow {
                     number: sent.number,
                     act: index,
-                    to: fate.to,
+                    to: journey.to,
                     words: words::arrow(replay, act, sent),
-                    arrives_at: fate.arrives_at,
-                    loss: fate.loss,
-                    is_news: self.acts[index..].iter().any(is_news),
+                    arrives_at: journey.arrives_at,
+                    read_at: journey.read_at,
+                    loss: journey.loss,
+                    is_news: with_news.contains(&sent.number),
                 });
             }
         }
@@ -348,11 +354,8 @@ impl Exchange {
         let By::Rule(number) = act.by else {
             return None;
         };
-        let text = running(&act.config, act.layer)?
-            .guide
-            .rules
-            .get(usize::from(number) - 1)?;
-        Some((number, *text)).filter(|_| !step.is_loss)
+        let text = running(&act.config, act.layer)?.rule(number, &act.config)?;
+        Some((number, text)).filter(|_| !step.is_loss)
     }
 }
 
@@ -368,48 +371,4 @@ fn cut_off(acts: &mut [Act], end: SimTime) {
             (act.sent, act.learned, act.links) = Default::default();
         }
     }
-}
-
-/// The journey of a message.
-struct Fate {
-    to: NodeId,
-    sent_at: SimTime,
-    arrives_at: SimTime,
-    loss: Option<(SimTime, Loss)>,
-}
-
-/// Returns the journeys of the messages in a replay, by their numbers.
-fn fates(replay: &Simulation) -> BTreeMap<u64, Fate> {
-    let first = replay.trail().map_or(0, |trail| trail.first_entry);
-    let mut fates = BTreeMap::new();
-    for flight in replay.network().flights_unsorted() {
-        let fate = Fate {
-            to: flight.to,
-            sent_at: flight.sent_at,
-            arrives_at: flight.arrives_at,
-            loss: None,
-        };
-        fates.insert(flight.number, fate);
-    }
-    for (_, entry) in replay
-        .journal()
-        .latest_first()
-        .take_while(|(number, _)| *number >= first)
-    {
-        let Some(transit) = entry.what.transit() else {
-            continue;
-        };
-        let loss = entry.what.undelivered().map(|_| match entry.what {
-            EventKind::Cut(..) => Loss::Cut,
-            EventKind::Dead(..) => Loss::Dead,
-            _ => Loss::Lost,
-        });
-        fates.entry(transit.number).or_insert(Fate {
-            to: transit.to,
-            sent_at: transit.sent_at,
-            arrives_at: transit.arrives_at,
-            loss: loss.map(|loss| (entry.at, loss)),
-        });
-    }
-    fates
 }

@@ -25,7 +25,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Context, DrawKey, KnownBook, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Report,
@@ -98,6 +98,7 @@ impl Protocol for State {
             "Shown a table? Answer with your own.",
             "Of two rows about the same node, keep the newer.",
         ],
+        varied_rule,
         arrows: &[
             "your table?",
             "here is mine",
@@ -125,7 +126,7 @@ impl Protocol for State {
     fn round(&mut self, cx: &mut Context<'_>) {
         self.forget(cx);
         let Some(partner) = cx.partner() else { return };
-        cx.rule(1, "starts to compare tables with {to}");
+        cx.sending_rule(1, "starts to compare tables with {to}");
         let (way, what) = (cx.word(WAY), cx.word(WHAT));
         match (what, way) {
             (FULL, PUSH_PULL) => self.tell(partner, EXCHANGE, all(cx), cx),
@@ -156,15 +157,15 @@ impl Protocol for State {
         // An answer contains what the node knew at the start of the round, so it is sent first. A checksum covers everything that
         // it knows by now.
         if let Some(from) = from {
-            cx.rule(2, "answers {to}");
+            cx.sending_rule(2, "answers {to}");
             self.answer(from, packet, cx);
         }
-        cx.rule(3, "keeps {book}");
+        cx.storing_rule(3, "keeps {book}");
         for message in packet.rumors() {
             cx.learn(message);
         }
         if let Some(from) = from.filter(|_| packet.kind() == RECENT_TOO) {
-            cx.rule(0, "sends {to} a checksum");
+            cx.sending_rule(1, "sends {to} a checksum");
             let sum = [(cx.me.id(), checksum(cx))];
             cx.send(from, Packet::Versions(CHECKSUM, sum.into()));
         }
@@ -181,6 +182,31 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.dormant)
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let forgets = options.number(FORGET) > 0;
+    Some(match (number, options.word(WHAT), options.word(WAY)) {
+        (1, FULL, PULL) => "Each round, ask someone at random for their table.",
+        (2, FULL, PULL) => "Asked for your table? Send it.",
+        (2, FULL, PUSH) => "Shown a table? Do not answer: only you learn from it.",
+        (1 | 2, FULL, _) => return None,
+        (1, DIGEST, _) => "Each round, show your version numbers to someone at random.",
+        (2, DIGEST, PUSH) => "Shown versions? Ask for the rows you lack. When asked, send them.",
+        (2, DIGEST, PULL) => "Shown versions? Send the rows that the other lacks.",
+        (2, DIGEST, _) => "Shown versions? Send what the other lacks, and ask for what you lack.",
+        (1, _, PUSH) => "Each round, send someone your recent rows, then your checksum.",
+        (1, _, PULL) => "Each round, ask someone for recent rows, then send your checksum.",
+        (1, ..) => "Each round, swap recent rows with someone, then send your checksum.",
+        (2, _, PUSH) => "Answer the caller. Checksums differ? Ask for the rows you lack.",
+        (2, _, PULL) => "Send recent rows when asked. Checksums differ? Offer the others too.",
+        (2, ..) => "Answer with recent rows. Checksums differ? Compare all versions.",
+        (4, ..) if forgets && options.number(DORMANT) > 0 => {
+            "After a while, forget a deletion. Only a few nodes keep it, dormant."
+        }
+        (4, ..) if forgets => "After a while, forget that a book was deleted.",
+        _ => return None,
+    })
 }
 
 impl State {

@@ -19,7 +19,7 @@
 //!   never changes there.
 
 use super::books::number_of_books;
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question,
@@ -81,6 +81,7 @@ impl Protocol for State {
             "Got a number? Move halfway to it, and answer.",
             "Got the answer? Move the other half of the way.",
         ],
+        varied_rule,
         arrows: &["I have {}", "move by {}"],
         labels: &["Partners"],
         patience: Some(|_, round| round),
@@ -117,7 +118,7 @@ impl Protocol for State {
                 self.open.remove(0);
             }
             self.open.push(round);
-            cx.rule(1, "sends {to} a number");
+            cx.sending_rule(1, "sends {to} a number");
             cx.send(partner, Packet::Mass(OFFER, round, self.holds()));
         }
     }
@@ -135,7 +136,7 @@ impl Protocol for State {
                 self.slowest = self.slowest.max(round_number(cx).wrapping_sub(*number));
             }
         } else if let Some(from) = from {
-            cx.rule(2, "moves halfway, and answers {to}");
+            cx.sending_rule(2, "moves halfway, and answers {to}");
             let step = (mass.sum - self.guess) / 2;
             self.guess += step;
             let theirs = Mass {
@@ -173,6 +174,15 @@ impl Protocol for State {
             ("guesses", format!("{guess:.2}")),
         ]
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match number {
+        1 if options.word(PAIRS) != RANDOM => {
+            "Each round, all form pairs. One of each pair sends its number."
+        }
+        _ => return None,
+    })
 }
 
 /// Returns the number of the node's current round, which identifies its exchange.

@@ -15,7 +15,7 @@ use crate::base::time::{SimTime, Span};
 use crate::directory::Directory;
 use crate::message::{Liveness, Message, NodeId, Opinion, Packet};
 use crate::settings::Settings;
-pub(crate) use citation::Citation;
+pub(crate) use citation::{Citation, Effect};
 pub use draws::DrawKey;
 pub(super) use draws::Draws;
 pub(crate) use outbox::Outbox;

@@ -29,7 +29,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose};
 use super::{
     Answer, Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Question,
     Records, Verdict,
@@ -116,8 +116,9 @@ impl Protocol for State {
             "Each round, send your set to someone at random.",
             "Got a set? Merge it with yours. Nothing is overwritten.",
         ],
+        varied_rule,
         arrows: &[
-            "my set: {}",
+            "merge: {}",
             "got it",
             "removed: {}",
             "got it",
@@ -152,7 +153,12 @@ impl Protocol for State {
 
     fn round(&mut self, cx: &mut Context<'_>) {
         let Some(partner) = cx.partner() else { return };
-        cx.rule(2, "sends {to} the set");
+        let does = if sends_sets(cx) {
+            "sends {to} the set"
+        } else {
+            "sends {to} an update"
+        };
+        cx.sending_rule(2, does);
         match cx.word(WAY) {
             BY_STATE => {
                 let [events, removed] = self.state();
@@ -177,7 +183,12 @@ impl Protocol for State {
         if let (Packet::Versions(kind, said), Some(from)) = (packet, from) {
             return self.receive_notice(from, *kind, said, cx);
         }
-        cx.rule(3, "merges the two sets");
+        let does = if sends_sets(cx) {
+            "merges the two sets"
+        } else {
+            "merges the update"
+        };
+        cx.rule(3, does);
         for message in packet.rumors() {
             if let Verdict::Forged { .. } = cx.learn(message) {
                 // The node's new version is news again.
@@ -242,6 +253,34 @@ impl Protocol for State {
             + size_of_val(&*self.others)
             + state.map(|all| size_of_val(&**all)).sum::<usize>()
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match (number, options.word(TYPE), options.word(WAY)) {
+        (1, PN_COUNTER, _) => "Count your new favourites, and apart from them your deletions.",
+        (1, LWW, _) => "Stamp each new favourite with the time on your own clock.",
+        (1, OR_SET, _) => {
+            "Add each new favourite to your set. Deleting removes the additions you have seen."
+        }
+        (2, _, BY_DELTA) => "Each round, send someone the changes that they have not confirmed.",
+        (2, _, BY_OP) => "Send each change to all your peers, once. They pass it on.",
+        (2, PN_COUNTER, _) => "Each round, send all counts that you know to someone at random.",
+        (2, LWW, _) => "Each round, send the stamped books that you know to someone at random.",
+        (3, PN_COUNTER, _) => {
+            "Keep each node's highest counts. The value is favourites minus deletions."
+        }
+        (3, LWW, _) => "The book with the latest stamp wins, and overwrites the others.",
+        (3, OR_SET, _) => {
+            "Merge additions and removals. An addition that no removal has seen stays."
+        }
+        (3, G_SET, BY_DELTA | BY_OP) => "Got a change? Add it to your set. Nothing is overwritten.",
+        _ => return None,
+    })
+}
+
+/// Returns whether a message contains a whole set.
+fn sends_sets(cx: &Context<'_>) -> bool {
+    matches!(cx.word(TYPE), G_SET | OR_SET) && cx.word(WAY) == BY_STATE
 }
 
 fn dot(message: &Message) -> Dot {
@@ -365,6 +404,7 @@ impl State {
         }
         self.note(dot(&event), false, cx);
         if cx.word(WAY) == BY_OP {
+            cx.sending_rule(2, "sends {to} the change");
             cx.tell(&cx.peers_but(from), event, cx.hops() + 1);
         }
     }

@@ -113,7 +113,7 @@ impl Protocol for State {
         let mut offered = self.some(count, OFFERED, cx);
         self.sent = offered.iter().map(|(id, _)| *id).collect();
         offered.push((cx.me.id(), 0));
-        cx.rule(1, "drops the link to {to}, and offers a swap");
+        cx.sending_rule(1, "drops the link to {to}, and offers a swap");
         cx.send(partner, Packet::Opinions(OFFER, 0, listed(&offered)));
         cx.me.remove_peer(partner);
     }
@@ -125,7 +125,7 @@ impl Protocol for State {
         let mut sent = std::mem::take(&mut self.sent);
         if *kind == OFFER {
             let returned = self.some(cx.number(SHUFFLE) as usize, RETURNED, cx);
-            cx.rule(2, "answers {to} with other peers");
+            cx.sending_rule(2, "answers {to} with other peers");
             cx.send(from, Packet::Opinions(RETURN, 0, listed(&returned)));
             // Its own offer is still unanswered.
             self.sent = sent;

@@ -57,7 +57,7 @@ impl Protocol for State {
             ttl: cx.rules().ttl(),
             book: cx.me.favourite(),
         };
-        cx.rule(1, "sends {book} to {to}");
+        cx.sending_rule(1, "sends {book} to {to}");
         let to = cx.peers_but(None);
         cx.report(Report::Gossiped {
             message,
@@ -96,7 +96,7 @@ impl Protocol for State {
         if to.is_empty() {
             return heard(cx, verdict, Forwarding::NobodyElse, learned);
         }
-        cx.rule(2, "passes {book} on to {to}");
+        cx.sending_rule(2, "passes {book} on to {to}");
         heard(cx, verdict, Forwarding::Forwarded(Rc::clone(&to)), learned);
         let ttl = message.ttl - 1;
         cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);

@@ -34,7 +34,7 @@
 //!   before the third node is in its mesh. It does not forward the message, and later it announces it only to peers outside the
 //!   mesh. The profiles `rust` and `js` avoid that with `graft subscribe`.
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::records::Received;
 use super::records::only_origin;
 use super::{
@@ -192,6 +192,7 @@ impl Protocol for State {
             "Announced, but not here? Ask for it.",
             "When asked for a book, send it.",
         ],
+        varied_rule,
         arrows: &[
             "{}",
             "I have {}",
@@ -261,7 +262,8 @@ impl Protocol for State {
         } else {
             self.others_in_mesh(None)
         };
-        cx.rule(2, "sends {book} to {to}").concerns(message.origin);
+        cx.sending_rule(2, "sends {book} to {to}")
+            .concerns(message.origin);
         cx.tell(&to, message, 1);
         let to = to.into();
         cx.report(Report::Gossiped { message, to });
@@ -274,14 +276,14 @@ impl Protocol for State {
                 let lacks = |id: &Id| id.0 != cx.me.id() && !self.seen.has(id.0, id.1);
                 let wanted: Vec<Id> = about.iter().copied().filter(lacks).collect();
                 if !wanted.is_empty() {
-                    cx.rule(4, "asks {to} for {book}");
+                    cx.sending_rule(4, "asks {to} for {book}");
                     cx.send(from, Packet::Versions(IWANT, wanted.into()));
                 }
             }
             (Packet::Versions(IWANT, about), Some(from)) => {
                 for id in about.iter().filter(|id| !self.is_unwanted(from, **id)) {
                     if let Some(message) = self.cache.get(id.0, id.1) {
-                        cx.rule(5, "sends {book} to {to}");
+                        cx.sending_rule(5, "sends {book} to {to}");
                         cx.tell(&[from], *message, message.crossed());
                     }
                 }
@@ -324,6 +326,21 @@ impl Protocol for State {
             + size_of_val(&*self.unwanted)
             + self.cache.heap_bytes()
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let is_silent =
+        options.number(ANNOUNCED) == 0 || options.number(LAZY) + options.number(FACTOR) == 0;
+    Some(match number {
+        2 if options.word(PUBLISH) == FLOOD => {
+            "Send your own books to all peers, and others to your mesh. Ignore repeats."
+        }
+        3 if is_silent => "Announce nothing to the other peers.",
+        6 if options.word(VERSION) == WITH_IDONTWANT => {
+            "Got a large book? Tell your mesh not to send it to you."
+        }
+        _ => return None,
+    })
 }
 
 impl State {
@@ -387,7 +404,7 @@ impl State {
 
     fn graft(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         self.mesh.push((peer, true));
-        cx.rule(1, "grafts {to}");
+        cx.sending_rule(1, "grafts {to}");
         cx.send(peer, Packet::Request(GRAFT, "GRAFT"));
     }
 
@@ -417,7 +434,7 @@ impl State {
     fn prune(&mut self, peer: NodeId, cx: &mut Context<'_>) {
         self.mesh.retain(|(other, _)| *other != peer);
         self.back_off(peer, cx);
-        cx.rule(1, "prunes {to}");
+        cx.sending_rule(1, "prunes {to}");
         cx.send(peer, Packet::Request(PRUNE, "PRUNE"));
     }
 
@@ -458,7 +475,7 @@ impl State {
         if message.origin == cx.me.id() || !self.keep(onward, cx) {
             return;
         }
-        cx.rule(2, "passes {book} on to {to}");
+        cx.sending_rule(2, "passes {book} on to {to}");
         let id = (message.origin, message.version);
         let others = self.others_in_mesh(from);
         let is_large = || cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message)) >= cx.number(LARGE);
@@ -481,7 +498,8 @@ impl State {
         let recent = self.came.iter().filter(|(_, at)| at + announced >= now);
         let recent: Vec<Id> = recent.map(|(id, _)| *id).collect();
         if let Some((latest, _)) = recent.last() {
-            cx.rule(3, "announces {book} to {to}").continues(*latest);
+            cx.sending_rule(3, "announces {book} to {to}")
+                .continues(*latest);
             let others = peers.iter().copied();
             let others: Vec<NodeId> = others.filter(|peer| !self.is_in_mesh(*peer)).collect();
             let share = others.len() * cx.number(FACTOR) as usize / 100;

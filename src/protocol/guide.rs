@@ -50,6 +50,23 @@ pub(crate) struct TeachingScript {
     pub(crate) faults: Option<&'static str>,
 }
 
+/// The options with which a protocol runs.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Options<'a> {
+    config: &'a ProtocolConfig,
+    layer: Layer,
+}
+
+impl Options<'_> {
+    pub(super) fn word(self, option: usize) -> usize {
+        self.config.option(self.layer, option).0
+    }
+
+    pub(super) fn number(self, option: usize) -> u32 {
+        self.config.option(self.layer, option).1
+    }
+}
+
 /// The introduction to a protocol.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -66,6 +83,8 @@ pub struct Guide {
     pub scenario: &'static str,
     /// Its idea as three to six rules, with its usual options. They are numbered from 1. A mere choice of peers has none.
     pub rules: &'static [&'static str],
+    /// Returns the rule with a number as it is under some options, if they change it or add it.
+    pub(crate) varied_rule: fn(u8, Options<'_>) -> Option<&'static str>,
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
     /// it is about, `{news}` for its first opinion, and `{weight}` for the weight of a sum.
     pub(crate) arrows: &'static [&'static str],
@@ -88,6 +107,7 @@ impl Guide {
         tagline: "",
         scenario: "",
         rules: &[],
+        varied_rule: |_, _| None,
         arrows: &[],
         compares: false,
         labels: &[],
@@ -124,6 +144,24 @@ impl PartialEq for Entry {
 }
 
 impl Entry {
+    /// Returns its rule with a number, under the options of a configuration that runs it.
+    pub(crate) fn rule(&self, number: u8, config: &ProtocolConfig) -> Option<&'static str> {
+        let usual = self.guide.rules.get(usize::from(number).checked_sub(1)?);
+        let options = Options {
+            config,
+            layer: self.layer,
+        };
+        (self.guide.varied_rule)(number, options).or(usual.copied())
+    }
+
+    /// Returns all its [rules](Self::rule), in order.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn rules(&self, config: &ProtocolConfig) -> Vec<&'static str> {
+        (1..=u8::MAX)
+            .map_while(|number| self.rule(number, config))
+            .collect()
+    }
+
     /// Returns whether a configuration runs it.
     #[must_use]
     pub fn is_in(&self, config: &ProtocolConfig) -> bool {

@@ -21,7 +21,7 @@
 //! - Heartbeats have no generation, as Cassandra's have. A node that restarts counts from 1, so the others think it dead until it
 //!   has passed its old heartbeat or they have forgotten it.
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
@@ -84,6 +84,7 @@ impl Protocol for State {
             "A count stands still for too long? That node is dead.",
             "Much later, forget the dead node.",
         ],
+        varied_rule,
         arrows: &["my counts"],
         compares: true,
         labels: &[
@@ -203,6 +204,21 @@ impl Protocol for State {
     }
 }
 
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match number {
+        3 if options.word(RETURN) == MET => {
+            "A count stands still for too long? That node is dead until it calls you."
+        }
+        5 if options.word(DEAD) == ALWAYS => {
+            "Each round, also send the counts to a node that seems dead."
+        }
+        5 if options.word(DEAD) != NEVER => {
+            "Now and then, also send the counts to a node that seems dead."
+        }
+        _ => return None,
+    })
+}
+
 impl State {
     fn set(&mut self, about: NodeId, is: Liveness, number: u32, why: Reason, cx: &mut Context<'_>) {
         let by = cx.me.id();
@@ -226,7 +242,7 @@ impl State {
         let others = self.members.iter().map(|known| known.said);
         let others = others.filter(|said| said.is == Liveness::Alive);
         let all = std::iter::once(my_beat).chain(others).collect();
-        cx.rule(1, "sends {to} all counts")
+        cx.sending_rule(1, "sends {to} all counts")
             .send(to, Packet::Opinions(LIST, 0, all));
     }
 

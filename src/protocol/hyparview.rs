@@ -26,7 +26,7 @@
 //!   With iroh-gossip it sometimes reconnects.
 //! - `passive 0` remembers no node. iroh-gossip keeps one even then.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose};
 use super::{
     Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report,
 };
@@ -106,6 +106,7 @@ impl Protocol for State {
             "Lost a peer? Ask a spare to take its place.",
             "Accept if you have room, or if the asker has nobody.",
         ],
+        varied_rule,
         arrows: &[
             "let me join",
             "{} is new",
@@ -136,7 +137,7 @@ impl Protocol for State {
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         self.make_active(introducer, cx);
         cx.report(Report::Asked { introducer });
-        cx.rule(0, "asks {to} to join");
+        cx.sending_rule(0, "asks {to} to join");
         say(JOIN, 0, &[], introducer, cx);
     }
 
@@ -160,14 +161,14 @@ impl Protocol for State {
             0,
             &[],
             peers[turn],
-            cx.rule(4, "checks on {to}"),
+            cx.sending_rule(4, "checks on {to}"),
         );
         let mut nodes = self.some(cx.me.peers().to_vec(), OF_ACTIVE, cx);
         nodes.extend(self.some(self.passive.clone(), OF_PASSIVE, cx));
         self.sent.clone_from(&nodes);
         nodes.insert(0, cx.me.id());
         if let Some(to) = cx.partner() {
-            cx.rule(4, "offers {to} some spares");
+            cx.sending_rule(4, "offers {to} some spares");
             say(SHUFFLE, WALK, &nodes, to, cx);
         }
     }
@@ -189,10 +190,16 @@ impl Protocol for State {
             // A request with high priority must be accepted.
             (NEIGHBOR, _) if *number == URGENT || self.has_room(cx) => {
                 self.make_active(from, cx);
-                cx.rule(6, "accepts {to}");
+                cx.sending_rule(6, "accepts {to}");
                 say(ACCEPT, 0, &[], from, cx);
             }
-            (NEIGHBOR, _) => say(REJECT, 0, &[], from, cx.rule(6, "has no room for {to}")),
+            (NEIGHBOR, _) => say(
+                REJECT,
+                0,
+                &[],
+                from,
+                cx.sending_rule(6, "has no room for {to}"),
+            ),
             (ACCEPT, _) => {
                 self.asked.retain(|asked| *asked != from);
                 self.make_active(from, cx);
@@ -263,6 +270,24 @@ impl Protocol for State {
     }
 }
 
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let has_spares = options.number(PASSIVE) > 0;
+    Some(match number {
+        3 if !has_spares => "Too many peers? Drop one, and forget it.",
+        4 if !has_spares => {
+            "Each round, check on a peer. Keep none of the spares that are offered."
+        }
+        5 if !has_spares => "Lost a peer? You have no spare to take its place.",
+        7 if options.word(REJOIN) == ALWAYS => {
+            "Ask each peer that you lost to come back, until it does."
+        }
+        7 if options.word(REJOIN) != NEVER => {
+            "A connection broke? Ask that peer to come back, until it does."
+        }
+        _ => return None,
+    })
+}
+
 fn say(kind: Kind, number: u32, about: &[NodeId], to: NodeId, cx: &mut Context<'_>) {
     let opinion = |&about: &NodeId| Opinion {
         about,
@@ -298,7 +323,7 @@ impl State {
     /// dropRandomElementFromActiveView.
     fn drop_one(&mut self, cx: &mut Context<'_>) {
         for dropped in self.some(cx.me.peers().to_vec(), 1, cx) {
-            cx.rule(3, "drops {to}");
+            cx.sending_rule(3, "drops {to}");
             say(DISCONNECT, 0, &[], dropped, cx);
             cx.me.remove_peer(dropped);
             cx.report(Report::Unlinked(dropped));
@@ -323,7 +348,7 @@ impl State {
     fn rejoin_lost(&mut self, cx: &mut Context<'_>) {
         if let Some(&lost) = self.lost.first() {
             self.lost.rotate_left(1);
-            cx.rule(0, "asks {to} to come back");
+            cx.sending_rule(7, "asks {to} to come back");
             say(NEIGHBOR, URGENT, &[], lost, cx);
         }
     }
@@ -370,7 +395,7 @@ impl State {
             if newcomer != cx.me.id() && !cx.me.peers().contains(&newcomer) {
                 self.make_active(newcomer, cx);
                 // Active views are symmetric, so the newcomer must add this node too.
-                cx.rule(2, "becomes a peer of {to}");
+                cx.sending_rule(2, "becomes a peer of {to}");
                 say(NEIGHBOR, URGENT, &[], newcomer, cx);
             }
             return;
@@ -378,7 +403,7 @@ impl State {
         if left == REMEMBERED {
             self.remember(newcomer, &[], cx);
         }
-        cx.rule(1, "sends the name on to {to}");
+        cx.sending_rule(1, "sends the name on to {to}");
         say(FORWARD_JOIN, left - 1, &[newcomer], next, cx);
     }
 
@@ -397,14 +422,14 @@ impl State {
             .first()
             .filter(|_| left > 1 && cx.me.peers().len() > 1)
         {
-            cx.rule(4, "passes the offer on to {to}");
+            cx.sending_rule(4, "passes the offer on to {to}");
             return say(SHUFFLE, left - 1, nodes, next, cx);
         }
         if origin == cx.me.id() {
             return;
         }
         let returned = self.some(self.passive.clone(), nodes.len(), cx);
-        cx.rule(4, "swaps spares with {to}");
+        cx.sending_rule(4, "swaps spares with {to}");
         say(SHUFFLE_REPLY, 0, &returned, origin, cx);
         for id in nodes {
             self.remember(*id, &returned, cx);
@@ -424,7 +449,7 @@ impl State {
         };
         self.asked.push(one);
         let is_alone = u32::from(cx.me.peers().is_empty());
-        cx.rule(5, "lacks a peer, and asks {to}");
+        cx.sending_rule(5, "lacks a peer, and asks {to}");
         say(NEIGHBOR, is_alone, &[], one, cx);
     }
 }

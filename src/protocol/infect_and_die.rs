@@ -3,7 +3,7 @@
 //! With fanout f the R nodes that receive the news send f R messages in total. Either the news dies out early, or it reaches a
 //! share p of all nodes, where p = 1 - e^(-f p).
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict,
 };
@@ -44,6 +44,7 @@ impl Protocol for State {
             "News to you? Tell a few others at once, and never again.",
             "Ignore what you have heard before.",
         ],
+        varied_rule,
         labels: &["Fanout"],
         needs_rounds: false,
         ..Guide::USUAL
@@ -67,7 +68,7 @@ impl Protocol for State {
     fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
         let message = cx.own_rumor();
-        cx.rule(1, "tells {to} about {book}");
+        cx.sending_rule(1, "tells {to} about {book}");
         let to = infect(message, 1, cx).into();
         cx.report(Report::Gossiped { message, to });
     }
@@ -78,7 +79,7 @@ impl Protocol for State {
         };
         match cx.learn(message) {
             Verdict::New { .. } => {
-                cx.rule(2, "tells {to} about {book}");
+                cx.sending_rule(2, "tells {to} about {book}");
                 let ttl = message.ttl.saturating_sub(1);
                 infect(Message { ttl, ..*message }, cx.hops() + 1, cx);
             }
@@ -93,6 +94,14 @@ impl Protocol for State {
     fn has_news(&self) -> bool {
         self.is_unsent
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match (number, options.number(FANOUT)) {
+        (1, 1) => "A new favourite? Tell one other, picked at random.",
+        (2, 1) => "News to you? Tell one other at once, and never again.",
+        _ => return None,
+    })
 }
 
 /// Sends a rumor to as many random nodes as the fanout, and returns them.

@@ -59,7 +59,7 @@ impl Protocol for State {
         }
         make_room_for(introducer, cx);
         cx.me.add_peer(introducer);
-        cx.rule(1, "asks {to} for peers");
+        cx.sending_rule(1, "asks {to} for peers");
         cx.report(Report::Asked { introducer });
         cx.send(introducer, Packet::Request(REQUEST, "GET /peers"));
     }
@@ -80,7 +80,7 @@ impl Protocol for State {
 
 /// Answers a newcomer and adds it to the peers, even at the peer limit, so that some node sends it messages.
 fn answer(newcomer: NodeId, cx: &mut Context<'_>) {
-    cx.rule(2, "answers {to} with peers and books");
+    cx.sending_rule(2, "answers {to} with peers and books");
     let offered = cx.peers_but(Some(newcomer));
     make_room_for(newcomer, cx);
     cx.me.add_peer(newcomer);

@@ -61,7 +61,7 @@ impl Protocol for State {
     fn news(&mut self, cx: &mut Context<'_>) {
         self.is_unsent = false;
         let message = cx.own_rumor();
-        cx.rule(1, "sends {book} to {to}");
+        cx.sending_rule(1, "sends {book} to {to}");
         let to = cx.peers_but(None);
         cx.tell(&to, message, 1);
         cx.report(Report::Gossiped { message, to });
@@ -69,7 +69,7 @@ impl Protocol for State {
 
     fn receive(&mut self, _: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         if let Some(message) = packet.rumor() {
-            cx.rule(2, "keeps {book}").learn(message);
+            cx.storing_rule(2, "keeps {book}").learn(message);
         }
     }
 

@@ -90,6 +90,7 @@ impl Protocol for State {
             "News to you? Tell it too, with a counter of 1.",
             "Most partners have counted as far? Count one up.",
             "At the limit, tell it a few more rounds, then stop.",
+            "Told by someone who is at the limit? Jump there too (state C).",
         ],
         arrows: &["what is new?", "that is new"],
         labels: &["Largest counter", "Cooling rounds", "Most rounds"],
@@ -113,7 +114,7 @@ impl Protocol for State {
         self.settle(cx);
         if let Some(partner) = cx.partner() {
             self.tell(partner, cx);
-            cx.rule(1, "calls {to}")
+            cx.sending_rule(1, "calls {to}")
                 .send(partner, Packet::Request(CALL, "GET /rumors"));
         }
     }
@@ -207,8 +208,13 @@ impl State {
         };
         match cx.learn(message) {
             Verdict::New { .. } => {
-                cx.rule(2, "hears of {book}, and starts to count");
-                let begins = if theirs == end { end } else { 1 };
+                let begins = if theirs == end {
+                    cx.rule(5, "hears of {book}, and jumps to the limit");
+                    end
+                } else {
+                    cx.rule(2, "hears of {book}, and starts to count");
+                    1
+                };
                 self.spread(*message, begins, cx);
             }
             // The node's new version is news again.
@@ -248,7 +254,8 @@ impl State {
                 continue;
             }
             let origin = rumor.message.origin;
-            cx.rule(1, "tells {to} about {book}").continues(origin);
+            cx.sending_rule(1, "tells {to} about {book}")
+                .continues(origin);
             let message = Message {
                 ttl: u8::try_from(rumor.counter).unwrap_or(u8::MAX),
                 ..rumor.message
@@ -265,7 +272,9 @@ impl State {
             let (ahead, behind) = (rumor.ahead, rumor.behind);
             let met_c = rumor.met_c;
             (rumor.ahead, rumor.behind, rumor.met_c) = (0, 0, false);
-            if met_c {
+            if met_c && rumor.counter < end {
+                cx.rule(5, "jumps to the limit")
+                    .continues(rumor.message.origin);
                 rumor.counter = end;
             } else if rumor.counter < end && ahead > behind {
                 cx.rule(3, "counts one up").continues(rumor.message.origin);

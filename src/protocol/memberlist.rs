@@ -23,7 +23,7 @@
 //! - A node ignores an accusation that it has already refuted, as in memberlist. An accuser that missed the refutation learns of it
 //!   only from an exchange of lists.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose};
 use super::probing::{
     FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room, self_doubt,
     suspicion_time,
@@ -200,6 +200,7 @@ impl Protocol for State {
             "Suspected yourself? Object: say that you are alive.",
             "A suspect that does not object in time is dead.",
         ],
+        varied_rule,
         arrows: &[
             "ping",
             "ack",
@@ -303,19 +304,19 @@ impl Protocol for State {
         }
         match *kind {
             PING | TCP_PING => {
-                cx.rule(1, "answers {to}");
+                cx.sending_rule(1, "answers {to}");
                 self.say(ACK, *number, from, None, cx);
             }
             ACK => {
                 self.end_probe(*number, true, cx);
                 if let Some(relay) = self.relays.close(*number, from) {
-                    cx.rule(2, "passes the ack back to {to}");
+                    cx.sending_rule(2, "passes the ack back to {to}");
                     self.say(ACK, relay.asked, relay.asker, None, cx);
                 }
             }
             PING_REQ => {
                 if let Some(target) = ping_target(said) {
-                    cx.rule(2, "pings {to} for {from}");
+                    cx.sending_rule(2, "pings {to} for {from}");
                     let relayed = self.relays.open(target, from, *number);
                     self.say(PING, relayed, target, None, cx);
                     cx.wake(millis(TIMEOUT, cx), NO_ACK_FOR_OTHER, target, relayed);
@@ -328,7 +329,7 @@ impl Protocol for State {
             }
             PUSH_PULL => {
                 let all = self.all(cx);
-                cx.rule(4, "answers {to} with a whole list");
+                cx.sending_rule(4, "answers {to} with a whole list");
                 cx.send(from, Packet::Opinions(LIST, 0, all));
             }
             LIST => self.called = self.called.filter(|called| *called != from),
@@ -366,6 +367,21 @@ impl Protocol for State {
             + self.suspicions.heap_bytes()
             + size_of_val(&*self.gone)
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let (has_tcp, has_helpers) = (options.word(TCP) != UDP_ONLY, options.number(HELPERS) > 0);
+    let gossips = options.number(TICK) > 0 && options.number(FANOUT) > 0;
+    let swaps = options.number(EXCHANGE) > 0;
+    Some(match number {
+        2 if !has_tcp && !has_helpers => "No ack in time? Try no other way.",
+        2 if !has_tcp => "No ack in time? Ask others to ping it.",
+        2 if !has_helpers => "No ack in time? Try TCP.",
+        4 if !gossips && !swaps => "News only rides on pings and acks.",
+        4 if !gossips => "News rides on pings and acks. Now and then, swap whole lists.",
+        4 if !swaps => "Gossip what is new.",
+        _ => return None,
+    })
 }
 
 /// Returns the value of an option in milliseconds.
@@ -459,7 +475,7 @@ impl State {
             .thinks(target, Liveness::Suspect)
             .then_some(target);
         let (timeout, whole) = (millis(TIMEOUT, cx), cx.rounds(self.health + 1));
-        cx.rule(1, "pings {to}").awaits(target, whole);
+        cx.sending_rule(1, "pings {to}").awaits(target, whole);
         self.say(PING, number, target, suspect, cx);
         if timeout < whole {
             cx.wake(timeout, NO_ANSWER, target, number);
@@ -485,7 +501,7 @@ impl State {
         if let Some(probe) = &mut self.probe {
             probe.helpers = u32::try_from(helpers.len()).ok();
         }
-        cx.rule(2, "has no ack, and tries other ways to {about}")
+        cx.sending_rule(2, "has no ack, and tries other ways to {about}")
             .concerns(target);
         for helper in helpers {
             self.say(PING_REQ, number, helper, Some(target), cx);
@@ -666,7 +682,7 @@ impl State {
         for to in cx.sample(all, cx.number(FANOUT) as usize, key) {
             let said: Vec<Opinion> = self.riders(0, cx);
             if let Some(first) = said.first() {
-                cx.rule(4, "gossips about {about} to {to}")
+                cx.sending_rule(4, "gossips about {about} to {to}")
                     .continues(first.about);
                 cx.send(to, Packet::Opinions(GOSSIP, 0, said.into()));
             }
@@ -726,7 +742,7 @@ impl State {
 
     fn exchange(&self, with: NodeId, cx: &mut Context<'_>) {
         let all = self.all(cx);
-        cx.rule(4, "swaps lists with {to}");
+        cx.sending_rule(4, "swaps lists with {to}");
         cx.send(with, Packet::Opinions(PUSH_PULL, 0, all));
     }
 

@@ -26,7 +26,7 @@
 
 use std::collections::VecDeque;
 
-use super::guide::{Guide, Purpose};
+use super::guide::{self, Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol,
@@ -114,6 +114,7 @@ impl Protocol for State {
             "φ reaches the threshold? That node is dead.",
             "A heartbeat from a dead node brings it back.",
         ],
+        varied_rule,
         arrows: &["heartbeat"],
         labels: &["Threshold", "Distribution", "Acceptable pause"],
         ..Guide::USUAL
@@ -159,7 +160,12 @@ impl Protocol for State {
         let Some(from) = from else { return };
         let was_alive = self.members.thinks(from, Liveness::Alive);
         if was_alive {
-            cx.rule(2, "resets φ").concerns(from);
+            let does = if cx.word(DISTRIBUTION) == DEADLINE {
+                "notes the time"
+            } else {
+                "resets φ"
+            };
+            cx.rule(2, does).concerns(from);
         } else {
             cx.rule(4, "takes {about} back").concerns(from);
         }
@@ -267,6 +273,14 @@ impl Protocol for State {
         });
         self.members.heap_bytes() + size_of_val(&*self.heard) + of_each.sum::<usize>()
     }
+}
+
+fn varied_rule(number: u8, options: guide::Options<'_>) -> Option<&'static str> {
+    Some(match (number, options.word(DISTRIBUTION)) {
+        (2, DEADLINE) => "Note when each node's last heartbeat came.",
+        (3, DEADLINE) => "The pause is longer than allowed? That node is dead.",
+        _ => return None,
+    })
 }
 
 impl Heard {
@@ -521,7 +535,7 @@ impl State {
 
     fn send_heartbeat(&self, to: NodeId, cx: &mut Context<'_>) {
         let none = [].into();
-        cx.rule(1, "sends a heartbeat to {to}")
+        cx.sending_rule(1, "sends a heartbeat to {to}")
             .send(to, Packet::Opinions(BEAT, self.beat, none));
     }
 }

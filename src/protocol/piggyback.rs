@@ -99,7 +99,7 @@ impl Protocol for State {
                 continue;
             }
             room -= bytes;
-            cx.rule(2, "lets {book} ride on a message to {to}")
+            cx.sending_rule(2, "lets {book} ride on a message to {to}")
                 .continues(message.origin);
             if *sent == 0 && message.origin == cx.me.id() {
                 let (message, to) = (*message, [to].into());

@@ -145,7 +145,7 @@ impl Protocol for State {
         self.is_unsent = false;
         let message = cx.own_rumor();
         self.keep(message);
-        cx.rule(1, "sends {book} to {to}");
+        cx.sending_rule(1, "sends {book} to {to}");
         let to = self.push(message, &[], 1, cx);
         cx.report(Report::Gossiped { message, to });
     }
@@ -185,7 +185,7 @@ impl Protocol for State {
             return;
         }
         let (by, _) = missing.announced.remove(0);
-        cx.rule(5, "asks {to} for {book}, and grafts the link");
+        cx.sending_rule(5, "asks {to} for {book}, and grafts the link");
         cx.send(by, Packet::Versions(GRAFT, [missing.of].into()));
         self.lazy.retain(|peer| *peer != by);
         // If the answer does not arrive either, the next peer that has the news is asked. In the paper this timeout is shorter
@@ -280,7 +280,7 @@ impl State {
 
     /// Sends the pending announcements to the lazy peers.
     fn announce(&mut self, cx: &mut Context<'_>) {
-        cx.rule(3, "announces {book} to {to}");
+        cx.sending_rule(3, "announces {book} to {to}");
         let mut all = std::mem::take(&mut self.unannounced);
         sort::sort_by_key(&mut all, |(to, ..)| *to);
         for news in all.chunk_by(|one, other| one.0 == other.0) {
@@ -306,7 +306,7 @@ impl State {
         let onward = Message { ttl, ..*message };
         if message.origin == cx.me.id() || !self.keep(onward) {
             if let Some(from) = from {
-                cx.rule(2, "has {book} already, and prunes the link to {to}");
+                cx.sending_rule(2, "has {book} already, and prunes the link to {to}");
                 self.make_lazy(from, cx);
                 cx.send(from, Packet::Request(PRUNE, "PRUNE"));
             }
@@ -319,7 +319,7 @@ impl State {
         if ttl > 0 {
             let mut have: Vec<NodeId> = announced.iter().map(|(by, _)| *by).collect();
             have.extend(from);
-            cx.rule(1, "passes {book} on to {to}");
+            cx.sending_rule(1, "passes {book} on to {to}");
             self.push(onward, &have, hops + 1, cx);
         }
         if let Some(from) = from {
@@ -369,7 +369,7 @@ impl State {
     fn answer_graft(&self, of: (NodeId, u64), from: NodeId, cx: &mut Context<'_>) {
         if let Some(message) = self.payloads.get(of.0, of.1).copied() {
             let hops = u32::from(u8::MAX - message.ttl) + 1;
-            cx.rule(5, "sends {book} over the new link to {to}");
+            cx.sending_rule(5, "sends {book} over the new link to {to}");
             cx.tell(&[from], message, hops);
         }
     }

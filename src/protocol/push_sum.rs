@@ -12,7 +12,7 @@
 //! Numbers are in units of 2^-40. The sender keeps the remainder of a division by two, so that no unit is lost.
 
 use super::books::number_of_books;
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question,
@@ -73,7 +73,9 @@ impl Protocol for State {
             "Begin with your own number as the sum, and weight 1.",
             "Each round, give half of both to someone at random.",
             "Add what you get. Your guess is sum ÷ weight.",
+            "Weight below a millionth? Fall silent until you get more: for good, if all weights are tiny.",
         ],
+        varied_rule,
         arrows: &["half: sum {}, weight {weight}"],
         labels: &["Silent after"],
         ..Guide::USUAL
@@ -111,7 +113,7 @@ impl Protocol for State {
         };
         self.share.sum -= half.sum;
         self.share.weight -= half.weight;
-        cx.rule(2, "gives half to {to}")
+        cx.sending_rule(2, "gives half to {to}")
             .send(target, Packet::Mass(HALF, 0, half));
     }
 
@@ -155,6 +157,13 @@ impl Protocol for State {
             ("guesses", format!("{:.2}", self.guess())),
         ]
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match number {
+        5 if options.number(STEADY) > 0 => "Your guess has stopped changing? Fall silent for good.",
+        _ => return None,
+    })
 }
 
 impl State {

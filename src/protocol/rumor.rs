@@ -22,7 +22,7 @@
 //!   partners by distance are left out.
 //! - Feedback is a message that takes time and can be lost. So a node judges its contacts once a round, at the start of the next.
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Report, Verdict,
@@ -117,6 +117,7 @@ impl Protocol for State {
             "Did you know it already? Say so.",
             "After a few tries that brought nothing new, stop telling it.",
         ],
+        varied_rule,
         arrows: &[
             "what is new?",
             "that is new",
@@ -168,7 +169,7 @@ impl Protocol for State {
                 self.tell(partner, cx);
             }
             if way != PUSH {
-                cx.rule(1, "asks {to} for news")
+                cx.sending_rule(1, "asks {to} for news")
                     .send(partner, Packet::Request(ASK, "GET /rumors"));
             }
         }
@@ -245,6 +246,37 @@ impl Protocol for State {
     }
 }
 
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let is_blind = options.word(FEEDBACK) == BLIND;
+    let has_several = options.number(FANOUT) > 1;
+    Some(match (number, options.word(WAY), options.word(STOP)) {
+        (1, PUSH, _) if has_several => "Each round, tell your news to several others at random.",
+        (1, PUSH, _) => return None,
+        (1, PULL, _) if has_several => {
+            "Each round, ask several others for news. When asked, tell yours."
+        }
+        (1, PULL, _) => "Each round, ask someone at random for news. When asked, tell yours.",
+        (1, ..) if has_several => "Each round, tell several others your news, and ask for theirs.",
+        (1, ..) => "Each round, tell someone at random your news, and ask for theirs.",
+        (2, ..) if is_blind => "Was it news to you? Start telling it too.",
+        (3, ..) if is_blind => "Did you know it already? Say nothing: the teller never finds out.",
+        (4, _, HEARD) => "Once you have heard it often enough, stop telling it.",
+        (4, _, COUNTER) if is_blind => {
+            "After a set number of tries, useful or not, stop telling it."
+        }
+        (4, _, COUNTER) if options.number(STOP) == 1 => {
+            "After one try that brought nothing new, stop telling it."
+        }
+        (4, _, COUNTER) => return None,
+        (4, ..) if is_blind => "After each try, useful or not, a random draw may make you stop.",
+        (4, ..) => "After each try that brought nothing new, a random draw may make you stop.",
+        (5, ..) if options.number(BACKED) > 0 => {
+            "Now and then, compare all you know with someone, and fill the gaps."
+        }
+        _ => return None,
+    })
+}
+
 impl State {
     fn heat(&mut self, message: Message, cx: &Context<'_>) {
         let hot = Hot {
@@ -299,14 +331,18 @@ impl State {
         };
         if let (Some(from), WITH_FEEDBACK) = (from, cx.word(FEEDBACK)) {
             let kind = if was_news {
-                cx.rule(2, "tells {to} that {book} is news");
+                cx.sending_rule(2, "tells {to} that {book} is news");
                 NEWS
             } else {
-                cx.rule(3, "tells {to} that {book} is old news");
+                cx.sending_rule(3, "tells {to} that {book} is old news");
                 KNOWN
             };
             let about = [(message.origin, message.version)];
             cx.send(from, Packet::Versions(kind, about.into()));
+        } else if matches!(verdict, Verdict::New { .. }) {
+            cx.rule(2, "learns of {book}");
+        } else {
+            cx.rule(3, "knew it, and says nothing");
         }
     }
 
@@ -319,7 +355,7 @@ impl State {
                 return true;
             }
             let (message, me) = (hot.message, cx.me.id());
-            cx.rule(1, "tells {to} about {book}")
+            cx.sending_rule(1, "tells {to} about {book}")
                 .continues(message.origin);
             if hot.sent == 0 && message.origin == me {
                 let to = [to].into();
@@ -364,7 +400,7 @@ fn compare(cx: &mut Context<'_>) {
     let known = cx.all_it_had();
     let versions = known.iter().map(|rumor| (rumor.origin, rumor.version));
     let packet = Packet::Versions(COMPARE, versions.collect());
-    cx.rule(0, "compares versions with {to}");
+    cx.sending_rule(5, "compares versions with {to}");
     for partner in cx.some_others(1, cx.round_key(BACKUP)) {
         cx.send(partner, packet.clone());
     }

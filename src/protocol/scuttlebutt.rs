@@ -19,7 +19,7 @@
 //! - A node talks to one other a round. chitchat talks to three, and sends the nodes that the other does not know first.
 //! - Digests do not count towards `budget`, so that it limits the deltas alone.
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records,
 };
@@ -90,6 +90,7 @@ impl Protocol for State {
             "Send what the other lacks, oldest first, as much as fits.",
             "Keep what is newer than yours.",
         ],
+        varied_rule,
         arrows: &["my versions", "my versions", "{}"],
         compares: true,
         labels: &["Order", "Message (bytes)", "Generations"],
@@ -111,7 +112,7 @@ impl Protocol for State {
     fn round(&mut self, cx: &mut Context<'_>) {
         if let Some(partner) = cx.partner() {
             let digest = self.slots.digest().collect();
-            cx.rule(1, "sends {to} version numbers");
+            cx.sending_rule(1, "sends {to} version numbers");
             cx.send(partner, Packet::Versions(DIGEST, digest));
         }
     }
@@ -121,17 +122,17 @@ impl Protocol for State {
             (Packet::Versions(kind, theirs), Some(from)) => {
                 if *kind == DIGEST {
                     let digest = self.slots.digest().collect();
-                    cx.rule(2, "answers {to} with version numbers");
+                    cx.sending_rule(2, "answers {to} with version numbers");
                     cx.send(from, Packet::Versions(ANSWER, digest));
                 }
                 let deltas = self.deltas(theirs, cx);
                 if !deltas.is_empty() {
-                    cx.rule(3, "sends {to} what is missing");
+                    cx.sending_rule(3, "sends {to} what is missing");
                     cx.send(from, Packet::Rumors(DELTAS, deltas.into()));
                 }
             }
             _ => {
-                cx.rule(4, "keeps {book}");
+                cx.storing_rule(4, "keeps {book}");
                 for message in packet.rumors() {
                     if !self.is_credible(message, cx) {
                         continue;
@@ -162,6 +163,18 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         self.slots.heap_bytes()
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match number {
+        3 if options.word(ORDER) != DEPTH => {
+            "Send what the other lacks, a little about each node, as much as fits."
+        }
+        4 if options.word(GENERATIONS) != NONE => {
+            "Keep what is newer than yours, unless it seems over a year ahead."
+        }
+        _ => return None,
+    })
 }
 
 impl State {

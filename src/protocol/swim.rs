@@ -37,7 +37,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::probing::{
     FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room, self_doubt,
     suspicion_time,
@@ -147,10 +147,11 @@ impl Protocol for State {
             "Each round, ping one member.",
             "No ack in time? Ask others to ping it for you.",
             "When asked, ping it, and pass its ack back.",
-            "Answer every ping with an ack.",
+            "Answer every ping with an ack. News of members rides on both.",
             "Still no ack when the round ends? Suspect it.",
             "A suspect that does not object in time is dead.",
         ],
+        varied_rule,
         arrows: &[
             "ping",
             "ack",
@@ -181,7 +182,7 @@ impl Protocol for State {
 
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         self.linked(introducer, true, cx);
-        cx.rule(0, "asks {to} to join");
+        cx.sending_rule(0, "asks {to} to join");
         cx.report(Report::Asked { introducer });
         cx.send(introducer, Packet::Opinions(JOIN, 0, self.all(cx)));
     }
@@ -216,7 +217,7 @@ impl Protocol for State {
             nacks: 0,
         });
         let half = self.half_period(cx);
-        cx.rule(1, "pings {to}").awaits(target, half);
+        cx.sending_rule(1, "pings {to}").awaits(target, half);
         self.say(PING, number, target, None, cx);
         cx.wake(half, NO_ANSWER, target, number);
         self.rest = self.health;
@@ -269,7 +270,7 @@ impl Protocol for State {
         }
         match *kind {
             PING => {
-                cx.rule(4, "answers {to}");
+                cx.sending_rule(4, "answers {to}");
                 self.say(ACK, *number, from, old_accusation.map(|_| me), cx);
             }
             ACK => self.receive_ack(from, *number, cx),
@@ -318,6 +319,25 @@ impl Protocol for State {
             + self.relays.heap_bytes()
             + self.suspicions.heap_bytes()
     }
+}
+
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    let is_lifeguard = options.word(HEALTH) == LIFEGUARD;
+    Some(match number {
+        1 if is_lifeguard => "Each round, ping one member; less often while you miss answers.",
+        2 if options.number(HELPERS) == 0 => "No ack in time? Ask nobody for help.",
+        3 if options.number(HELPERS) == 0 => "Ping nobody for others.",
+        3 if is_lifeguard => "When asked, ping it. Pass its ack back, or say that none came.",
+        5 if options.number(SUSPICION) == 0 => "Suspect nobody: there is no time to object.",
+        6 if options.number(SUSPICION) == 0 => {
+            "Still no ack when the round ends? That member is dead."
+        }
+        6 if is_lifeguard => {
+            "A suspect that does not object in time is dead; sooner if others suspect it too."
+        }
+        7 if options.number(RETRY) > 0 => "Now and then, call a member that seems dead.",
+        _ => return None,
+    })
 }
 
 /// Returns the probability that some node has pinged a dead node and waited a period for its ack, `periods` periods after its
@@ -412,7 +432,7 @@ impl State {
         others.truncate(helpers as usize);
         probe.helpers = others.len();
         let half = self.half_period(cx);
-        cx.rule(2, "has no ack, and asks {to} to ping {about}")
+        cx.sending_rule(2, "has no ack, and asks {to} to ping {about}")
             .awaits(target, half);
         for other in others {
             self.say(PING_REQ, number, other, Some(target), cx);
@@ -423,7 +443,7 @@ impl State {
         if target == cx.me.id() {
             return self.say(ACK, asked, asker, None, cx);
         }
-        cx.rule(3, "pings {to} for {from}");
+        cx.sending_rule(3, "pings {to} for {from}");
         let number = self.relays.open(target, asker, asked);
         self.say(PING, number, target, None, cx);
         if cx.word(HEALTH) == LIFEGUARD {
@@ -441,7 +461,7 @@ impl State {
             probe.is_answered = true;
         }
         if let Some(relay) = self.relays.close(number, from) {
-            cx.rule(3, "passes the ack back to {to}");
+            cx.sending_rule(3, "passes the ack back to {to}");
             self.say(ACK, relay.asked, relay.asker, None, cx);
         }
     }
@@ -492,7 +512,7 @@ impl State {
         }
         let dead = self.members.all(Liveness::Dead);
         if let Some(count) = u32::try_from(dead.len()).ok().filter(|count| *count > 0) {
-            cx.rule(0, "calls {to}, who seems dead");
+            cx.sending_rule(7, "calls {to}, who seems dead");
             let all = self.all(cx);
             let one = dead[cx.draw(cx.round_key(DEAD), count) as usize];
             cx.send(one, Packet::Opinions(JOIN, 0, all));

@@ -179,7 +179,7 @@ impl Simulation {
             self.lend_budget(outputs);
         }
         let trigger = match (&input, cause) {
-            (_, Cause::Arrival(flight)) => Trigger::Arrival(flight.number),
+            (_, Cause::Arrival(flight)) if flight.from.is_some() => Trigger::Arrival(flight.number),
             (Input::Timer(Timer::Own(timer)), _) => Trigger::Timer(*timer),
             _ => Trigger::Other,
         };
@@ -283,6 +283,11 @@ impl Simulation {
         drift: ClockDrift,
         outputs: &mut Outbox,
     ) {
+        let now = self.now();
+        if let (Some(trail), Cause::Arrival(flight)) = (&mut self.trail, cause) {
+            trail.journeys.note(&Transit::of(flight), Some(now), None);
+        }
+
         outputs.spell_out();
         let (mut numbers, mut is_counted) = (Vec::new(), false);
         for (index, output) in outputs.iter().enumerate() {

@@ -5,13 +5,19 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{Simulation, Status};
 use crate::base::time::{SimTime, Span};
+use crate::journal::Transit;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 use crate::node::{Node, Output, ProtocolTimer, Report, Timer, Verdict};
 use crate::protocol::guide::running;
-use crate::protocol::{Citation, Layer, MemberView, Membership, ProtocolConfig};
+use crate::protocol::{Citation, Effect, Layer, MemberView, Membership, ProtocolConfig};
+use journeys::{Journey, Journeys};
+
+mod journeys;
 
 /// The most nodes whose links and tables a trail keeps. The picture of a larger room has no space for them.
 pub(crate) const MARKED_NODES_MAX: usize = 24;
+/// The rounds without an act after which no node is expected to take an exchange up again.
+const QUIET_ROUNDS: u64 = 6;
 
 /// One application of a rule at one node, or what a node did by no rule.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,6 +26,8 @@ pub(crate) struct Act {
     pub node: NodeId,
     /// The index of the act that sent the message, set the timer, or is continued. It is an earlier one.
     pub cause: Option<usize>,
+    /// It follows on a message, a timer or an earlier act. If it has no `cause`, that is before the trail.
+    pub is_reaction: bool,
     /// The number of the message whose arrival this is.
     pub arrival: Option<u64>,
     pub layer: Layer,
@@ -28,6 +36,8 @@ pub(crate) struct Act {
     pub by: By,
     /// What the node does, as a phrase with placeholders; empty if the protocol does not say.
     pub does: &'static str,
+    /// What has to happen for that phrase to be true.
+    pub needs: Effect,
     /// The node that it concerns, or whose news it concerns.
     pub about: Option<NodeId>,
     /// The longest time for which the node waits from now on.
@@ -76,8 +86,7 @@ type TimerKey = (NodeId, u8, u8, NodeId, u32);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Trail {
     pub acts: Vec<Act>,
-    /// The number of the first entry that the journal got meanwhile.
-    pub first_entry: u64,
+    pub journeys: Journeys,
     /// The act that sent each message.
     senders: BTreeMap<u64, usize>,
     /// The acts that have set the timers that still run, the earliest first.
@@ -99,7 +108,20 @@ fn key(node: NodeId, timer: ProtocolTimer) -> TimerKey {
     (node, timer.protocol, timer.what, timer.about, timer.nth)
 }
 
+fn compares(config: &ProtocolConfig, layer: Layer) -> bool {
+    running(config, layer).is_some_and(|entry| entry.guide.compares)
+}
+
 impl Act {
+    /// Returns whether it has done what its phrase says. A rule may find nobody to send to, or nothing to store.
+    pub(crate) fn has_effect(&self) -> bool {
+        match self.needs {
+            Effect::Any => true,
+            Effect::Sending => !self.sent.is_empty(),
+            Effect::Storing => !self.learned.is_empty(),
+        }
+    }
+
     /// Returns whether nothing is known of it yet but what the node has stored.
     fn is_blank(&self) -> bool {
         self.by == By::Nothing && self.does.is_empty() && self.sent.is_empty()
@@ -113,7 +135,30 @@ impl Act {
 impl Trail {
     /// Returns the index of the act that sent a message.
     pub(crate) fn sender(&self, message: u64) -> Option<usize> {
-        self.senders.get(&message).copied()
+        self.senders.get(&self.journeys.original(message)).copied()
+    }
+
+    /// Returns the index of the first act of an act's exchange.
+    pub(crate) fn root(&self, mut act: usize) -> usize {
+        while let Some(cause) = self.acts[act].cause {
+            act = cause;
+        }
+        act
+    }
+
+    /// Returns the indexes of all acts of an act's exchange, in order.
+    pub(crate) fn exchange(&self, act: usize) -> Vec<usize> {
+        let root = self.root(act);
+        let mut members = vec![root];
+        for (index, act) in self.acts.iter().enumerate().skip(root + 1) {
+            if act
+                .cause
+                .is_some_and(|cause| members.binary_search(&cause).is_ok())
+            {
+                members.push(index);
+            }
+        }
+        members
     }
 
     /// Notes a timer that the network has set because a message did not arrive.
@@ -198,19 +243,31 @@ impl Trail {
 
     fn cite(&mut self, citation: Citation, next: &mut Act) {
         match citation {
-            Citation::Rule(layer, 0, does) => self.open((layer, By::Nothing, does), next),
-            Citation::Rule(layer, number, does) => self.open((layer, By::Rule(number), does), next),
+            Citation::Rule(layer, number, does, needs) => {
+                let by = if number == 0 {
+                    By::Nothing
+                } else {
+                    By::Rule(number)
+                };
+                self.open((layer, by, does), next);
+                self.last().needs = needs;
+            }
             Citation::Line(line) => self.open((Layer::Dissemination, By::Line(line), ""), next),
             Citation::Concerns(about) => self.concern(about),
             Citation::Continues(about) => {
                 if self.last().about.is_some_and(|other| other != about) {
                     let Act {
-                        layer, by, does, ..
+                        layer,
+                        by,
+                        does,
+                        needs,
+                        ..
                     } = *self.last();
                     self.acts.push(Act {
                         layer,
                         by,
                         does,
+                        needs,
                         ..next.clone()
                     });
                 }
@@ -221,7 +278,7 @@ impl Trail {
                     .copied();
                 if earlier != Some(index) {
                     let act = self.last();
-                    (act.cause, act.arrival) = (earlier, None);
+                    (act.cause, act.arrival, act.is_reaction) = (earlier, None, true);
                 }
                 self.concern(about);
             }
@@ -248,7 +305,7 @@ impl Trail {
             .unwrap_or_default();
         let acts = &mut self.acts[first..];
         for act in acts.iter_mut() {
-            if running(config, act.layer).is_some_and(|entry| entry.guide.compares) {
+            if compares(config, act.layer) {
                 let layer = usize::from(act.is_membership());
                 act.tables = Some(Box::new([
                     before.tables[layer].clone(),
@@ -286,6 +343,14 @@ impl Seen {
                 !config.about_membership().keeps_watch
             }
         };
+        let links = node.peers().iter().copied().filter(is_strong).collect();
+        if !compares(config, Layer::Dissemination) && !compares(config, Layer::Membership) {
+            return Self {
+                links,
+                ..Self::default()
+            };
+        }
+
         let own = node.row(node.id()).map(|row| (node.id(), row));
         let rows = node
             .books()
@@ -298,7 +363,7 @@ impl Seen {
             .into_iter()
             .flat_map(MemberView::iter);
         Self {
-            links: node.peers().iter().copied().filter(is_strong).collect(),
+            links,
             tables: [
                 rows.map(|(origin, row)| (origin, (row.version, Some(row.book))))
                     .collect(),
@@ -326,13 +391,50 @@ impl Simulation {
             .iter()
             .filter(|(_, member)| self.is_marked() && member.status != Status::Dead);
         self.trail = Some(Box::new(Trail {
-            first_entry: self.journal.length(),
             seen: marked
                 .map(|(id, member)| (id, Seen::of(&member.node, &self.choice)))
                 .collect(),
             ..Trail::default()
         }));
         self
+    }
+
+    /// Returns the run at the end of a replay: its trail also has the journeys of the messages that are still in flight.
+    pub(crate) fn with_flights_in_trail(mut self) -> Self {
+        if let Some(trail) = &mut self.trail {
+            for flight in self.network.flights_unsorted() {
+                trail.journeys.note(&Transit::of(flight), None, None);
+            }
+        }
+        self
+    }
+
+    /// Returns whether the trail has the end of an act's exchange: none of its messages and timers is pending, and no node is likely to
+    /// take it up in a later round.
+    pub(crate) fn has_exchange_ended(&self, act: usize) -> bool {
+        let Some(trail) = self.trail() else {
+            return false;
+        };
+        let members = trail.exchange(act);
+        let is_member = |act: &usize| members.binary_search(act).is_ok();
+
+        let mut sent = members.iter().flat_map(|act| &trail.acts[*act].sent);
+        let mut flights = self.network.flights_unsorted();
+        let is_pending = sent.any(|sent| {
+            !trail
+                .journeys
+                .get(sent.number)
+                .is_some_and(Journey::has_ended)
+        }) || flights
+            .any(|flight| trail.sender(flight.number).as_ref().is_some_and(is_member))
+            || trail.timers.values().flatten().any(is_member);
+
+        let last = &trail.acts[members[members.len() - 1]];
+        let is_quiet =
+            self.now().since(last.at).as_micros() / QUIET_ROUNDS >= self.round().as_micros();
+        // A flooding node is done with a message when it has passed it on.
+        let is_flood = !last.is_membership() && last.config.about().floods;
+        !is_pending && (is_flood || is_quiet || !trail.concerns.values().any(is_member))
     }
 
     pub(crate) fn trail(&self) -> Option<&Trail> {
@@ -355,7 +457,9 @@ impl Simulation {
         let (at, is_marked) = (self.now(), self.is_marked());
         let Some(trail) = &mut self.trail else { return };
         let (cause, arrival) = match trigger {
-            Trigger::Arrival(number) => (trail.sender(number), Some(number)),
+            Trigger::Arrival(number) => {
+                (trail.sender(number), Some(trail.journeys.original(number)))
+            }
             Trigger::Timer(timer) => (
                 trail
                     .timers
@@ -369,11 +473,13 @@ impl Simulation {
             at,
             node,
             cause,
+            is_reaction: !matches!(trigger, Trigger::Other),
             arrival,
             layer: cause.map_or(Layer::Dissemination, |cause| trail.acts[cause].layer),
             config: self.choice,
             by: By::Nothing,
             does: "",
+            needs: Effect::Any,
             about: None,
             awaits: None,
             sent: Vec::new(),

@@ -32,6 +32,8 @@ pub(crate) struct RoomContext {
     pub exchange: Option<Rc<ExchangeView>>,
     /// The protocol whose rules the room is about; `None` for a script.
     pub rules: Option<Entry>,
+    /// Its rules, under the options with which it runs.
+    pub rule_texts: Vec<&'static str>,
     /// The rules stand beside the picture, above fewer cards.
     pub shows_rules: bool,
     /// What the user has done to break the protocol, in the words of its scenario.

@@ -21,7 +21,7 @@ pub(crate) fn BelowRules(props: &BelowRulesProps) -> Html {
         return props.children.clone();
     };
     let exchange = room.exchange.as_deref();
-    let rules = (1..).zip(entry.guide.rules).map(|(number, rule)| {
+    let rules = (1..).zip(&room.rule_texts).map(|(number, rule)| {
         let is_lit = exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
         let is_applied = exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
         html! {

@@ -306,9 +306,7 @@ impl ArrowView {
         match self.loss {
             None => share(now, self.arrives_at).min(1.0),
             Some((at, Loss::Dead)) => share(now, at).min(1.0) * 0.92,
-            Some((at, Loss::Lost | Loss::Cut)) => {
-                share(now, at).min(1.0) * share(at, self.arrives_at).clamp(0.6, 0.8)
-            }
+            Some((at, _)) => share(now, at).min(1.0) * share(at, self.arrives_at).clamp(0.6, 0.8),
         }
     }
 }

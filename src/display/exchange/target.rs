@@ -47,14 +47,15 @@ impl Promise {
 
     /// Returns the first act that fulfils it after `since`. An exchange that begins after that is preferred, and so is one that is
     /// easier to read and hardly later.
-    fn act(
-        &self,
-        replay: &Simulation,
-        layer: Layer,
-        since: SimTime,
-        is_lost: &dyn Fn(u64) -> bool,
-    ) -> Option<usize> {
-        let (acts, since) = (&replay.trail()?.acts, since + self.after);
+    fn act(&self, replay: &Simulation, layer: Layer, since: SimTime) -> Option<usize> {
+        let trail = replay.trail()?;
+        let (acts, since) = (&trail.acts, since + self.after);
+        let is_lost = |number| {
+            trail
+                .journeys
+                .get(number)
+                .is_some_and(|journey| journey.loss.is_some())
+        };
         let is_named = |id: NodeId| {
             self.node.is_none_or(|node| {
                 *replay.directory().label(id) == *node || node.parse().ok() == id.port()
@@ -72,10 +73,10 @@ impl Promise {
                         .get(place)
                         .is_some_and(|rule| act.by == By::Rule(*rule))
             };
-            let count = before + usize::from(is_next(before) && has_effect(act));
+            let count = before + usize::from(is_next(before) && act.has_effect());
             ways.push((root, count));
             let is_last =
-                count == self.rules.len() && is_next(count.wrapping_sub(1)) && has_effect(act);
+                count == self.rules.len() && is_next(count.wrapping_sub(1)) && act.has_effect();
             let ends_so = (!self.ends_in_loss || act.sent.iter().any(|sent| is_lost(sent.number)))
                 && (!self.ends_in_link || act.links.iter().any(|(_, is_gained)| *is_gained));
             if is_last && ends_so && act.at >= since && is_named(acts[root].node) {
@@ -117,18 +118,6 @@ fn is_legible(run: &Simulation, act: &Act) -> bool {
         .zip(members.place(sent.to))
         .map_or(0, |(from, to)| from.abs_diff(to));
     apart.min(members.len() - apart) > members.len() / 5
-}
-
-/// Returns whether an act has done what its phrase says. A rule may find nobody to send to, or nothing to store.
-pub(super) fn has_effect(act: &Act) -> bool {
-    if act.does.contains("{to}") {
-        !act.sent.is_empty()
-    } else {
-        !act.does.contains("{book}")
-            || !act.learned.is_empty()
-            || act.awaits.is_some()
-            || act.tables.is_none()
-    }
 }
 
 /// An exchange that is wanted.
@@ -207,7 +196,7 @@ impl Target {
     }
 
     /// Returns the index of the act that it means in the trail of a replay.
-    pub(super) fn act(&self, replay: &Simulation, is_lost: &dyn Fn(u64) -> bool) -> Option<usize> {
+    pub(crate) fn act(&self, replay: &Simulation) -> Option<usize> {
         let trail = replay.trail()?;
         match self {
             Self::Message { number, .. } => trail.sender(*number),
@@ -222,7 +211,7 @@ impl Target {
                 promise,
                 layer,
                 since,
-            } => promise.act(replay, *layer, *since, is_lost),
+            } => promise.act(replay, *layer, *since),
         }
     }
 }

@@ -204,8 +204,7 @@ impl ExchangeView {
             view.take_part([node]);
             let is_on_path = exchange.path.contains(&step.act);
             // A hollow disc that fills says that a node has learned the news.
-            let is_worth_words =
-                act.sent.is_empty() && super::target::has_effect(act) && !act.does.is_empty();
+            let is_worth_words = act.sent.is_empty() && act.has_effect() && !act.does.is_empty();
             view.notes.retain(|note| {
                 note.node != node
                     || !is_worth_words && note.emphasis == Emphasis::Main && act.sent.is_empty()

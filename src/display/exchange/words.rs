@@ -1,14 +1,14 @@
 //! The words of an exchange: its title, what its messages say, and the sentences of its steps.
 
-use super::target::has_effect;
 use super::{Arrow, Exchange, Loss, Step};
 use crate::base::english::{capital, counted, listed};
+use crate::base::time::tenths;
 use crate::display::people::shortened;
 use crate::message::{BookId, Kind, Mass, Message, NodeId, Packet};
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, subject};
-use crate::simulation::Simulation;
 use crate::simulation::trail::{Act, By, Sent};
+use crate::simulation::{Simulation, Status};
 
 /// The most letters of a title.
 const TITLE_CHARS_MAX: usize = 18;
@@ -138,7 +138,7 @@ pub(super) fn step(run: &Simulation, exchange: &Exchange, index: usize) -> Optio
     let act = &exchange.acts[index];
     let arrow = exchange.arrows.iter().find(|arrow| arrow.act == index);
     let does = match arrow {
-        _ if !act.does.is_empty() && has_effect(act) => act.does.to_owned(),
+        _ if !act.does.is_empty() && act.has_effect() => act.does.to_owned(),
         Some(arrow) => format!("sends “{}” to {{to}}", arrow.words),
         None if !act.learned.is_empty() => "learns of {book}".to_owned(),
         None => return None,
@@ -185,6 +185,11 @@ pub(super) fn loss(run: &Simulation, exchange: &Exchange, arrow: &Arrow) -> Opti
         Loss::Lost => format!("{from}'s message to {to} is lost."),
         Loss::Cut => format!("{from}'s message does not reach {to}: the link is cut."),
         Loss::Dead => format!("{from}'s message finds {to} dead."),
+        Loss::Overflow => format!("{from}'s message to {to} is dropped: too many are in flight."),
+        Loss::QueueFull => {
+            format!("{from}'s message to {to} is dropped: the link's queue is full.")
+        }
+        Loss::Intercepted => format!("You drop {from}'s message to {to}."),
     };
     Some(Step {
         at,
@@ -193,4 +198,66 @@ pub(super) fn loss(run: &Simulation, exchange: &Exchange, arrow: &Arrow) -> Opti
         phrase: String::new(),
         sentence,
     })
+}
+
+/// Returns the sentences of some steps, each once and at most `most`.
+pub(crate) fn sentences<'a>(steps: impl IntoIterator<Item = &'a Step>, most: usize) -> String {
+    let mut sentences: Vec<&str> = Vec::new();
+    for step in steps {
+        if sentences.len() < most && !sentences.contains(&&*step.sentence) {
+            sentences.push(&step.sentence);
+        }
+    }
+    sentences.join(" ")
+}
+
+/// Tells of the message that was asked for, and of what has become of it by now.
+pub(crate) fn chosen_message(run: &Simulation, exchange: &Exchange) -> Option<String> {
+    let arrow = exchange
+        .arrows
+        .iter()
+        .find(|arrow| Some(arrow.number) == exchange.chosen)?;
+    let (sending, to, now) = (&exchange.acts[arrow.act], name(run, arrow.to), run.now());
+    let is_frozen = run
+        .members()
+        .get(arrow.to)
+        .is_some_and(|member| member.status == Status::Frozen);
+    let is_reaction =
+        |step: &&Step| !step.is_loss && exchange.acts[step.act].arrival == Some(arrow.number);
+
+    let fate = if let Some(step) = loss(run, exchange, arrow).filter(|step| step.at <= now) {
+        step.sentence
+    } else if arrow.read_at.is_some_and(|at| at <= now) {
+        let reaction = exchange.steps_by(now).iter().find(is_reaction);
+        reaction.map_or_else(
+            || format!("{to} receives it."),
+            |step| step.sentence.clone(),
+        )
+    } else if is_frozen && arrow.arrives_at <= now {
+        format!("It waits, because {to} is frozen.")
+    } else {
+        "It is on its way.".to_owned()
+    };
+    let (at, from) = (tenths(sending.at), name(run, sending.node));
+    Some(format!(
+        "At {at} {from} sends “{}” to {to}. {fate}",
+        arrow.words
+    ))
+}
+
+/// Returns the number of its messages in a sentence, or says which part of it is not shown.
+pub(crate) fn total(exchange: &Exchange) -> String {
+    let title = capital(&exchange.title);
+    let missing = match (exchange.has_beginning, exchange.has_end) {
+        (true, true) => {
+            return format!(
+                "{title}: {} in all.",
+                counted(exchange.arrows.len() as u64, "message")
+            );
+        }
+        (true, false) => "end",
+        (false, true) => "beginning",
+        (false, false) => "beginning and end",
+    };
+    format!("{title}: the replay was cut short, without the {missing} of this exchange.")
 }

@@ -1,33 +1,58 @@
 //! Replays a part of the current run with a trail, and a little of its future.
 
+use std::ops::RangeInclusive;
+
 use super::History;
 use crate::base::time::SimTime;
 use crate::simulation::{Goal, Simulation};
 
-/// The most [work](Simulation::work) of such a replay. It is done between two frames.
-const RETRACING_WORK_MAX: u64 = 40_000;
+/// The [work](Simulation::work) of one slice of a replay. It can be done between two frames.
+const SLICE_WORK: u64 = 40_000;
 
 impl History {
-    /// Returns the current run at `until`, or as far as a bounded amount of work takes it, with a trail that begins at `from`. Beyond
-    /// the live edge it is the run as it will be without further commands of the user.
+    /// Returns the current run at `until`, or as far as one slice of work takes it, with a trail that begins at `from`. Beyond the live
+    /// edge it is the run as it will be without further commands of the user.
     pub(crate) fn retrace(&self, from: SimTime, until: SimTime) -> Simulation {
-        let live = &self.current().live;
+        self.retrace_in_slices(from..=until, 1, &|_| false)
+    }
+
+    /// Does the same in up to `slices` slices, and stops after the first that leaves a replay which `is_enough`.
+    pub(crate) fn retrace_in_slices(
+        &self,
+        period: RangeInclusive<SimTime>,
+        slices: u64,
+        is_enough: &dyn Fn(&Simulation) -> bool,
+    ) -> Simulation {
+        let (live, (from, until)) = (&self.current().live, period.into_inner());
         // The commands that set a room up have sent messages already.
-        let mut run = if from == SimTime::ZERO && live.simulation.is_marked() {
+        let mut run = if from == SimTime::ZERO {
             live.simulation.unbegun_with_trail()
         } else {
             self.before(from).with_trail()
         };
-        let enough = run.work() + RETRACING_WORK_MAX;
-        if run.follow_until(&live.simulation, until, RETRACING_WORK_MAX) != Ok(true)
-            || until <= self.live_at()
-        {
-            return run;
+        let work_max = run.work() + slices * SLICE_WORK;
+        let next_slice = |run: &Simulation| work_max.saturating_sub(run.work()).min(SLICE_WORK);
+        let is_done = |run: &Simulation| next_slice(run) == 0 || is_enough(run);
+
+        loop {
+            match run.follow_until(&live.simulation, until, next_slice(&run)) {
+                Ok(true) if until > self.live_at() => break,
+                Ok(false) if !is_done(&run) => {}
+                _ => return run.with_flights_in_trail(),
+            }
         }
-        let work = enough.saturating_sub(run.work());
+
         let mut future = live.resumed_at(run);
-        // A command that fails ends the replay, as it stops playback.
-        let _ = future.run_until(until, work, Goal::Nothing);
-        future.simulation
+        loop {
+            let work_before = future.simulation.work();
+            // A command that fails ends the replay, as it stops playback.
+            let has_failed = future
+                .run_until(until, next_slice(&future.simulation), Goal::Nothing)
+                .is_err();
+            if has_failed || future.simulation.work() == work_before || is_done(&future.simulation)
+            {
+                return future.simulation.with_flights_in_trail();
+            }
+        }
     }
 }

@@ -4,17 +4,16 @@ use std::rc::Rc;
 
 use super::showcase::Progress;
 use super::{Figures, Offer, Situation, Story};
-use crate::base::english::{capital, counted};
-use crate::base::time::{SimTime, Span};
+use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::caption::YOU;
-use crate::display::exchange::{Exchange, Target};
+use crate::display::exchange::{Exchange, Target, words};
 use crate::history::runs::{History, RunId};
 use crate::page::action::{Action, RoomAction};
 
-/// How far a replay reaches before and after what is asked for.
-const LOOK_BACK: Span = Span::from_secs(10);
-const LOOK_AHEAD: Span = Span::from_secs(40);
+pub(crate) use search::find;
+
+mod search;
 
 /// The most steps of one instant that the caption tells.
 const SENTENCES_MAX: usize = 3;
@@ -36,18 +35,10 @@ pub(crate) struct Tracker {
     exchange: Option<Rc<Exchange>>,
     /// What the exchange was looked for by.
     target: Option<Target>,
+    /// The instant at which the user chose it.
+    chosen_at: SimTime,
     /// The run and the number of its commands at the last update.
     revision: Option<(RunId, usize)>,
-}
-
-/// Returns the exchange for a target in the current run.
-pub(crate) fn find(history: &History, target: &Target) -> Option<Exchange> {
-    let at = target.at();
-    let earlier = SimTime::from_micros(at.as_micros().saturating_sub(LOOK_BACK.as_micros()));
-    // In a busy room a replay does not get far.
-    [earlier, at]
-        .into_iter()
-        .find_map(|from| Exchange::find(&history.retrace(from, at + LOOK_AHEAD), target))
 }
 
 impl Tracker {
@@ -63,6 +54,7 @@ impl Tracker {
         self.exchange = Some(Rc::new(exchange));
         self.target = Some(target.clone());
         self.wish = Wish::Chosen(target);
+        self.chosen_at = history.simulation().now();
         true
     }
 
@@ -128,29 +120,37 @@ impl Tracker {
             named: vec![exchange.acts[step.act].node],
             ..Story::default()
         };
+        // The message that was clicked is told until the next step, and again at the end.
+        let is_just_chosen =
+            self.chosen_at <= now && exchange.stop_after(self.chosen_at) > Some(now);
+        let message = words::chosen_message(situation.run, exchange);
+        if let Some(lead) = message.clone().filter(|_| is_just_chosen) {
+            return Some(Story { lead, ..story });
+        }
+
         if now < exchange.end() {
             let steps = exchange.steps_at(now);
-            let sentences: Vec<&str> = steps
-                .iter()
-                .take(SENTENCES_MAX)
-                .map(|step| &*step.sentence)
-                .collect();
             let rule = exchange
                 .rule_of(steps[0])
                 .map(|(number, text)| format!("Rule {number}: {text}"));
             return Some(Story {
-                lead: sentences.join(" "),
+                lead: words::sentences(steps.iter().copied(), SENTENCES_MAX),
                 left_out: rule.filter(|_| steps.len() == 1).unwrap_or_default(),
                 ..story
             });
         }
-        matches!(self.wish, Wish::Chosen(_)).then(|| Story {
-            lead: format!(
-                "{}: {} in all.",
-                capital(&exchange.title),
-                counted(exchange.arrows.len() as u64, "message")
+
+        let (lead, left_out) = match message {
+            Some(message) => (message, words::total(exchange)),
+            None if exchange.has_end => (
+                words::total(exchange),
+                format!("The last step: {}", step.sentence),
             ),
-            left_out: format!("The last step: {}", step.sentence),
+            None => (words::total(exchange), String::new()),
+        };
+        matches!(self.wish, Wish::Chosen(_)).then(|| Story {
+            lead,
+            left_out,
             offer: Some(Offer {
                 label: "Watch it again".to_owned(),
                 action: Action::Room(RoomAction::ReplayExchange),

@@ -9,7 +9,7 @@ use crate::protocol::{Layer, Membership};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Citation {
     /// They are by this rule of the layer's protocol, and the phrase says what the node does.
-    Rule(Layer, u8, &'static str),
+    Rule(Layer, u8, &'static str, Effect),
     /// This line of a script sends them.
     Line(usize),
     /// They concern this node, or its news.
@@ -20,17 +20,54 @@ pub(crate) enum Citation {
     Awaits(NodeId, Span),
 }
 
+/// What a node has to do for the phrase of a rule to be true.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    Any,
+    Sending,
+    Storing,
+}
+
 impl Context<'_> {
     /// Says that the node acts by the [rule](crate::protocol::Guide::rules) with this number from here on; 0 stands for none. `does`
-    /// follows the node's name in a sentence. It may contain `{to}`, `{from}`, `{about}` and `{book}`.
+    /// follows the node's name in a sentence. It may contain `{from}`, `{about}` and `{book}`.
     #[inline]
     pub(in crate::protocol) fn rule(&mut self, number: u8, does: &'static str) -> &mut Self {
+        debug_assert!(
+            !does.contains("{to}"),
+            "a rule with receivers is a sending_rule: {does}"
+        );
+        self.cite_rule(number, does, Effect::Any)
+    }
+
+    /// The same for a phrase that is true only if the node sends something. It may also contain `{to}`.
+    #[inline]
+    pub(in crate::protocol) fn sending_rule(
+        &mut self,
+        number: u8,
+        does: &'static str,
+    ) -> &mut Self {
+        self.cite_rule(number, does, Effect::Sending)
+    }
+
+    /// The same for a phrase that is true only if the node stores news.
+    #[inline]
+    pub(in crate::protocol) fn storing_rule(
+        &mut self,
+        number: u8,
+        does: &'static str,
+    ) -> &mut Self {
+        self.cite_rule(number, does, Effect::Storing)
+    }
+
+    #[inline(always)]
+    fn cite_rule(&mut self, number: u8, does: &'static str, needs: Effect) -> &mut Self {
         let layer = if self.protocol < Membership::FIRST {
             Layer::Dissemination
         } else {
             Layer::Membership
         };
-        self.cite(Citation::Rule(layer, number, does))
+        self.cite(Citation::Rule(layer, number, does, needs))
     }
 
     /// Says which line of a script sends the next message.

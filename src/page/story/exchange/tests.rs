@@ -1,4 +1,5 @@
 use super::*;
+use crate::base::time::Span;
 use crate::command::Until;
 use crate::command::{Moment, Statement, parse, statements};
 use crate::display::exchange::drawing::Drawing;
@@ -239,6 +240,58 @@ fn a_trail_does_not_change_the_run() {
             session.run().summary(),
             "{}",
             entry.about.name
+        );
+    }
+}
+
+#[test]
+fn the_rules_are_those_of_the_options() {
+    use crate::protocol::Layer::{Dissemination, Membership};
+    for (protocol, layer, has, lacks) in [
+        ("crdt", Dissemination, "Nothing is overwritten", "wins"),
+        ("crdt lww", Dissemination, "latest stamp wins", "set"),
+        ("crdt or-set op", Dissemination, "once", "Each round"),
+        ("rumor pull blind", Dissemination, "ask someone", "Say so"),
+        ("rumor backed 3", Dissemination, "compare all", "ask"),
+        (
+            "anti-entropy push",
+            Dissemination,
+            "Do not answer",
+            "Answer with",
+        ),
+        (
+            "gossipsub profile js",
+            Dissemination,
+            "to all peers",
+            "Send new books",
+        ),
+        (
+            "mail over swim suspicion 0",
+            Membership,
+            "rides on",
+            "Suspect it",
+        ),
+        ("mail over phi deadline", Membership, "pause", "φ"),
+        (
+            "mail over memberlist udp-only",
+            Membership,
+            "Ask others",
+            "TCP",
+        ),
+    ] {
+        let run = crate::test_support::played(&format!("protocol {protocol}"));
+        let entry = crate::protocol::guide::running(run.choice(), layer).expect(protocol);
+        let rules = entry.rules(run.choice()).join(" ");
+        assert!(
+            rules.contains(has) && !rules.contains(lacks),
+            "{protocol}: {rules}"
+        );
+    }
+
+    for entry in entries() {
+        assert_eq!(
+            entry.rules(&entry.applied_to(Default::default())),
+            entry.guide.rules
         );
     }
 }
