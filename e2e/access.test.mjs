@@ -312,7 +312,7 @@ test("access: at 400% every control can be reached without scrolling sideways", 
         /^Protocol/,
       ],
     ],
-    ["Picture", ["Draw a cut", "Draw a link", "Paint sides", "Zoom in"]],
+    ["Picture", ["Paint sides", "Zoom in"]],
   ]) {
     const panel = await menu(page, name);
     for (const item of items) await panel.getByRole("button", { name: item, exact: true }).click({ trial: true });

@@ -107,6 +107,7 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   for (const place of places.slice(0, 2)) {
     const { x, y } = await canvas.boundingBox();
     await page.mouse.click(x + place.x, y + place.y);
+    await button(page, "Details").click();
     await caught(page).waitFor();
     const [, from, to] = /^Message \d+, (\S+) → (\S+)$/.exec(await heading());
     assert.ok((await aside(page, place, from, to)) < 14, `${from} → ${to} passes there`);
@@ -115,6 +116,7 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   }
   const { x, y } = await canvas.boundingBox();
   await page.mouse.click(x + places[0].x, y + places[0].y);
+  await button(page, "Details").click();
   await caught(page).waitFor();
   const [, which] = /^Message (\d+),/.exec(await heading());
   const press = async (label, end) => {

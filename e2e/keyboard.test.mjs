@@ -220,6 +220,7 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await disc("ada").focus();
   await page.keyboard.press("Enter");
   await becomes(() => disc("ada").getAttribute("aria-pressed"), "true");
+  await page.keyboard.press("Escape");
   for (const [key, name] of [
     ["ArrowRight", "grace"],
     ["ArrowLeft", "ada"],

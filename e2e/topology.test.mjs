@@ -51,12 +51,12 @@ async function crowd(newPage, count, options) {
 }
 
 /** Drags from one point of the screen to another. */
-async function draw(page, [x1, y1], [x2, y2], { release = true } = {}) {
+async function draw(page, [x1, y1], [x2, y2]) {
   await page.mouse.move(x1, y1);
   await page.mouse.down();
   await page.mouse.move((x1 + x2) / 2, (y1 + y2) / 2, { steps: 4 });
   await page.mouse.move(x2, y2, { steps: 4 });
-  if (release) await page.mouse.up();
+  await page.mouse.up();
 }
 
 const between = ([x1, y1], [x2, y2], share = 0.5) => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];
@@ -204,55 +204,9 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
   assert.equal(await zoom(page), 100);
 });
 
-test("topology: drawing cuts links, splits the room and links nodes", async ({ newPage }) => {
+test("topology: painting sides splits the room", async ({ newPage }) => {
   const page = await five(newPage);
   const all = await places(page);
-  const cuts = () => page.locator(".link.cut").count();
-  await choose(page, "Picture", "Draw a cut");
-  const [x, y] = between(all.ada, all.grace);
-  await draw(page, [x - 5, y - 45], [x + 5, y + 45], { release: false });
-  assert.equal(await page.locator(".drawn .crossed").count(), 1, "a preview shows the links to be cut");
-  await shot(page, "topology-knife");
-  await page.keyboard.press("Escape");
-  await becomes(() => page.locator(".drawn").count(), 0);
-  await page.mouse.up();
-  assert.equal(await cuts(), 0);
-
-  await draw(page, [x - 5, y - 45], [x + 5, y + 45]);
-  await becomes(cuts, 1);
-  assert.match(await echo(page), /^watercooler cut 8001 <-> 8002: /);
-  assert.equal(await page.locator(".sign-cut").count(), 2, "both ways");
-  await button(page, "Undo").click();
-  await becomes(cuts, 0);
-
-  const { x: left, width } = await picture(page).boundingBox();
-  const level = (all.leslie[1] + all.barbara[1]) / 2;
-  await draw(page, [left + 10, level], [left + width - 10, level]);
-  await becomes(() => echo(page), /^watercooler partition 8001,8002,8005 \| 8003,8004: /);
-  await becomes(cuts, 2);
-  await must(page, "heal");
-
-  await draw(page, [left + 10, all.ada[1] - 50], [left + 200, all.ada[1] - 50]);
-  await becomes(() => echo(page), /^the line crosses no link; /);
-  assert.equal(await cuts(), 0);
-
-  const links = () => page.locator("line.link").count();
-  assert.equal(await links(), 5);
-  await choose(page, "Picture", "Draw a link");
-  await draw(page, all.ada, all.edsger);
-  await becomes(() => echo(page), /^watercooler link 8001 8003: /);
-  await becomes(links, 6);
-  await draw(page, all.edsger, all.ada);
-  await becomes(() => echo(page), /^watercooler unlink 8003 8001: /);
-  await becomes(links, 5);
-  await page.mouse.click(...all.ada);
-  await page.mouse.click(...all.barbara);
-  await becomes(() => echo(page), /^watercooler link 8001 8004: /);
-  await becomes(links, 6);
-  await page.mouse.click(...all.ada);
-  await page.keyboard.press("Escape");
-  await becomes(() => page.locator(".link-to-be").count(), 0);
-
   await choose(page, "Picture", "Paint sides");
   assert.ok(await button(page, "Split").isDisabled(), "no node is painted");
   await draw(page, all.ada, all.grace);
@@ -326,6 +280,7 @@ test("topology: a crowd has one element that can be clicked and moved by keys", 
   await standIn.focus();
   await page.keyboard.press("Enter");
   await becomes(() => standIn.getAttribute("aria-pressed"), "true");
+  await page.keyboard.press("Escape");
   const walk = async (key, port) => {
     await page.keyboard.press(key);
     await becomes(label, new RegExp(`^\\S+ :${port}[,;]`), `${key} leads to ${port}`);

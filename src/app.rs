@@ -200,6 +200,7 @@ impl Component for App {
             strip: Rc::default(),
             moving: Animation::default(),
             pace: Pace {
+                is_waiting: false,
                 asked: Stopwatch::start(),
                 refresh_ms: frame_loop::REFRESH_MS,
                 ..Pace::default()

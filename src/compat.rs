@@ -12,4 +12,5 @@ pub mod methods;
 pub(crate) mod renamed;
 mod run_figures;
 pub mod session;
+pub(crate) mod strokes;
 pub mod views;

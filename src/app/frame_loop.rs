@@ -40,6 +40,7 @@ const CRASH_LINK_MS: f64 = 5_000.0;
 
 impl App {
     pub(super) fn play(&mut self) {
+        self.pace.is_waiting = false;
         self.session.play();
         self.story.teller.interrupt();
         self.refresh_words();
@@ -49,6 +50,15 @@ impl App {
         self.session.pause();
         self.refresh();
         self.say(self.state_in_words());
+    }
+
+    /// Makes playback wait, or go on without a leap. It is not paused, so the play button keeps its meaning.
+    pub(super) fn wait_for_choice(&mut self, is_waiting: bool) {
+        self.pace.is_waiting = is_waiting;
+        if self.session.playback.is_playing {
+            self.session.playback.play();
+            self.refresh();
+        }
     }
 
     // -- frames --
@@ -91,7 +101,7 @@ impl App {
             }
             self.pace.seek_since_ms = None;
             self.apply_next();
-        } else if self.session.playback.is_playing {
+        } else if self.session.playback.is_playing && !self.pace.is_waiting {
             self.play_on(now_ms, &stopwatch);
             if self.session.run().mistakes() != self.writing.mistakes {
                 self.stop_at_mistake();

@@ -107,6 +107,8 @@ pub(super) struct Pace {
     pub(super) is_unseen: bool,
     /// The last time at which the progress of long work was shown.
     pub(super) worked_ms: f64,
+    /// Playback waits for a choice in the picture.
+    pub(super) is_waiting: bool,
     pub(super) animation: Option<AnimationFrame>,
     pub(super) settling: Option<Timeout>,
 }

@@ -10,7 +10,7 @@ use crate::display::geometry::pane::open_cards;
 use crate::display::highlight::Pointed;
 use crate::display::implied_links::implied_links;
 use crate::display::news::News;
-use crate::display::snapshot::keep_if_equal;
+use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::display::suspicions::suspicions;
 use crate::history::runs::History;
 use crate::message::NodeId;
@@ -76,6 +76,7 @@ impl App {
                 return self.refresh_panel();
             }
             RoomAction::CardsInSight(indexes) => return self.show_cards(indexes),
+            RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),
             // A lesson has its own story.
             _ if self.lesson.open.is_some() => return,
             RoomAction::Try(line) => return self.try_line(&line),
@@ -232,6 +233,7 @@ impl App {
         let lines = room.is_interactive.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
+        keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
         room.timing = Some(Timing::of(self.session.run()));
         self.refresh_exchange();
     }

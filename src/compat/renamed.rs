@@ -62,9 +62,8 @@ pub(crate) mod page {
         pub const NOTIONS: [Notion; 9] = *GLOSSARY.first_chunk().expect("nine terms");
     }
     pub mod pen {
-        pub use crate::page::drawing::{
-            CUTS_MAX, DrawingArea as Paper, NAMED_MAX, Stroke, Tool, halves,
-        };
+        pub use crate::compat::strokes::{CUTS_MAX, DrawingArea as Paper, Stroke};
+        pub use crate::page::drawing::{NAMED_MAX, Tool, halves};
     }
     pub mod first_minute {
         pub use crate::page::notices::Words;

@@ -26,7 +26,7 @@ pub use self::traffic::{
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unused_imports)
 )]
-pub(crate) use self::{frame::frame_following, log::telling_entry};
+pub(crate) use self::{cuts::CutLinks, frame::frame_following, log::telling_entry};
 pub use crate::analysis::narration::{LogRow, Tone};
 pub use crate::base::time::seconds;
 pub use crate::invariants::InvariantResult;
@@ -35,6 +35,8 @@ pub use crate::simulation::{Islands, Status, Summary};
 mod capture;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod cards;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+mod cuts;
 mod faults;
 mod flight;
 mod frame;

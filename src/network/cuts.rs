@@ -6,7 +6,7 @@
 use crate::message::NodeId;
 
 /// A set of cuts.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cuts {
     /// Links that are cut in one direction, in order.
     ways: Vec<(NodeId, NodeId)>,

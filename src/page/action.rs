@@ -339,6 +339,8 @@ pub enum RoomAction {
     ReplayExchange,
     /// Shows or hides the rules of the protocol.
     ShowRules(bool),
+    /// Makes playback wait while the user chooses an action in the picture (`true`), or lets it go on.
+    Wait(bool),
     /// Reports the number of full cards that fit in a large room.
     FitCards(usize),
     /// Reports the indexes of the nodes whose full cards are on the screen, in a room without tiles.

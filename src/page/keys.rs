@@ -193,8 +193,8 @@ pub const KEYS: [(&str, &str); 25] = [
     ),
     ("Arrows", "in a row of buttons: from one to the next"),
     (
-        "Arrows",
-        "from node to node; in the picture, to the nearest one in that direction",
+        "Arrows, Enter",
+        "from node to node; in the picture, Enter opens the actions of a node, its links and its messages",
     ),
     (
         "+, − and 0, Shift + arrows",

@@ -3,6 +3,11 @@
 use crate::message::NodeId;
 use crate::page::action::Action;
 
+pub(crate) mod menu;
+pub(crate) mod reach;
+#[cfg(test)]
+mod tests;
+
 /// A thing in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Thing {

@@ -142,7 +142,6 @@ fn selected_message_section(message: &FlightDetail, dispatch: &Callback<Action>)
                 { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
             </div>
             { paragraph("note", format!("{} On arrival, its news will have crossed {hops_text}.", message.cause)) }
-            if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
             <p class="variations">
                 { for action_buttons }
                 { for edit_button }
@@ -151,6 +150,7 @@ fn selected_message_section(message: &FlightDetail, dispatch: &Callback<Action>)
                     { button(dispatch, "small", "Follow its book", Action::Room(RoomAction::FollowMessage(number))) }
                 }
             </p>
+            if let Some(json) = json { <pre class="caught-json">{ json }</pre> }
         </section>
     }
 }

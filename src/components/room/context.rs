@@ -8,7 +8,7 @@ use crate::display::membership::Standing;
 use crate::display::question::Verdict;
 use crate::display::shade::Shade;
 use crate::display::snapshot::cards::CardViews;
-use crate::display::snapshot::keep_if_equal;
+use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::page::things::ThingAction;
@@ -50,6 +50,8 @@ pub(crate) struct RoomContext {
     pub suspicions: Rc<Vec<Suspicion>>,
     /// The pairs of nodes that can talk, by index, in a small room in which everyone knows everyone.
     pub implied_links: Rc<Vec<(usize, usize)>>,
+    /// The cuts, which decide the actions of a link.
+    pub cuts: Rc<CutLinks>,
     /// The room's round length and latency, which the Protocol dialog checks against another protocol; `None` outside the page.
     pub timing: Option<Timing>,
     /// The verdict on each node's answer; empty unless the answers are single values.

@@ -60,12 +60,12 @@ pub(crate) fn send_on_key(
     })
 }
 
-/// Returns a handler that selects a node with Enter or the space bar.
+/// Returns a handler that selects a node with Enter or the space bar. The key goes on to the picture, which opens the actions.
 pub(crate) fn select_node_on_key(
     dispatch: &Callback<Action>,
     node: NodeId,
 ) -> Callback<KeyboardEvent> {
-    send_on_key(dispatch, move |event| {
+    send_if_some(dispatch, move |event: KeyboardEvent| {
         matches!(&*event.key(), "Enter" | " ").then_some(Action::Select(Some(node)))
     })
 }

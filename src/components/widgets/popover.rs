@@ -100,7 +100,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
             <summary title={props.title.clone()} aria-label={props.label.clone()} onclick={disclosure.onclick}>
                 { props.face.clone() }
             </summary>
-            if is_open { <div class="popover-panel" {onclick} {onsubmit}>{ props.children.clone() }</div> }
+            // In Safari a click focuses the nearest focusable element around a button. One outside the panel would close it.
+            if is_open { <div class="popover-panel" tabindex="-1" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }
 }
@@ -137,7 +138,7 @@ fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()>) {
 }
 
 /// Returns whether the target of an event, or an element around it, matches a selector.
-fn is_within(event: &Event, selector: &str) -> bool {
+pub(crate) fn is_within(event: &Event, selector: &str) -> bool {
     let target = event.target_dyn_into::<Element>();
     target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
 }
@@ -149,6 +150,11 @@ fn try_move_focus(root: &NodeRef, event: &KeyboardEvent) -> Option<()> {
         "ArrowUp" => true,
         _ => return None,
     };
+    move_focus(root, event, is_backward)
+}
+
+/// Moves the focus from the button that got a key to the next or the previous one within `root`.
+pub(crate) fn move_focus(root: &NodeRef, event: &KeyboardEvent, is_backward: bool) -> Option<()> {
     let current = event.target_dyn_into::<HtmlElement>()?;
     let buttons = root
         .cast::<Element>()?

@@ -1,5 +1,6 @@
 //! The current network faults in words, each with the command that undoes it.
 
+use crate::message::NodeId;
 use crate::network::{LinkSelector, LinkSetting};
 use crate::simulation::Simulation;
 
@@ -58,22 +59,42 @@ pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
         what: format!("{} is isolated", name(*id)),
         undo: "heal".to_owned(),
     }));
-    faults.extend(cuts.ways().iter().map(|(from, to)| Fault {
-        what: format!("{} → {} is cut", name(*from), name(*to)),
-        undo: format!("heal {} -> {}", port(*from), port(*to)),
-    }));
-    faults.extend(holds.iter().map(|(from, to)| Fault {
-        what: format!("{} → {} is held", name(*from), name(*to)),
-        undo: format!("release {} -> {}", port(*from), port(*to)),
-    }));
+
+    // A link in words and as in a command. A fault in both directions is told once, at the first of them.
+    let link = |from: NodeId, to: NodeId, is_both_ways: bool| {
+        let (sign, arrow) = if is_both_ways {
+            ("↔", "<->")
+        } else {
+            ("→", "->")
+        };
+        (!is_both_ways || from <= to).then(|| {
+            (
+                format!("{} {sign} {}", name(from), name(to)),
+                format!("{} {arrow} {}", port(from), port(to)),
+            )
+        })
+    };
+    for (ways, state, remedy) in [(cuts.ways(), "cut", "heal"), (holds, "held", "release")] {
+        let links = ways
+            .iter()
+            .filter_map(|&(from, to)| link(from, to, ways.contains(&(to, from))));
+        faults.extend(links.take(TOLD_MAX).map(|(words, link)| Fault {
+            what: format!("{words} is {state}"),
+            undo: format!("{remedy} {link}"),
+        }));
+    }
+
     let links = run.links_by_hand();
-    faults.extend(links.special().map(|(reach, setting)| {
-        let (on, scope) = match reach {
+    let special: Vec<_> = links.special().collect();
+    let settings = special.iter().filter_map(|(reach, setting)| {
+        let (on, scope) = match *reach {
             LinkSelector::Everywhere => ("everywhere".to_owned(), String::new()),
-            LinkSelector::Link(from, to) => (
-                format!("on {} → {}", name(from), name(to)),
-                format!(" {} -> {}", port(from), port(to)),
-            ),
+            LinkSelector::Link(from, to) => {
+                let is_both_ways =
+                    special.contains(&(LinkSelector::Link(to, from), setting.clone()));
+                let (words, link) = link(from, to, is_both_ways)?;
+                (format!("on {words}"), format!(" {link}"))
+            }
             LinkSelector::From(from) => (
                 format!("on all links from {}", name(from)),
                 format!(" from {}", port(from)),
@@ -83,11 +104,13 @@ pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
                 format!(" to {}", port(to)),
             ),
         };
-        Fault {
+        Some(Fault {
             what: format!("{setting} {on}"),
             undo: format!("{} default{scope}", setting.verb()),
-        }
-    }));
+        })
+    });
+    faults.extend(settings.take(TOLD_MAX));
+
     let everywhere = [
         LinkSetting::Loss(Some(links.loss)),
         LinkSetting::Duplicate(Some(links.duplicate)),

@@ -13,7 +13,7 @@ use super::exchange::{ExchangeLayer, rules_button};
 use super::layers::{Canvases, Layers};
 use super::legend::{Legend, RecentMessageKinds};
 use super::names::{NamePlacement, make_room_for_preferred_names, name_areas, place_names};
-use super::scene::{Hit, NodeLayout, PictureScene, SVG_NODES_MAX};
+use super::scene::{NodeLayout, PictureScene, SVG_NODES_MAX};
 use super::svg_room::SvgRoom;
 use super::titles::titles_fit;
 use super::tools::{ToolCallbacks, Zoom, tools_menu};
@@ -23,12 +23,16 @@ use crate::display::animation::Subscription;
 use crate::display::geometry::{FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
 use crate::page::action::Side;
-use crate::page::drawing::{Stroke, Tool};
+use crate::page::drawing::Tool;
+use crate::page::things::Thing;
 
-use input::listen_for_escape;
+use choosing::{Choosing, listen_for_cancel};
 
+mod choosing;
 mod input;
 mod overlay;
+mod panel;
+mod targets;
 
 /// The time that nodes take to move apart or together, in milliseconds.
 const GLIDE_MS: f64 = 450.0;
@@ -69,7 +73,8 @@ pub(super) enum PictureMsg {
     /// Splits the room into the painted nodes and the others.
     Partition,
     ClearPaint,
-    /// Cancels drawing, and closes the actions of a node.
+    Choose(panel::Choice),
+    /// Cancels the gesture, and closes the actions of a thing.
     Cancel,
 }
 
@@ -82,14 +87,6 @@ enum Gesture {
     Pressing(Spot),
     /// Dragging the picture, with the pointer's last position.
     Panning(Spot),
-    /// Drawing a cut.
-    Cutting(Stroke),
-    /// Drawing a link from the node at an index to the pointer: by a drag, or between two clicks.
-    Linking {
-        from_index: usize,
-        pointer: Spot,
-        is_pressed: bool,
-    },
     /// Choosing the nodes of one side of a partition.
     Painting(PaintMode),
 }
@@ -135,19 +132,22 @@ pub(super) struct InteractivePicture {
     gesture: Gesture,
     /// The pointers that are down; two of them pinch.
     pressed_pointers: Vec<PressedPointer>,
-    /// The next click is only the end of another gesture.
-    ignores_next_click: bool,
     /// The nodes that the tool Sides has painted.
     painted_nodes: BTreeSet<NodeId>,
     /// What the pointer is on, and where it came onto that.
-    hover: Option<(Hit, Spot)>,
-    /// The node that was clicked. Its frequent actions are offered beside it while it is selected.
-    node_with_buttons: Option<NodeId>,
+    hover: Option<(Thing, Spot)>,
+    /// The thing that the pointer went down on. A message would have moved on by the time of the click.
+    pressed_thing: Option<Thing>,
+    choosing: Choosing,
+    /// The playground's time waits for the user's choice.
+    does_time_wait: bool,
+    /// The user has chosen an action, and needs no more invitation.
+    has_acted: bool,
     layers: Layers,
     _frame_subscription: Option<Subscription>,
     wheel_listener: Option<EventListener>,
-    /// It exists while there is something to cancel.
-    escape_listener: Option<EventListener>,
+    /// They exist while there is something to cancel.
+    cancel_listeners: Option<[EventListener; 2]>,
     /// The timer for the next step of the force layout.
     force_layout_timer: Option<Timeout>,
     glide: Option<Glide>,
@@ -176,7 +176,13 @@ impl Component for InteractivePicture {
             self.viewport = Viewport::default();
         }
         self.sync_with_props(ctx);
+        self.refresh_choosing(ctx, old);
+        self.sync_waiting(ctx);
         true
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        self.set_waiting(ctx, false);
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PictureMsg) -> bool {
@@ -216,18 +222,21 @@ impl Component for InteractivePicture {
                 self.painted_nodes.clear();
                 true
             }
+            PictureMsg::Choose(choice) => {
+                self.on_choice(ctx, choice);
+                true
+            }
             // The pointer may still be down, and its release must not count as a click.
             PictureMsg::Cancel => {
-                self.node_with_buttons = None;
-                self.gesture = Gesture::Idle;
-                self.pressed_pointers.clear();
-                self.ignores_next_click = true;
+                self.stop_choosing();
+                self.cancel_gesture();
                 true
             }
         };
         if self.viewport != previous_viewport {
             self.update_seating_and_names(ctx);
         }
+        self.sync_waiting(ctx);
         should_render
     }
 
@@ -251,6 +260,7 @@ impl Component for InteractivePicture {
             }),
             (self.viewport != Viewport::default()).then_some("enlarged"),
             (self.node_layout.is_settling() || self.glide.is_some()).then_some("settling"),
+            self.hover.map(|_| "on-thing"),
             format!("tool-{}", self.tool.slug()),
         );
 
@@ -279,7 +289,7 @@ impl Component for InteractivePicture {
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
         html! {
             <>
-                if ctx.props().has_tools { { self.tools(ctx) } }
+                if ctx.props().has_tools && ctx.props().room_context.allowed_actions.is_none() { { self.tools(ctx) } }
                 <div
                     {class}
                     ref={self.container.clone()}
@@ -292,6 +302,7 @@ impl Component for InteractivePicture {
                     onpointerup={link.callback(PictureMsg::PointerUp)}
                     onpointercancel={link.callback(PictureMsg::PointerLeaveOrCancel)}
                     onpointerleave={link.callback(PictureMsg::PointerLeaveOrCancel)}
+                    ontouchend={input::suppress_click}
                     onclick={link.callback(PictureMsg::Click)}
                     oncontextmenu={link.callback(PictureMsg::ContextMenu)}
                     onkeydown={link.callback(PictureMsg::KeyDown)}
@@ -322,7 +333,7 @@ impl Component for InteractivePicture {
                             omits_element_ids={picture_props.side == Some(Side::Other)}
                         />
                     }
-                    { self.tool_overlay(picture_props, size) }
+                    { self.marks(ctx) }
                     <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
                     if has_nodes_on_canvas || has_news_rings { { self.name_layer(picture_props, size) } }
                     if let Some(exchange) = exchange {
@@ -340,8 +351,10 @@ impl Component for InteractivePicture {
                         { following::ttl_label(border, size) }
                     }
                     if let Some(stop) = marked_stop { { following::stop_marks(stop, &self.screen_seating, size) } }
-                    { self.action_buttons(picture_props, size).unwrap_or_else(|| self.tooltip(picture_props, size)) }
+                    { self.tooltip(ctx).unwrap_or_default() }
                 </div>
+                { self.panel(ctx).unwrap_or_default() }
+                { self.note(ctx) }
                 { self.partition_controls(ctx) }
                 { legend.view() }
             </>
@@ -357,9 +370,9 @@ impl Component for InteractivePicture {
         if self.wheel_listener.is_none() {
             self.wheel_listener = self.listen_for_wheel(ctx);
         }
-        let can_cancel = self.gesture != Gesture::Idle || self.node_with_buttons.is_some();
-        if can_cancel != self.escape_listener.is_some() {
-            self.escape_listener = can_cancel.then(|| listen_for_escape(ctx));
+        let can_cancel = self.gesture != Gesture::Idle || !matches!(self.choosing, Choosing::Idle);
+        if can_cancel != self.cancel_listeners.is_some() {
+            self.cancel_listeners = can_cancel.then(|| listen_for_cancel(ctx));
         }
         let scene = PictureScene {
             snapshot: Rc::clone(&picture_props.snapshot),

@@ -10,15 +10,11 @@ use crate::display::layout::Layout;
 use crate::page::action::Action;
 use crate::page::drawing::Tool;
 
-/// Returns the icon of a tool.
-fn tool_icon(tool: Tool) -> &'static str {
-    match tool {
-        Tool::Select => lucide::MOUSE_POINTER,
-        Tool::Cut => lucide::SCISSORS,
-        Tool::Link => lucide::LINK,
-        Tool::Sides => lucide::COLUMNS,
-    }
-}
+/// The tools in the menu, with their icons.
+const TOOLS: [(Tool, &str); 2] = [
+    (Tool::Select, lucide::MOUSE_POINTER),
+    (Tool::Sides, lucide::COLUMNS),
+];
 
 /// The callbacks of the controls.
 pub(super) struct ToolCallbacks {
@@ -58,7 +54,7 @@ pub(super) fn tools_menu(
     let on_layout = dispatch.reform(|index: usize| {
         Action::Layout(index.checked_sub(1).map(|index| Layout::ALL[index]))
     });
-    let tool_buttons = Tool::ALL.map(|tool| {
+    let tool_buttons = TOOLS.map(|(tool, icon_path)| {
         let onclick = callbacks.on_tool.reform(move |_: MouseEvent| tool);
         html! {
             <button
@@ -69,7 +65,7 @@ pub(super) fn tools_menu(
                 aria-pressed={(tool == current_tool).to_string()}
                 {onclick}
             >
-                { icon(tool_icon(tool)) }
+                { icon(icon_path) }
                 { tool.label() }
             </button>
         }
@@ -96,17 +92,17 @@ pub(super) fn tools_menu(
         }
     };
     let is_unzoomed = viewport == Viewport::default();
-    // The button shows that a drawing tool is on: clicks on nodes then have another effect.
+    // The button shows that painting is on: clicks on nodes then have another effect.
     let is_drawing = current_tool != Tool::Select;
     let button_content = if is_drawing {
-        html! { <>{ icon(tool_icon(current_tool)) }{ current_tool.label() }</> }
+        html! { <>{ icon(lucide::COLUMNS) }{ current_tool.label() }</> }
     } else {
         html! { { "Picture" } }
     };
     html! {
         <Popover
             class={classes!("picture-tools", is_drawing.then_some("drawing"))}
-            title="Draw cuts, links and sides; change layout and zoom"
+            title="Paint sides; change layout and zoom"
             face={button_content}
         >
             <div class="tool-list" role="group" aria-label="Tool">{ for tool_buttons }</div>

@@ -52,9 +52,11 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
     for fault in snapshot.faults.iter() {
         let what = &*fault.what;
         seen.faults += 1;
-        let way = |end: &str| {
-            let (from, to) = what.strip_suffix(end)?.split_once(" → ")?;
-            Some((named(run, from)?, named(run, to)?))
+        let ways = |end: &str| {
+            let (from, to) = what.strip_suffix(end)?.split_once(['→', '↔'])?;
+            let (from, to) = (named(run, from.trim())?, named(run, to.trim())?);
+            let back = what.contains('↔').then_some((to, from));
+            Some([(from, to)].into_iter().chain(back))
         };
         let is_given = |setting: &str| {
             let mut given = run.commands().iter();
@@ -74,10 +76,10 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
                 named(run, name).ok_or_else(|| format!("{what}, but there is no such node"))?;
             let mut others = run.members().ids().iter().filter(|other| **other != id);
             others.all(|other| cuts.is_cut(id, *other) && cuts.is_cut(*other, id))
-        } else if let Some((from, to)) = way(" is cut") {
-            cuts.is_cut(from, to)
-        } else if let Some((from, to)) = way(" is held") {
-            network.is_holding(from, to) && is_given("hold ")
+        } else if let Some(mut ways) = ways(" is cut") {
+            ways.all(|(from, to)| cuts.is_cut(from, to))
+        } else if let Some(mut ways) = ways(" is held") {
+            ways.all(|(from, to)| network.is_holding(from, to)) && is_given("hold ")
         } else {
             let setting = what.split(" on ").next().unwrap_or(what);
             is_given(setting.strip_suffix(" everywhere").unwrap_or(setting))
@@ -107,6 +109,8 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
                 && !is_listed(format!("{a} is isolated"))
                 && !is_listed(format!("{b} is isolated"))
                 && !is_listed(format!("{a} → {b} is cut"))
+                && !is_listed(format!("{a} ↔ {b} is cut"))
+                && !is_listed(format!("{b} ↔ {a} is cut"))
             {
                 return Err(format!("missing: {a} → {b} is cut"));
             }

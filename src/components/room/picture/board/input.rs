@@ -1,21 +1,24 @@
-//! Input on the picture: pointer, keys, wheel, and the drawing tools. The handlers return whether the picture must be rendered again.
+//! Input on the picture: pointer, keys, wheel, and painting. The handlers return whether the picture must be rendered again.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 
+use super::targets::person_of;
 use super::{
     Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PaintMode, PictureMsg, PressedPointer,
 };
-use crate::components::room::picture::scene::{Hit, hit_test, message_near};
 use crate::components::room::picture::tools::Zoom;
-use crate::components::widgets::handlers::{context_menu_action, has_shortcut_modifier};
+use crate::components::widgets::handlers::{
+    consume_event, context_menu_action, has_shortcut_modifier,
+};
 use crate::display::geometry::{Direction, HALO, Spot, Viewport, distance};
-use crate::display::snapshot::Snapshot;
+use crate::display::highlight::Pointed;
 use crate::message::NodeId;
 use crate::page::action::Action;
-use crate::page::drawing::{DrawingArea, Stroke, Tool};
+use crate::page::drawing::{Tool, partition};
+use crate::page::things::Thing;
 
 /// The distance that turns a click into a drag, in CSS pixels.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
@@ -29,7 +32,7 @@ const ZOOM_PER_NOTCH: f64 = 0.25;
 
 impl InteractivePicture {
     /// Returns the index of the node at a position, with some tolerance.
-    pub(super) fn node_index_at(&self, position: Spot) -> Option<usize> {
+    fn node_index_at(&self, position: Spot) -> Option<usize> {
         self.screen_seating.nearest(
             position,
             (self.screen_seating.disc() * HALO).max(NODE_TARGET_RADIUS_MIN_PX),
@@ -38,7 +41,7 @@ impl InteractivePicture {
 
     pub(super) fn on_pointer_down(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let position = self.position_of(event);
-        self.ignores_next_click = false;
+        self.pressed_thing = None;
         self.pressed_pointers
             .retain(|pointer| pointer.id != event.pointer_id());
         self.pressed_pointers.push(PressedPointer {
@@ -49,40 +52,24 @@ impl InteractivePicture {
             self.gesture = Gesture::Idle;
             return true;
         }
-        let node_index = self.node_index_at(position);
-        let link_from = |from_index| Gesture::Linking {
-            from_index,
-            pointer: position,
-            is_pressed: true,
-        };
-        self.gesture = match (self.tool, self.gesture) {
-            (Tool::Select, _) => Gesture::Pressing(position),
-            (Tool::Cut, _) => Gesture::Cutting((position, position)),
-            // The second of two clicked nodes.
-            (
-                Tool::Link,
-                Gesture::Linking {
-                    from_index,
-                    is_pressed: false,
-                    ..
-                },
-            ) => link_from(from_index),
-            (Tool::Link, _) => node_index.map_or(Gesture::Idle, link_from),
-            (Tool::Sides, _) => {
-                let id = node_id_of_index(ctx, node_index);
-                let is_painted = id.is_some_and(|id| self.painted_nodes.contains(&id));
-                let mode = if is_painted {
-                    PaintMode::Remove
-                } else {
-                    PaintMode::Add
-                };
-                self.paint_node(ctx, node_index, mode);
-                Gesture::Painting(mode)
-            }
-        };
-        if self.tool != Tool::Select {
-            self.capture_pointer(event);
+
+        if self.tool != Tool::Sides {
+            self.gesture = Gesture::Pressing(position);
+            self.pressed_thing = self.thing_at(ctx, event);
+            return true;
         }
+
+        let node_index = self.node_index_at(position);
+        let is_painted =
+            node_id_of_index(ctx, node_index).is_some_and(|id| self.painted_nodes.contains(&id));
+        let mode = if is_painted {
+            PaintMode::Remove
+        } else {
+            PaintMode::Add
+        };
+        self.paint_node(ctx, node_index, mode);
+        self.gesture = Gesture::Painting(mode);
+        self.capture_pointer(event);
         true
     }
 
@@ -101,7 +88,7 @@ impl InteractivePicture {
         }
         self.track_pointer(event.pointer_id(), position);
         match self.gesture {
-            Gesture::Idle => self.update_hover(ctx, position),
+            Gesture::Idle => self.update_hover(ctx, event),
             Gesture::Pressing(from) => {
                 // A picture that is not enlarged has nowhere to move.
                 if distance(from, position) < DRAG_THRESHOLD_PX
@@ -113,22 +100,6 @@ impl InteractivePicture {
                 self.pan(ctx, from, position)
             }
             Gesture::Panning(from) => self.pan(ctx, from, position),
-            Gesture::Cutting((from, _)) => {
-                self.gesture = Gesture::Cutting((from, position));
-                true
-            }
-            Gesture::Linking {
-                from_index,
-                is_pressed,
-                ..
-            } => {
-                self.gesture = Gesture::Linking {
-                    from_index,
-                    pointer: position,
-                    is_pressed,
-                };
-                true
-            }
             Gesture::Painting(mode) => {
                 let node_index = self.node_index_at(position);
                 self.paint_node(ctx, node_index, mode)
@@ -140,6 +111,7 @@ impl InteractivePicture {
     fn pan(&mut self, ctx: &Context<Self>, from: Spot, to: Spot) -> bool {
         let size = ctx.props().size;
         self.gesture = Gesture::Panning(to);
+        self.pressed_thing = None;
         self.viewport = self.viewport.moved(to.x - from.x, to.y - from.y, size);
         true
     }
@@ -172,41 +144,17 @@ impl InteractivePicture {
             new_centre.y - old_centre.y,
             size,
         );
-        self.ignores_next_click = true;
         true
     }
 
     pub(super) fn on_pointer_up(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         self.pressed_pointers
             .retain(|pointer| pointer.id != event.pointer_id());
-        let position = self.position_of(event);
-        let gesture = std::mem::replace(&mut self.gesture, Gesture::Idle);
-        self.ignores_next_click |= !matches!(gesture, Gesture::Idle | Gesture::Pressing(_));
-        match gesture {
-            Gesture::Cutting((from, _)) => self.cut_links(ctx, (from, position)),
-            Gesture::Linking {
-                from_index,
-                is_pressed: true,
-                ..
-            } => match self.node_index_at(position) {
-                // A click, not a drag: the next click is the other end.
-                Some(to_index) if to_index == from_index => {
-                    self.gesture = Gesture::Linking {
-                        from_index,
-                        pointer: position,
-                        is_pressed: false,
-                    };
-                }
-                Some(to_index) => self.link_nodes(ctx, from_index, to_index),
-                None => {}
-            },
-            Gesture::Linking {
-                is_pressed: false, ..
-            }
-            | Gesture::Idle
-            | Gesture::Pressing(_)
-            | Gesture::Panning(_)
-            | Gesture::Painting(_) => {}
+        let pressed_thing = self.pressed_thing.take();
+
+        // Browsers send no click after a long press, or if a finger has slipped.
+        if let Gesture::Pressing(position) = std::mem::take(&mut self.gesture) {
+            self.activate(ctx, pressed_thing, Some(position));
         }
         true
     }
@@ -216,88 +164,66 @@ impl InteractivePicture {
         ctx: &Context<Self>,
         event: &PointerEvent,
     ) -> bool {
-        if event.type_() == "pointercancel" {
-            self.pressed_pointers.clear();
-            self.gesture = Gesture::Idle;
+        if event.type_() == "pointercancel" || matches!(self.gesture, Gesture::Pressing(_)) {
+            self.cancel_gesture();
         }
+        self.clear_hover(ctx);
+        true
+    }
+
+    pub(super) fn cancel_gesture(&mut self) {
+        self.pressed_pointers.clear();
+        self.pressed_thing = None;
+        self.gesture = Gesture::Idle;
+    }
+
+    pub(super) fn clear_hover(&mut self, ctx: &Context<Self>) {
         if self.hover.take().is_some() {
             ctx.props().picture_props.dispatch.emit(Action::Point(None));
         }
-        true
     }
 
     /// Stores what the pointer is on; returns whether that has changed.
-    fn update_hover(&mut self, ctx: &Context<Self>, position: Spot) -> bool {
-        let picture_props = &ctx.props().picture_props;
-        let frame = picture_props.moving.frame();
-        let hit = hit_test(
-            &picture_props.snapshot,
-            &frame.dots,
-            &self.screen_seating,
-            position,
-        );
-        let is_same = match (self.hover.map(|(old, _)| old), hit) {
-            (Some(Hit::Message(old)), Some(Hit::Message(new))) => old.number == new.number,
-            (old, new) => old == new,
-        };
-        if is_same {
+    fn update_hover(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let thing = self.thing_at(ctx, event);
+        if self.hover.map(|(old, _)| old) == thing {
             return false;
         }
-        self.hover = hit.map(|hit| (hit, position));
-        let pointed = hit.and_then(|hit| hit.to_pointed(&picture_props.snapshot));
-        picture_props.dispatch.emit(Action::Point(pointed));
+
+        self.hover = thing.map(|thing| (thing, self.position_of(event)));
+        let pointed = thing.map(|thing| match thing {
+            Thing::Person(id) => Pointed::Node(id),
+            Thing::Link(a, b) => Pointed::Link(a, b),
+            Thing::Message(number) => Pointed::Message(number),
+        });
+        ctx.props()
+            .picture_props
+            .dispatch
+            .emit(Action::Point(pointed));
         true
     }
 
+    /// Responds to a click without a pointer, as from a screen reader.
     pub(super) fn on_click(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
-        if std::mem::take(&mut self.ignores_next_click) || self.tool != Tool::Select {
-            return false;
+        let person = target_node_id(event).map(Thing::Person);
+        let is_new = event.detail() == 0 && person.is_some();
+        if is_new {
+            self.activate(ctx, person, None);
         }
-        let picture_props = &ctx.props().picture_props;
-        let (position, target_id) = (self.position_of(event), target_node_id(event));
-        // Messages start and end within the ring around a disc; there they take precedence.
-        // The classes are those of the parts of that ring.
-        let is_on_ring = closest(event, ".halo, .ring-part, .track, .arc").is_some();
-        let frame = picture_props.moving.frame();
-        let action = if self.has_nodes_on_canvas(ctx) {
-            match hit_test(
-                &picture_props.snapshot,
-                &frame.dots,
-                &self.screen_seating,
-                position,
-            ) {
-                Some(Hit::Node(index)) => Some(Action::Select(node_id_of_index(ctx, Some(index)))),
-                Some(Hit::Message(dot)) => Some(Action::Catch(Some(dot.number))),
-                Some(Hit::Link(_)) | None => None,
-            }
-        } else {
-            let dot = message_near(&frame.dots, &self.screen_seating, position);
-            match (dot.filter(|_| target_id.is_none() || is_on_ring), target_id) {
-                (Some(dot), _) => Some(Action::Catch(Some(dot.number))),
-                (None, Some(id)) => Some(Action::Select(Some(id))),
-                (None, None) => None,
-            }
-        };
-        // A second click on a node closes its buttons.
-        self.node_with_buttons = match action {
-            Some(Action::Select(clicked_id)) if ctx.props().room_context.is_interactive => {
-                clicked_id.filter(|id| self.node_with_buttons != Some(*id))
-            }
-            _ => None,
-        };
-        if let Some(action) = action {
-            picture_props.dispatch.emit(action);
-        }
-        true
+        is_new
     }
 
-    pub(super) fn on_context_menu(&self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
+    pub(super) fn on_context_menu(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
         let nearest_node = || node_id_of_index(ctx, self.node_index_at(self.position_of(event)));
-        if let Some(node) = target_node_id(event).or_else(nearest_node) {
+        if let Some(node) = target_node_id(event).or_else(nearest_node)
+            && ctx.props().room_context.allowed_actions.is_none()
+        {
+            self.cancel_gesture();
+            self.stop_choosing();
             let action = context_menu_action(event, node);
             ctx.props().picture_props.dispatch.emit(action);
         }
-        false
+        true
     }
 
     pub(super) fn on_key_down(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
@@ -316,7 +242,16 @@ impl InteractivePicture {
                 };
                 self.viewport = self.viewport.moved(dx, dy, size);
             }
-            (Some(direction), _) => self.go_to_neighbour(ctx, direction),
+            (Some(direction), _) => {
+                if !self.choosing.is_picking() {
+                    self.stop_choosing();
+                }
+                self.go_to_neighbour(ctx, direction);
+            }
+            (None, "Enter" | " ") => {
+                consume_event(event);
+                self.activate(ctx, target_node_id(event).map(Thing::Person), None);
+            }
             (None, "+" | "=") => self.zoom(ctx, Zoom::In),
             (None, "-" | "_") => self.zoom(ctx, Zoom::Out),
             (None, "0") => self.zoom(ctx, Zoom::Fit),
@@ -404,52 +339,6 @@ impl InteractivePicture {
         ))
     }
 
-    /// Calls `read_area` with the picture as a [`DrawingArea`], which turns strokes into commands.
-    pub(super) fn with_drawing_area<T>(
-        &self,
-        snapshot: &Snapshot,
-        read_area: impl FnOnce(&DrawingArea<'_>) -> T,
-    ) -> T {
-        let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-        read_area(&DrawingArea {
-            seating: &self.screen_seating,
-            ports: &ports,
-            links: &snapshot.links,
-            sides: &snapshot.sides,
-        })
-    }
-
-    /// Sends the commands, or shows the reason why there are none.
-    fn send_commands_or_refusal(&self, ctx: &Context<Self>, commands: Result<Vec<String>, String>) {
-        let dispatch = &ctx.props().picture_props.dispatch;
-        match commands {
-            Ok(commands) => {
-                for command in commands {
-                    dispatch.emit(Action::Command(command));
-                }
-            }
-            Err(reason) => dispatch.emit(Action::Refuse(reason)),
-        }
-    }
-
-    /// Cuts the links that a stroke crosses.
-    fn cut_links(&self, ctx: &Context<Self>, stroke @ (from, to): Stroke) {
-        if distance(from, to) < DRAG_THRESHOLD_PX {
-            return;
-        }
-        let commands =
-            self.with_drawing_area(&ctx.props().picture_props.snapshot, |area| area.cut(stroke));
-        self.send_commands_or_refusal(ctx, commands);
-    }
-
-    /// Links the nodes at two indexes.
-    fn link_nodes(&self, ctx: &Context<Self>, from_index: usize, to_index: usize) {
-        let command = self.with_drawing_area(&ctx.props().picture_props.snapshot, |area| {
-            area.link(from_index, to_index)
-        });
-        self.send_commands_or_refusal(ctx, Ok(command.into_iter().collect()));
-    }
-
     /// Paints the node at an index, or removes its paint; returns whether that has changed anything.
     fn paint_node(
         &mut self,
@@ -473,12 +362,24 @@ impl InteractivePicture {
         let painted_by_index: Vec<bool> = nodes
             .map(|node| self.painted_nodes.contains(&node.id))
             .collect();
-        let command = self.with_drawing_area(snapshot, |area| area.partition(&painted_by_index));
+        let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
+
+        let command = partition(&ports, &painted_by_index);
         if command.is_ok() {
             self.painted_nodes.clear();
         }
-        self.send_commands_or_refusal(ctx, command.map(|command| vec![command]));
+        ctx.props()
+            .picture_props
+            .dispatch
+            .emit(command.map_or_else(Action::Refuse, Action::Command));
         true
+    }
+}
+
+/// Suppresses the click that follows a tap. It could land on a button that the tap has just made appear.
+pub(super) fn suppress_click(event: TouchEvent) {
+    if event.cancelable() {
+        event.prevent_default();
     }
 }
 
@@ -487,26 +388,7 @@ fn node_id_of_index(ctx: &Context<InteractivePicture>, index: Option<usize>) -> 
     Some(ctx.props().picture_props.snapshot.nodes.get(index?)?.id)
 }
 
-/// Returns the nearest matching element around an event's target.
-fn closest(event: &MouseEvent, selector: &str) -> Option<web_sys::Element> {
-    let target = event.target_dyn_into::<web_sys::Element>()?;
-    target.closest(selector).ok()?
-}
-
 /// Returns the node whose element an event comes from.
-fn target_node_id(event: &MouseEvent) -> Option<NodeId> {
-    let id = closest(event, ".node")?.id();
-    id.strip_prefix("disc-")?.parse().ok().map(NodeId)
-}
-
-/// Returns a listener that cancels drawing and closes a node's buttons when Escape is pressed anywhere on the page.
-pub(super) fn listen_for_escape(ctx: &Context<InteractivePicture>) -> EventListener {
-    let link = ctx.link().clone();
-    let window = web_sys::window().expect("a component is on a page");
-    EventListener::new(&window, "keydown", move |event| {
-        let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
-        if key.as_deref() == Some("Escape") {
-            link.send_message(PictureMsg::Cancel);
-        }
-    })
+fn target_node_id(event: &Event) -> Option<NodeId> {
+    person_of(&event.target_dyn_into()?)
 }

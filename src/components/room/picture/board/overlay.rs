@@ -1,23 +1,23 @@
-//! The picture's elements above its layers: the focused node, names, a node's actions, the stroke being drawn and the tooltip.
+//! The picture's elements above its layers: the focused node, names, marks on chosen things and the tooltip.
 
 use yew::prelude::*;
 
+use super::choosing::Choosing;
+use super::targets::with_things;
 use super::{Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg};
-use crate::components::room::node_actions::{frequent_actions, send_on_first_click};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::{NamePlacement, short_name};
-use crate::components::room::picture::scene::node_description;
+use crate::components::room::picture::scene::{Hit, node_description};
 use crate::components::room::picture::svg_room::group_borders;
-use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
-use crate::page::drawing::{Stroke, Tool};
+use crate::page::drawing::Tool;
+use crate::page::things::Thing;
+use crate::page::things::reach::Outline;
 
-/// The distance between the pointer and its tooltip, in CSS pixels.
-const TOOLTIP_GAP_PX: f64 = 12.0;
-/// The distance between a node's halo and its buttons, in CSS pixels.
-const BUTTONS_GAP_PX: f64 = 2.0;
+/// The width by which a mark exceeds its thing on each side, in CSS pixels.
+const MARK_PX: f64 = 6.0;
 /// The smallest radius of the circle around a painted node, in CSS pixels.
 const PAINT_RADIUS_MIN_PX: f64 = 7.0;
 
@@ -38,7 +38,6 @@ impl InteractivePicture {
         };
         let radius = self.screen_seating.disc();
         let id = node.id;
-        let onkeydown = select_node_on_key(&props.dispatch, id);
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
             node_description(node),
@@ -61,7 +60,6 @@ impl InteractivePicture {
                     tabindex="0"
                     id={format!("disc-{}", id.0)}
                     aria-pressed={selected_index.is_some().to_string()}
-                    {onkeydown}
                     data-point={Pointed::Node(id).to_string()}
                 >
                     <title>{ label }</title>
@@ -98,76 +96,53 @@ impl InteractivePicture {
         html! { <svg class="node-names layer" viewBox={view_box(size)} aria-hidden="true">{ for names }</svg> }
     }
 
-    /// The frequent actions of the node that was clicked, beside it.
-    pub(super) fn action_buttons(&self, props: &PictureProps, (_, height): Size) -> Option<Html> {
-        let index = self
-            .node_with_buttons
-            .filter(|id| props.selected == Some(*id))
-            .and(Self::selected_index(props))?;
-        let (node, position) = (
-            &props.snapshot.nodes[index],
-            self.screen_seating.seats.get(index)?.place,
-        );
-        let buttons = frequent_actions(node).into_iter().map(|action| {
-            let send_action = send_on_first_click(&props.dispatch, action.action);
-            // The picture would take a click on the button for one on what is below it.
-            let onclick = send_action.reform(|event: MouseEvent| {
-                event.stop_propagation();
-                event
-            });
-            html! { <button key={action.place} type="button" class="quiet" {onclick}>{ action.label }</button> }
-        });
-        // Towards the middle, where there is room.
-        let offset = self.screen_seating.disc() * HALO + BUTTONS_GAP_PX;
-        let vertical_style = if position.y > height / 2.0 {
-            format!("bottom: {}px", px(height - position.y + offset))
-        } else {
-            format!("top: {}px", px(position.y + offset))
-        };
-        let style = format!("{vertical_style}; --x: {}px", px(position.x));
-        Some(html! {
-            <div class="node-actions" role="group" aria-label={node.name.to_string()} {style}>{ for buttons }</div>
-        })
+    /// The marks on the thing that the user acts on, on the people who can be picked, and on the link that picking would add.
+    fn choice_marks(&self, ctx: &Context<Self>) -> Vec<Html> {
+        let mut marks = Vec::new();
+        match &self.choosing {
+            // A selected person has a ring already.
+            Choosing::Open(open) if !matches!(open.thing, Thing::Person(_)) => {
+                marks.extend(
+                    self.outline(ctx, open.thing)
+                        .map(|outline| mark("chosen-thing", outline)),
+                );
+            }
+            Choosing::Picking { from, partners } => {
+                for (id, _) in partners {
+                    let is_pointed = self
+                        .hover
+                        .is_some_and(|(thing, _)| thing == Thing::Person(*id));
+                    if is_pointed || !self.has_nodes_on_canvas(ctx) {
+                        marks.extend(
+                            self.outline(ctx, Thing::Person(*id))
+                                .map(|outline| mark("partner", outline)),
+                        );
+                    }
+                    if is_pointed && let Thing::Person(from) = from {
+                        marks.extend(
+                            self.outline(ctx, Thing::link(*from, *id))
+                                .map(|outline| mark("link-to-be", outline)),
+                        );
+                    }
+                }
+            }
+            _ => {}
+        }
+        marks
     }
 
-    /// What the drawing tools show: a cut and the links it crosses, a new link, and the painted nodes.
-    pub(super) fn tool_overlay(&self, props: &PictureProps, size: Size) -> Html {
-        let seats = &self.screen_seating.seats;
-        let line = |class: &'static str, (a, b): Stroke| {
-            html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
-        };
-        let gesture_lines = match self.gesture {
-            Gesture::Cutting(stroke) => {
-                let crossed = self.with_drawing_area(&props.snapshot, |area| area.crossed(stroke));
-                let crossed = crossed.into_iter().filter_map(|index| {
-                    let (a, b, _) = *props.snapshot.links.get(index)?;
-                    Some(line("crossed", (seats.get(a)?.place, seats.get(b)?.place)))
-                });
-                html! { <>{ for crossed }{ line("knife", stroke) }</> }
-            }
-            Gesture::Linking {
-                from_index,
-                pointer,
-                ..
-            } => match seats.get(from_index) {
-                Some(seat) => {
-                    let target_index = self
-                        .node_index_at(pointer)
-                        .filter(|index| *index != from_index);
-                    let end = target_index
-                        .and_then(|index| seats.get(index))
-                        .map_or(pointer, |seat| seat.place);
-                    line("link-to-be", (seat.place, end))
-                }
-                None => Html::default(),
-            },
-            Gesture::Idle | Gesture::Pressing(_) | Gesture::Panning(_) | Gesture::Painting(_) => {
-                Html::default()
-            }
-        };
-        if gesture_lines == Html::default() && self.painted_nodes.is_empty() {
+    /// The marks of the user's choice, the cuts that have no link to show them, and the painted nodes.
+    pub(super) fn marks(&self, ctx: &Context<Self>) -> Html {
+        let (props, size) = (&ctx.props().picture_props, ctx.props().size);
+        let cuts = ctx.props().room_context.cuts.implied.iter();
+        let mut marks = self.choice_marks(ctx);
+        marks
+            .extend(cuts.filter_map(|&(a, b)| Some(mark("implied-cut", self.link_outline(a, b)?))));
+        if marks.is_empty() && self.painted_nodes.is_empty() {
             return Html::default();
         }
+
+        let seats = &self.screen_seating.seats;
         let paint_radius = (self.screen_seating.disc() * HALO).max(PAINT_RADIUS_MIN_PX);
         let nodes = props.snapshot.nodes.iter().zip(seats);
         let painted = nodes.filter(|(node, _)| self.painted_nodes.contains(&node.id));
@@ -178,34 +153,38 @@ impl InteractivePicture {
                 </g>
             }
         });
-        html! {
-            <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ gesture_lines }</svg>
-        }
+        html! { <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ for marks }</svg> }
     }
 
-    /// The tooltip of what the pointer is on. It extends towards the middle of the picture.
-    pub(super) fn tooltip(&self, props: &PictureProps, (width, height): Size) -> Html {
-        let Some((hit, pointer)) = self.hover.filter(|_| self.gesture == Gesture::Idle) else {
-            return Html::default();
-        };
-        let text = hit.tooltip(&props.snapshot);
-        let horizontal_style = if pointer.x > width / 2.0 {
-            format!(
-                "inset-inline-end: {}px",
-                px(width - pointer.x + TOOLTIP_GAP_PX)
-            )
-        } else {
-            format!("inset-inline-start: {}px", px(pointer.x + TOOLTIP_GAP_PX))
-        };
-        let vertical_style = if pointer.y > height / 2.0 {
-            format!(
-                "inset-block-end: {}px",
-                px(height - pointer.y + TOOLTIP_GAP_PX)
-            )
-        } else {
-            format!("inset-block-start: {}px", px(pointer.y + TOOLTIP_GAP_PX))
-        };
-        html! { <p class="tip" aria-hidden="true" style={format!("{horizontal_style}; {vertical_style}")}>{ text }</p> }
+    /// The tooltip of what the pointer is on, towards the middle of the picture. The style sheet keeps it within the picture.
+    pub(super) fn tooltip(&self, ctx: &Context<Self>) -> Option<Html> {
+        let is_busy = self.gesture != Gesture::Idle || matches!(self.choosing, Choosing::Open(_));
+        let (thing, pointer) = self.hover.filter(|_| !is_busy)?;
+        let text = with_things(ctx, |things| {
+            let hit = match thing {
+                Thing::Person(id) => things.index_of(id).map(Hit::Node),
+                Thing::Message(number) => things.message(number).copied().map(Hit::Message),
+                Thing::Link(..) => things
+                    .snapshot
+                    .links
+                    .iter()
+                    .position(|&(a, b, _)| things.link_at(a, b) == Some(thing))
+                    .map(Hit::Link),
+            };
+            hit.map(|hit| hit.tooltip(things.snapshot))
+                .or_else(|| things.title(thing))
+        })?;
+
+        let (width, height) = ctx.props().size;
+        let class = classes!("tip", (pointer.y > height / 2.0).then_some("above"));
+        let style = format!(
+            "--x: {}px; --y: {}px; --width: {}px; --height: {}px",
+            px(pointer.x),
+            px(pointer.y),
+            px(width),
+            px(height)
+        );
+        Some(html! { <p {class} aria-hidden="true" {style}>{ text }</p> })
     }
 
     /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
@@ -238,5 +217,15 @@ impl InteractivePicture {
                 }
             </div>
         }
+    }
+}
+
+/// A circle around a person or a message, or a line along a link.
+fn mark(class: &'static str, outline: Outline) -> Html {
+    let (a, b) = outline.axis;
+    if a == b {
+        html! { <circle {class} cx={px(a.x)} cy={px(a.y)} r={px(outline.radius + MARK_PX)} /> }
+    } else {
+        html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
     }
 }

@@ -1,0 +1,323 @@
+//! The way from a click on a thing to its command: the open menu, the second person of a link, and the offer to undo.
+
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::panel::{Choice, Panel, focus_first};
+use super::targets::with_things;
+use super::{InteractivePicture, PictureMsg};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::is_within;
+use crate::display::geometry::Spot;
+use crate::display::snapshot::Snapshot;
+use crate::message::NodeId;
+use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::things::menu::Menu;
+use crate::page::things::reach::Anchor;
+use crate::page::things::{Effect, Thing};
+
+/// The user's progress in choosing an action.
+#[derive(Default)]
+pub(super) enum Choosing {
+    #[default]
+    Idle,
+    Open(OpenMenu),
+    /// An action waits for a click on one of its partners.
+    Picking {
+        from: Thing,
+        partners: Vec<(NodeId, Action)>,
+    },
+    /// A command was sent. It is the latest while the run has this many.
+    Sent {
+        line: String,
+        command_count: usize,
+    },
+}
+
+pub(super) struct OpenMenu {
+    pub thing: Thing,
+    menu: Rc<Menu>,
+    /// The position of the click; `None` if a key opened it.
+    clicked_at: Option<Spot>,
+}
+
+impl OpenMenu {
+    /// Returns whether it can list messages, which would arrive before the user has chosen.
+    fn needs_time_to_wait(&self) -> bool {
+        self.clicked_at.is_none() || !matches!(self.thing, Thing::Person(_))
+    }
+}
+
+impl Choosing {
+    pub(super) fn is_picking(&self) -> bool {
+        matches!(self, Self::Picking { .. })
+    }
+
+    /// Returns the thing that the user is acting on.
+    pub(super) fn thing(&self) -> Option<Thing> {
+        match self {
+            Self::Open(OpenMenu { thing, .. }) | Self::Picking { from: thing, .. } => Some(*thing),
+            Self::Idle | Self::Sent { .. } => None,
+        }
+    }
+}
+
+/// Returns whether the picture has the playground's own actions.
+fn is_playground(ctx: &Context<InteractivePicture>) -> bool {
+    let room = &ctx.props().room_context;
+    room.is_interactive && room.allowed_actions.is_none()
+}
+
+impl InteractivePicture {
+    /// Responds to a click on a thing or on nothing; without a position, to the Enter key.
+    pub(super) fn activate(
+        &mut self,
+        ctx: &Context<Self>,
+        thing: Option<Thing>,
+        clicked_at: Option<Spot>,
+    ) {
+        let dispatch = &ctx.props().picture_props.dispatch;
+        let before = std::mem::take(&mut self.choosing);
+        let is_second_click = before.thing() == thing && clicked_at.is_some();
+        let Some(thing) = thing.filter(|_| !is_second_click) else {
+            return;
+        };
+
+        if let Choosing::Picking { partners, .. } = &before {
+            match partners.iter().find(|(id, _)| Thing::Person(*id) == thing) {
+                Some((_, action)) => self.send(ctx, action.clone()),
+                None => self.choosing = before,
+            }
+            return;
+        }
+
+        if let Thing::Person(id) = thing {
+            dispatch.emit(Action::Select(Some(id)));
+        }
+        if is_playground(ctx) || ctx.props().room_context.allowed_actions.is_some() {
+            self.open_menu(ctx, thing, clicked_at);
+        } else if let Thing::Message(number) = thing {
+            dispatch.emit(Action::Catch(Some(number)));
+        }
+    }
+
+    fn open_menu(&mut self, ctx: &Context<Self>, thing: Thing, clicked_at: Option<Spot>) {
+        match with_things(ctx, |things| things.menu(thing, clicked_at.is_none())) {
+            Some(menu) => {
+                self.choosing = Choosing::Open(OpenMenu {
+                    thing,
+                    menu: Rc::new(menu),
+                    clicked_at,
+                })
+            }
+            None => self.stop_choosing(),
+        }
+    }
+
+    /// Closes the menu. If that has the focus, the picture gets it back.
+    pub(super) fn stop_choosing(&mut self) {
+        self.choosing = Choosing::Idle;
+
+        let focused = web_sys::window().and_then(|window| window.document()?.active_element());
+        if focused
+            .is_some_and(|focused| focused.matches(".thing-actions *, .thing-note *") == Ok(true))
+        {
+            focus_first(&self.container, ".node[tabindex='0']");
+        }
+    }
+
+    pub(super) fn on_choice(&mut self, ctx: &Context<Self>, choice: Choice) {
+        let Choosing::Open(open) = &self.choosing else {
+            return;
+        };
+
+        match choice {
+            Choice::Leave => self.stop_choosing(),
+            Choice::Nearby(thing) => self.open_menu(ctx, thing, open.clicked_at),
+            Choice::Action(index) => {
+                let Some(chosen) = open.menu.actions.get(index).cloned() else {
+                    return;
+                };
+                self.stop_choosing();
+                match chosen.effect {
+                    Effect::Send(action) => self.send(ctx, action),
+                    Effect::PickPerson(partners) => {
+                        self.choosing = Choosing::Picking {
+                            from: chosen.thing,
+                            partners,
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    fn send(&mut self, ctx: &Context<Self>, action: Action) {
+        let props = &ctx.props().picture_props;
+        if let Action::Command(line) = &action
+            && is_playground(ctx)
+        {
+            self.choosing = Choosing::Sent {
+                line: line.clone(),
+                command_count: props.snapshot.commands_given + 1,
+            };
+        }
+
+        self.has_acted = true;
+        self.clear_hover(ctx);
+        props.dispatch.emit(action);
+    }
+
+    /// Brings the choice up to date with new properties.
+    pub(super) fn refresh_choosing(
+        &mut self,
+        ctx: &Context<Self>,
+        old: &<Self as Component>::Properties,
+    ) {
+        let (before, now) = (
+            &old.picture_props.snapshot,
+            &ctx.props().picture_props.snapshot,
+        );
+        let has_other_offers = before.commands_given != now.commands_given
+            || old.room_context.allowed_actions != ctx.props().room_context.allowed_actions;
+
+        match &self.choosing {
+            Choosing::Open(open) => {
+                // A person's menu stays open while time runs, and its partners are costly to list in a large room.
+                let status = |snapshot: &Snapshot| {
+                    snapshot
+                        .nodes
+                        .iter()
+                        .find(|node| Thing::Person(node.id) == open.thing)
+                        .map(|node| node.status)
+                };
+                if has_other_offers
+                    || open.needs_time_to_wait()
+                    || status(before) != status(now)
+                    || !Rc::ptr_eq(&before.links, &now.links)
+                {
+                    self.open_menu(ctx, open.thing, open.clicked_at);
+                }
+            }
+            Choosing::Picking { .. } if has_other_offers => self.stop_choosing(),
+            Choosing::Sent { command_count, .. }
+                if has_other_offers && *command_count != now.commands_given =>
+            {
+                self.stop_choosing()
+            }
+            _ => {}
+        }
+    }
+
+    /// Makes the playground's time wait from the press on a message or a link until the choice is made.
+    pub(super) fn sync_waiting(&mut self, ctx: &Context<Self>) {
+        let is_pressed = matches!(
+            self.pressed_thing,
+            Some(Thing::Message(_) | Thing::Link(..))
+        );
+        let is_choosing = match &self.choosing {
+            Choosing::Open(open) => open.needs_time_to_wait(),
+            other => other.is_picking(),
+        };
+        self.set_waiting(ctx, is_playground(ctx) && (is_pressed || is_choosing));
+    }
+
+    pub(super) fn set_waiting(&mut self, ctx: &Context<Self>, does_wait: bool) {
+        if std::mem::replace(&mut self.does_time_wait, does_wait) != does_wait {
+            ctx.props()
+                .picture_props
+                .dispatch
+                .emit(Action::Room(RoomAction::Wait(does_wait)));
+        }
+    }
+
+    /// The panel of the open menu.
+    pub(super) fn panel(&self, ctx: &Context<Self>) -> Option<Html> {
+        let Choosing::Open(open) = &self.choosing else {
+            return None;
+        };
+        let outline = self.outline(ctx, open.thing)?;
+        let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size);
+
+        Some(html! {
+            <Panel
+                thing={open.thing}
+                menu={&open.menu}
+                picture={self.container.clone()}
+                {anchor}
+                takes_focus={open.clicked_at.is_none()}
+                does_time_wait={self.does_time_wait}
+                on_choice={ctx.link().callback(PictureMsg::Choose)}
+            />
+        })
+    }
+
+    /// The line above the picture: the invitation to click, the request for a second person, or the command with its Undo.
+    pub(super) fn note(&self, ctx: &Context<Self>) -> Html {
+        let props = &ctx.props().picture_props;
+        match &self.choosing {
+            Choosing::Picking { .. } => html! {
+                <p key="picking" class="thing-note">
+                    <span role="alert">{ "Now pick the other person." }</span>
+                    <button type="button" class="inline" onclick={ctx.link().callback(|_| PictureMsg::Cancel)}>
+                        { "Cancel" }
+                    </button>
+                </p>
+            },
+            Choosing::Sent {
+                line,
+                command_count,
+            } if *command_count == props.snapshot.commands_given => {
+                let onclick = send_on_click(&props.dispatch, Action::Time(TimeAction::Undo));
+                html! {
+                    <p key="sent" class="thing-note with-undo">
+                        <code>{ line }</code>
+                        <button type="button" class="inline" aria-label={format!("Undo {line}")} {onclick}>
+                            { icon(lucide::UNDO) }
+                            { "Undo" }
+                        </button>
+                    </p>
+                }
+            }
+            _ if is_playground(ctx) && ctx.props().has_tools && !self.has_acted => html! {
+                <p class="thing-hint">
+                    <span class="by-mouse">{ "Click" }</span>
+                    <span class="by-finger">{ "Tap" }</span>
+                    { " a person, a link or a message" }
+                </p>
+            },
+            _ => Html::default(),
+        }
+    }
+}
+
+/// Returns listeners that cancel the gesture and the choice: for Escape anywhere, and for a press outside the picture.
+pub(super) fn listen_for_cancel(ctx: &Context<InteractivePicture>) -> [EventListener; 2] {
+    let window = web_sys::window().expect("a component is on a page");
+    let listen = |name: &'static str, cancels: fn(&Event) -> bool| {
+        let link = ctx.link().clone();
+        EventListener::new(&window, name, move |event| {
+            if cancels(event) {
+                link.send_message(PictureMsg::Cancel);
+            }
+        })
+    };
+
+    [
+        listen("keydown", |event| {
+            event
+                .dyn_ref::<KeyboardEvent>()
+                .is_some_and(|event| event.key() == "Escape")
+        }),
+        listen("pointerdown", |event| {
+            !is_within(
+                event,
+                ".picture-room > :is(.picture, .thing-actions, .thing-note)",
+            )
+        }),
+    ]
+}

@@ -1,0 +1,159 @@
+//! The things of the picture on the screen: their outlines, and the one that a pointer means.
+
+use yew::prelude::*;
+
+use super::{InteractivePicture, allows_titles};
+use crate::components::room::picture::scene::{Hit, Journey, hit_test};
+use crate::components::room::picture::titles::{TitlePill, titles_fit};
+use crate::display::geometry::{RIM, Spot, between_discs};
+use crate::display::snapshot::Dot;
+use crate::message::NodeId;
+use crate::page::things::Thing;
+use crate::page::things::menu::Things;
+use crate::page::things::reach::{FINGER_REACH, MOUSE_REACH, Outline, nearest};
+
+/// The radius of a message's outline, in CSS pixels.
+const MESSAGE_RADIUS_PX: f64 = 10.0;
+
+/// Calls `read` with the things of the current frame.
+pub(super) fn with_things<T>(
+    ctx: &Context<InteractivePicture>,
+    read: impl FnOnce(&Things<'_>) -> T,
+) -> T {
+    let (props, room) = (&ctx.props().picture_props, &ctx.props().room_context);
+    let mut dots = props.moving.frame().dots.clone();
+    if props.is_still && room.allowed_actions.is_none() {
+        // Arrows that do not move are in the middle of their links.
+        dots.iter_mut().for_each(|dot| dot.progress = 0.5);
+    }
+
+    read(&Things {
+        snapshot: &props.snapshot,
+        dots: &dots,
+        implied_links: &room.implied_links,
+        cuts: &room.cuts,
+        allowed: room.allowed_actions.as_deref().map(Vec::as_slice),
+    })
+}
+
+impl InteractivePicture {
+    /// Returns the thing under a pointer, or else the nearest within its reach. Links and messages count only if they have actions.
+    pub(super) fn thing_at(&self, ctx: &Context<Self>, event: &PointerEvent) -> Option<Thing> {
+        if let Some(id) = person_under(event) {
+            return Some(Thing::Person(id));
+        }
+
+        let position = self.position_of(event);
+        let reach = if event.pointer_type() == "touch" {
+            FINGER_REACH
+        } else {
+            MOUSE_REACH
+        };
+
+        with_things(ctx, |things| {
+            let is_wanted = |thing: &Thing| {
+                matches!(thing, Thing::Person(_))
+                    || (!self.choosing.is_picking() && things.has_actions(*thing))
+            };
+            let nodes = &things.snapshot.nodes;
+
+            let under = match hit_test(things.snapshot, things.dots, &self.screen_seating, position)
+            {
+                Some(Hit::Node(index)) => nodes.get(index).map(|node| Thing::Person(node.id)),
+                Some(Hit::Message(dot)) => Some(Thing::Message(dot.number)),
+                Some(Hit::Link(_)) | None => self.title_at(ctx, things, position),
+            };
+
+            let people = nodes.iter().enumerate().filter_map(|(index, node)| {
+                Some((Thing::Person(node.id), self.person_outline(index)?))
+            });
+            let messages = things
+                .messages()
+                .filter_map(|dot| Some((Thing::Message(dot.number), self.message_outline(dot)?)));
+            let links = things
+                .links()
+                .filter_map(|(a, b)| things.link_at(a, b).zip(self.link_outline(a, b)));
+            let outlines = people
+                .chain(messages)
+                .chain(links)
+                .filter(|(thing, _)| is_wanted(thing));
+
+            under
+                .filter(is_wanted)
+                .or_else(|| nearest(outlines, position, reach))
+        })
+    }
+
+    /// Returns the message whose title is at a position.
+    fn title_at(&self, ctx: &Context<Self>, things: &Things<'_>, position: Spot) -> Option<Thing> {
+        let (props, seating) = (&ctx.props().picture_props, &self.screen_seating);
+        let titles = props.moving.titles();
+        let has_titles = allows_titles(props) && titles_fit(&titles, ctx.props().size, props.text);
+        if !has_titles && things.allowed.is_none() {
+            return None;
+        }
+
+        titles.iter().find_map(|(number, title)| {
+            let pill = TitlePill::new(
+                title,
+                self.message_outline(things.message(*number)?)?.centre(),
+                props.text,
+            );
+            let is_hidden = || {
+                seating
+                    .seats
+                    .iter()
+                    .any(|seat| pill.covers(seat.place, seating.disc()))
+            };
+            (pill.covers(position, 0.0) && !is_hidden()).then_some(Thing::Message(*number))
+        })
+    }
+
+    /// Returns the outline of a thing; `None` if it is gone.
+    pub(super) fn outline(&self, ctx: &Context<Self>, thing: Thing) -> Option<Outline> {
+        with_things(ctx, |things| match thing {
+            Thing::Person(id) => self.person_outline(things.index_of(id)?),
+            Thing::Link(a, b) => self.link_outline(things.index_of(a)?, things.index_of(b)?),
+            Thing::Message(number) => self.message_outline(things.message(number)?),
+        })
+    }
+
+    pub(super) fn person_outline(&self, index: usize) -> Option<Outline> {
+        let seating = &self.screen_seating;
+        Some(Outline::circle(
+            seating.seats.get(index)?.place,
+            seating.disc() * RIM,
+        ))
+    }
+
+    pub(super) fn link_outline(&self, a: usize, b: usize) -> Option<Outline> {
+        let seating = &self.screen_seating;
+        let axis = between_discs(
+            seating.seats.get(a)?.place,
+            seating.seats.get(b)?.place,
+            seating.disc() * RIM,
+        );
+        Some(Outline { axis, radius: 0.0 })
+    }
+
+    fn message_outline(&self, dot: &Dot) -> Option<Outline> {
+        Some(Outline::circle(
+            Journey::of(&self.screen_seating, dot)?.position(),
+            MESSAGE_RADIUS_PX,
+        ))
+    }
+}
+
+/// Returns the person whose disc or name is under a pointer. The event's target will not do: phones move it to a button nearby.
+fn person_under(event: &MouseEvent) -> Option<NodeId> {
+    let element = web_sys::window()?
+        .document()?
+        .element_from_point(event.client_x() as f32, event.client_y() as f32)?;
+    person_of(&element.closest(".disc, .name").ok()??)
+}
+
+/// Returns the person that an element is a part of.
+pub(super) fn person_of(element: &web_sys::Element) -> Option<NodeId> {
+    let id = element.closest(".node").ok()??.id();
+    id.strip_prefix("disc-")?.parse().ok().map(NodeId)
+}

@@ -1,0 +1,270 @@
+//! The menu of a thing: its title, its actions, and the things next to it.
+
+use super::{Effect, Icon, Thing, ThingAction};
+use crate::display::snapshot::{CutLinks, Dot, NodeView, Snapshot, Status};
+use crate::message::NodeId;
+use crate::page::action::Action;
+
+/// The most messages that the menu of a link leads to.
+const MESSAGES_MAX: usize = 4;
+
+/// The content of the panel beside a thing.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Menu {
+    pub title: String,
+    pub actions: Vec<ThingAction>,
+    /// Other things with their titles: the way to those that the keyboard cannot reach, or that a click has missed.
+    pub nearby: Vec<(Thing, String)>,
+}
+
+/// The things in a picture.
+pub(crate) struct Things<'a> {
+    pub snapshot: &'a Snapshot,
+    pub dots: &'a [Dot],
+    /// The lines of a room in which everyone knows everyone, by index.
+    pub implied_links: &'a [(usize, usize)],
+    pub cuts: &'a CutLinks,
+    /// The actions that replace those of the playground.
+    pub allowed: Option<&'a [ThingAction]>,
+}
+
+impl Things<'_> {
+    /// Returns the menu of a thing; `None` if the thing is gone, or the menu would be empty.
+    pub(crate) fn menu(&self, thing: Thing, is_for_keyboard: bool) -> Option<Menu> {
+        let title = self.title(thing)?;
+        let actions = match (self.allowed, thing) {
+            (Some(allowed), _) => allowed
+                .iter()
+                .filter(|action| action.thing == thing)
+                .cloned()
+                .collect(),
+            (None, Thing::Person(id)) => self.person_actions(self.index_of(id)?),
+            (None, Thing::Link(a, b)) => self.link_actions(self.index_of(a)?, self.index_of(b)?),
+            (None, Thing::Message(number)) => message_actions(number),
+        };
+
+        let nearby = match thing {
+            Thing::Person(id) if is_for_keyboard => self.around_person(self.index_of(id)?),
+            Thing::Person(_) => Vec::new(),
+            Thing::Link(..) => {
+                let on_link = self
+                    .messages()
+                    .filter(|dot| self.link_at(dot.from, dot.to) == Some(thing));
+                on_link
+                    .map(|dot| Thing::Message(dot.number))
+                    .take(MESSAGES_MAX)
+                    .collect()
+            }
+            Thing::Message(number) => {
+                let dot = self.message(number)?;
+                self.link_at(dot.from, dot.to).into_iter().collect()
+            }
+        };
+        let nearby = nearby.into_iter().filter(|other| self.has_actions(*other));
+        let nearby: Vec<_> = nearby
+            .filter_map(|other| Some((other, self.title(other)?)))
+            .collect();
+
+        (!actions.is_empty() || !nearby.is_empty()).then_some(Menu {
+            title,
+            actions,
+            nearby,
+        })
+    }
+
+    pub(crate) fn has_actions(&self, thing: Thing) -> bool {
+        self.allowed
+            .is_none_or(|allowed| allowed.iter().any(|action| action.thing == thing))
+    }
+
+    pub(crate) fn title(&self, thing: Thing) -> Option<String> {
+        let name = |id| Some(&self.snapshot.node(id)?.name);
+        let name_at = |index: usize| Some(&self.snapshot.nodes.get(index)?.name);
+
+        Some(match thing {
+            Thing::Person(id) => name(id)?.to_string(),
+            Thing::Link(a, b) => format!("Link between {} and {}", name(a)?, name(b)?),
+            Thing::Message(number) => {
+                let dot = self.message(number)?;
+                format!(
+                    "Message {number}, {} → {}",
+                    name_at(dot.from)?,
+                    name_at(dot.to)?
+                )
+            }
+        })
+    }
+
+    pub(crate) fn index_of(&self, id: NodeId) -> Option<usize> {
+        self.snapshot.nodes.iter().position(|node| node.id == id)
+    }
+
+    /// Returns the link between the people at two indexes.
+    pub(crate) fn link_at(&self, a: usize, b: usize) -> Option<Thing> {
+        let nodes = &self.snapshot.nodes;
+        Some(Thing::link(nodes.get(a)?.id, nodes.get(b)?.id))
+    }
+
+    /// Returns the ends of the links, by index. A link that only the dead know is gone.
+    pub(crate) fn links(&self) -> impl Iterator<Item = (usize, usize)> {
+        let is_alive = |index: usize| self.snapshot.nodes[index].status != Status::Dead;
+        let known = self
+            .snapshot
+            .links
+            .iter()
+            .filter(move |&&(a, b, is_mutual)| is_alive(a) || (is_mutual && is_alive(b)));
+        let implied = self.implied_links.iter().chain(&self.cuts.implied);
+
+        known.map(|&(a, b, _)| (a, b)).chain(implied.copied())
+    }
+
+    /// Returns the messages in flight.
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &Dot> {
+        self.dots.iter().filter(|dot| !dot.is_lost)
+    }
+
+    pub(crate) fn message(&self, number: u64) -> Option<&Dot> {
+        self.messages().find(|dot| dot.number == number)
+    }
+
+    /// Returns a person's links, and the messages from and to that person.
+    fn around_person(&self, index: usize) -> Vec<Thing> {
+        let links = self.links().filter(|&(a, b)| a == index || b == index);
+        let messages = self
+            .messages()
+            .filter(|dot| dot.from == index || dot.to == index);
+
+        links
+            .filter_map(|(a, b)| self.link_at(a, b))
+            .chain(messages.map(|dot| Thing::Message(dot.number)))
+            .collect()
+    }
+
+    fn person_actions(&self, index: usize) -> Vec<ThingAction> {
+        let NodeView {
+            id, name, status, ..
+        } = &*self.snapshot.nodes[index];
+        let thing = Thing::Person(*id);
+        let action = |icon, label, verb| command(thing, icon, label, format!("{verb} {name}"));
+
+        let freeze_or_thaw = match status {
+            Status::Up => action(Icon::Freeze, "Freeze", "freeze"),
+            Status::Frozen => action(Icon::Thaw, "Thaw", "thaw"),
+            Status::Dead => return vec![action(Icon::Power, "Restart", "restart")],
+        };
+        let mut actions = vec![freeze_or_thaw, action(Icon::Power, "Kill", "kill")];
+
+        let link_to = |other: &NodeView| {
+            (
+                other.id,
+                Action::Command(format!("link {name} {}", other.name)),
+            )
+        };
+        let partners: Vec<_> = self.strangers_to(index).map(link_to).collect();
+        if !partners.is_empty() {
+            actions.push(ThingAction {
+                thing,
+                icon: Icon::Link,
+                label: "Link to…".to_owned(),
+                effect: Effect::PickPerson(partners),
+            });
+        }
+        actions
+    }
+
+    /// Returns the living people who have no mutual link with the person at an index.
+    fn strangers_to(&self, index: usize) -> impl Iterator<Item = &NodeView> {
+        let nodes = &self.snapshot.nodes;
+        let mut is_known = vec![self.snapshot.choice.knows_everybody(); nodes.len()];
+        is_known[index] = true;
+        for &(a, b, is_mutual) in self.snapshot.links.iter() {
+            if is_mutual && (a == index || b == index) {
+                (is_known[a], is_known[b]) = (true, true);
+            }
+        }
+
+        let strangers = nodes
+            .iter()
+            .zip(is_known)
+            .filter(|(node, is_known)| !is_known && node.status != Status::Dead);
+        strangers.map(|(node, _)| &**node)
+    }
+
+    fn link_actions(&self, a: usize, b: usize) -> Vec<ThingAction> {
+        let are_peers = self
+            .snapshot
+            .links
+            .iter()
+            .any(|&(from, to, _)| (from, to) == (a, b) || (from, to) == (b, a));
+        let (a, b) = (&self.snapshot.nodes[a], &self.snapshot.nodes[b]);
+        let both_ways = format!("{} <-> {}", a.name, b.name);
+        let (thing, cuts) = (Thing::link(a.id, b.id), &self.cuts.by_hand);
+
+        let mut actions = Vec::new();
+        let mut add = |icon, label: &str, line| actions.push(command(thing, icon, label, line));
+
+        if let Some(number) = self.cuts.schedule_between(a.id, b.id) {
+            add(
+                Icon::Heal,
+                &format!("End schedule {number}"),
+                format!("calm {number}"),
+            );
+        }
+        // A partition or an isolation cannot be healed link by link.
+        if cuts.group(a.id) != cuts.group(b.id) || cuts.is_isolated(a.id) || cuts.is_isolated(b.id)
+        {
+            add(Icon::Heal, "Heal all", "heal".to_owned());
+        } else if cuts.is_cut(a.id, b.id) || cuts.is_cut(b.id, a.id) {
+            add(Icon::Heal, "Heal", format!("heal {both_ways}"));
+        } else {
+            add(Icon::Cut, "Cut", format!("cut {both_ways}"));
+        }
+
+        if are_peers && a.status != Status::Dead && b.status != Status::Dead {
+            add(
+                Icon::Unlink,
+                "Unlink",
+                format!("unlink {} {}", a.name, b.name),
+            );
+        }
+
+        for (from, to) in [(a, b), (b, a)] {
+            if !cuts.is_cut(from.id, to.id) {
+                let (from, to) = (&from.name, &to.name);
+                add(
+                    Icon::Cut,
+                    &format!("Cut {from} → {to}"),
+                    format!("cut {from} -> {to}"),
+                );
+            }
+        }
+        actions
+    }
+}
+
+fn message_actions(number: u64) -> Vec<ThingAction> {
+    let thing = Thing::Message(number);
+    let action = |icon, label, end| command(thing, icon, label, format!("message {number} {end}"));
+
+    vec![
+        action(Icon::Drop, "Drop", "drop"),
+        action(Icon::Delay, "Delay by 2 s", "delay 2s"),
+        action(Icon::Duplicate, "Duplicate", "duplicate"),
+        ThingAction {
+            thing,
+            icon: Icon::Details,
+            label: "Details".to_owned(),
+            effect: Effect::Send(Action::Catch(Some(number))),
+        },
+    ]
+}
+
+/// Returns a button that gives a command.
+fn command(thing: Thing, icon: Icon, label: &str, line: String) -> ThingAction {
+    ThingAction {
+        thing,
+        icon,
+        label: label.to_owned(),
+        effect: Effect::Send(Action::Command(line)),
+    }
+}

@@ -1,0 +1,101 @@
+//! The thing that a pointer has narrowly missed, and the place for a panel beside it. All lengths are in CSS pixels.
+
+use super::Thing;
+use crate::display::geometry::{Size, Spot, away_from_line};
+
+/// The distances from its outline at which a finger and a mouse hit a thing.
+pub(crate) const FINGER_REACH: f64 = 22.0;
+pub(crate) const MOUSE_REACH: f64 = 8.0;
+/// The distance between a thing and its panel.
+const GAP: f64 = 12.0;
+/// How far above and below a click a link stays clear of its panel.
+const CLEAR_OF_CLICK: f64 = 48.0;
+/// The least distance between a panel and the edges of the window.
+const MARGIN: f64 = 8.0;
+
+/// The outline of a thing: all points within a radius of a line.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Outline {
+    pub axis: (Spot, Spot),
+    pub radius: f64,
+}
+
+impl Outline {
+    pub(crate) fn circle(centre: Spot, radius: f64) -> Self {
+        Self {
+            axis: (centre, centre),
+            radius,
+        }
+    }
+
+    pub(crate) fn centre(self) -> Spot {
+        self.axis.0.towards(self.axis.1, 0.5)
+    }
+}
+
+/// Returns the thing whose outline is nearest to a pointer, if it is within reach.
+pub(crate) fn nearest(
+    things: impl Iterator<Item = (Thing, Outline)>,
+    pointer: Spot,
+    reach: f64,
+) -> Option<Thing> {
+    let gaps = things.map(|(thing, outline)| {
+        (
+            thing,
+            away_from_line(pointer, outline.axis) - outline.radius,
+        )
+    });
+    let within_reach = gaps.filter(|(_, gap)| *gap <= reach);
+
+    within_reach
+        .min_by(|(_, a), (_, b)| a.total_cmp(b))
+        .map(|(thing, _)| thing)
+}
+
+/// The point that a panel belongs to.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Anchor {
+    pub at: Spot,
+    /// The distance that the panel keeps.
+    pub gap: f64,
+    pub prefers_below: bool,
+}
+
+impl Anchor {
+    /// Returns the anchor for a thing, near the click on it. The panel opens towards the middle of the picture, where there is room.
+    pub(crate) fn beside(outline: Outline, click: Option<Spot>, (_, height): Size) -> Self {
+        let ((a, b), click) = (outline.axis, click.unwrap_or(outline.centre()));
+        let on_axis = |y: f64| y.max(a.y.min(b.y)).min(a.y.max(b.y));
+        let (top, bottom) = (
+            on_axis(click.y - CLEAR_OF_CLICK),
+            on_axis(click.y + CLEAR_OF_CLICK),
+        );
+        let at = Spot::at(
+            click.x.max(a.x.min(b.x)).min(a.x.max(b.x)),
+            (top + bottom) / 2.0,
+        );
+
+        Self {
+            at,
+            gap: (bottom - top) / 2.0 + outline.radius + GAP,
+            prefers_below: at.y < height / 2.0,
+        }
+    }
+
+    /// Returns the upper left corner of a panel above or below the anchor, and wholly within the window.
+    pub(crate) fn place(self, (width, height): Size, window: Size) -> Spot {
+        let last = Spot::at(window.0 - MARGIN - width, window.1 - MARGIN - height);
+        let (above, below) = (self.at.y - self.gap - height, self.at.y + self.gap);
+        let is_below = if self.prefers_below {
+            below <= last.y
+        } else {
+            above < MARGIN
+        };
+        let (left, top) = (
+            self.at.x - width / 2.0,
+            if is_below { below } else { above },
+        );
+
+        Spot::at(left.min(last.x).max(MARGIN), top.min(last.y).max(MARGIN))
+    }
+}
