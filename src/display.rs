@@ -35,6 +35,8 @@ pub(crate) mod prospect;
 pub(crate) mod question;
 pub(crate) mod raster;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod seat_plan;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod shade;
 pub(crate) mod snapshot;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]

@@ -156,7 +156,10 @@ impl App {
                 }
                 Cue::Give(commands) => self.apply_all(&commands),
                 Cue::PlayTo(at) => self.lesson.plays_to = Some(at),
-                Cue::Leave => self.close_lesson(),
+                Cue::Leave => {
+                    self.keep_lesson_seats();
+                    self.close_lesson();
+                }
             }
         }
         self.refresh();

@@ -10,6 +10,7 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::caption;
+use crate::display::following::playground_titles;
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::Highlights;
 use crate::display::matrix::{Matrix, Topic, matrix};
@@ -277,16 +278,14 @@ impl App {
         let run = self.session.run();
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
         if has_picture {
-            let about = self.selection.node.filter(|_| self.lesson.open.is_some());
             let followed = self.followed_news().map(|news| news.origin);
-            let is_crowded = followed.is_some()
-                && run.members().len() > crate::display::following::UNFOLLOWED_MAX;
-            self.moving
-                .set_titles(if is_crowded || self.story.room.exchange.is_some() {
-                    Vec::new()
-                } else {
-                    titles(run, about.or(followed))
-                });
+            self.moving.set_titles(if self.lesson.open.is_some() {
+                titles(run, self.selection.node)
+            } else if self.story.room.exchange.is_some() {
+                Vec::new()
+            } else {
+                playground_titles(run, followed)
+            });
         }
         self.moving.show(if has_picture {
             self.frame_of(run)

@@ -10,6 +10,7 @@ use crate::display::geometry::pane::open_cards;
 use crate::display::highlight::Pointed;
 use crate::display::implied_links::implied_links;
 use crate::display::news::News;
+use crate::display::seat_plan::Planner;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::display::suspicions::suspicions;
 use crate::history::runs::History;
@@ -29,6 +30,7 @@ const LABELLED_MAX: usize = 4;
 #[derive(Default)]
 pub(super) struct StoryState {
     pub(super) teller: Storyteller,
+    planner: Planner,
     /// What the parts of the room are told of it.
     pub(super) room: RoomContext,
     /// The nodes that the user has picked, latest first.
@@ -236,6 +238,35 @@ impl App {
         keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
         room.timing = Some(Timing::of(self.session.run()));
         self.refresh_exchange();
+        self.refresh_seats();
+    }
+
+    fn refresh_seats(&mut self) {
+        let StoryState { planner, room, .. } = &mut self.story;
+        let is_exchanging = room
+            .exchange
+            .as_ref()
+            .is_some_and(|exchange| !exchange.is_over);
+        room.seats = planner.update(
+            self.session.run(),
+            self.session.scenario == Some(0),
+            is_exchanging,
+        );
+    }
+
+    /// Lets the people of the open lesson keep their seats in the playground.
+    pub(super) fn keep_lesson_seats(&mut self) {
+        let run = self.session.run();
+        if let Some(figure) = self
+            .lesson
+            .figure
+            .as_ref()
+            .filter(|figure| figure.people.len() == run.members().len())
+        {
+            self.story
+                .planner
+                .keep_lesson(run, &figure.plan, &figure.widths());
+        }
     }
 
     /// Returns the story of the room as it is now.

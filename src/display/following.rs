@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
+use super::layout::PLANNED_MAX;
 use super::layout::rings::Rings;
 use super::news::{Audience, News};
 use super::people::colours;
 use super::prospect::{Prospects, Stop};
+use super::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
 use super::snapshot::{Snapshot, Status};
 use crate::base::time::Span;
 use crate::command::Command;
+use crate::message::NodeId;
 use crate::simulation::Simulation;
 
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
 pub(crate) const UNFOLLOWED_MAX: usize = 12;
-
-/// The most nodes that stay on one ring, where all have their names, unless the user chooses news to follow.
-const ONE_RING_MAX: usize = 16;
 
 /// The longest wait for the first node's favourite to leave, and the number of nodes among which an earlier one is looked for.
 const PATIENCE: Span = Span::from_secs(1);
@@ -58,8 +58,6 @@ pub(crate) enum Cue {
 #[derive(Debug, Default)]
 pub(crate) struct Follower {
     pub choice: Choice,
-    /// The room has a shape that rings would hide.
-    pub keeps_seats: bool,
     pub prospects: Prospects,
     followed: Option<Rc<Followed>>,
     /// The links for which the rings were made.
@@ -181,8 +179,7 @@ impl Follower {
             }
         }
         self.links = Rc::clone(links);
-        if self.keeps_seats
-            || self.choice == Choice::Automatic && count <= ONE_RING_MAX && spent.is_none()
+        if count <= PLANNED_MAX
             || snapshot.choice.knows_everybody()
             || links.len() >= count * (count - 1) / 2
         {
@@ -201,6 +198,17 @@ impl Follower {
             }
         };
         Some(Rc::new(rings)).filter(|rings| rings.are_readable())
+    }
+}
+
+/// Returns the titles in the playground, which may follow the news of one origin. Rumors show their TTL where it matters.
+pub(crate) fn playground_titles(run: &Simulation, followed: Option<NodeId>) -> Titles {
+    let (count, has_ttl) = (run.members().len(), ttl_matters(run));
+    match followed {
+        // The menu above the picture names the book.
+        Some(origin) if has_ttl && count <= PLANNED_MAX => ttl_titles(run, origin),
+        Some(_) if count > UNFOLLOWED_MAX => Titles::new(),
+        _ => titled(run, followed, has_ttl),
     }
 }
 

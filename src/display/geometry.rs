@@ -15,6 +15,7 @@ pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, R
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod cards;
+mod names;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod pane;
 mod seating;
@@ -78,6 +79,16 @@ impl Area {
         Self {
             left,
             top,
+            width,
+            height,
+        }
+    }
+
+    /// Returns the area of that size around a position.
+    pub(crate) fn around(middle: Spot, (width, height): Size) -> Self {
+        Self {
+            left: middle.x - width / 2.0,
+            top: middle.y - height / 2.0,
             width,
             height,
         }

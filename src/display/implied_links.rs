@@ -1,6 +1,7 @@
-//! The faint lines of a small room in which all know all, and which therefore has no links of its own.
+//! Links that only say that all know all. They are faint lines in a small room, and left out beside a tree or a mesh.
 
 use super::following::UNFOLLOWED_MAX;
+use super::snapshot::LinkMark;
 use crate::simulation::Simulation;
 
 /// Returns the pairs of nodes, by index, between which nothing is cut; none in other rooms.
@@ -14,6 +15,20 @@ pub(crate) fn implied_links(run: &Simulation) -> Vec<(usize, usize)> {
     pairs
         .filter(|&(a, b)| is_open(a, b) && is_open(b, a))
         .collect()
+}
+
+/// Returns a test for the links, by index, that are left out: those without a use or a fault, if all nodes are linked and some links
+/// have a use.
+pub(crate) fn is_implied(nodes: usize, links: usize, marks: &[LinkMark]) -> impl Fn(usize) -> bool {
+    let has_implied = 2 * links + nodes == nodes * nodes && marks.iter().any(LinkMark::is_of_use);
+    let says_more =
+        |mark: &LinkMark| mark.is_of_use() || mark.is_cut() || mark.is_held() || mark.is_slow();
+    move |link| {
+        has_implied
+            && !marks
+                .binary_search_by_key(&link, |mark| mark.link)
+                .is_ok_and(|at| says_more(&marks[at]))
+    }
 }
 
 #[cfg(test)]

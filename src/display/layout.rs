@@ -5,7 +5,7 @@
 pub use force::{Force, SLICE};
 
 use crate::display::geometry::{
-    Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, oval, ring,
+    Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, on_circle, oval, ring,
 };
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -13,6 +13,8 @@ pub(crate) mod figure;
 mod force;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rings;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod untangle;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod walls;
 
@@ -58,6 +60,8 @@ impl Layout {
     }
 }
 
+/// The most nodes that are seated by their links, and all have their names.
+pub(crate) const PLANNED_MAX: usize = 30;
 /// The most nodes whose names fit around a circle.
 pub const CIRCLE_MAX: usize = 90;
 /// The most nodes for which the force layout is readable.
@@ -134,6 +138,64 @@ fn level(n: usize, size: Size, text: f64) -> Seating {
     let largest = (height * 0.085).min(width * 0.11);
     let largest = largest.min((width * height).sqrt() * 0.06).min(DISC.1);
     around(around(largest).disc())
+}
+
+/// Returns a small ring drawn out to the sides of the picture, but for the space of a label.
+pub(crate) fn widened(mut seating: Seating, (width, _): Size, text: f64) -> Seating {
+    const MARGIN_PX: f64 = 130.0;
+    let middle = width / 2.0;
+    let reach = seating
+        .seats
+        .iter()
+        .map(|seat| (seat.place.x - middle).abs())
+        .fold(1.0, f64::max);
+    let factor = ((middle - MARGIN_PX * text) / reach).clamp(1.0, 1.6);
+    for seat in seating.seats.iter_mut().filter(|_| seating.has_level_names) {
+        seat.place.x = middle + (seat.place.x - middle) * factor;
+    }
+    seating
+}
+
+/// Returns a ring with horizontal names. Up to twelve nodes it is so round, and its discs so small, that no chord runs through one.
+pub(crate) fn clear_ring(n: usize, size: Size, text: f64, is_wide: bool) -> Seating {
+    const CLEAR_MAX: usize = 12;
+    const READABLE_DISC: f64 = 14.0;
+    let mut ring = level(n, size, text);
+    if is_wide {
+        ring = widened(ring, size, text);
+    }
+    if !(4..=CLEAR_MAX).contains(&n) {
+        return ring;
+    }
+
+    let chords: Vec<(usize, usize)> = (0..n).map(|node| (node, (node + 2) % n)).collect();
+    let clear = |ring: &Seating| untangle::clearance(&ring.spots(), &chords) - 2.0;
+    if clear(&ring) < ring.disc() {
+        // Equal angles put fewer nodes on the flat parts than equal distances do.
+        let half = |length: f64, margin: f64| (length / 2.0 - margin).max(1.0);
+        let high = half(size.1, READABLE_DISC * HALO + 24.0 * text);
+        let wide = half(size.0, 48.0 * text).min(high * 2.0);
+        for (node, seat) in ring.seats.iter_mut().enumerate() {
+            let (x, y) = on_circle(node as f64 / n as f64, 1.0);
+            seat.place = Spot::at(
+                size.0 / 2.0 + x * wide,
+                size.1 / 2.0 + y * high.min(wide * 2.0),
+            );
+        }
+        ring.set_disc(
+            clear(&ring)
+                .clamp(9.0, READABLE_DISC + 2.0)
+                .min(ring.disc()),
+        );
+    }
+    ring
+}
+
+/// Returns the number of columns of `n` nodes, if that value of the setting `topology` links them as a grid.
+pub(crate) fn grid_columns(topology: &str, n: usize) -> Option<usize> {
+    // The square root, rounded up.
+    matches!(topology, "grid" | "torus" | "imperfect")
+        .then(|| n.isqrt() + usize::from(n.isqrt().pow(2) < n))
 }
 
 /// Centres the seats of a ring, and stretches them to the margins that an odd number of them leaves unused.

@@ -3,6 +3,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use super::layout::LARGE_TEXT;
+use super::layout::figure::width_of;
 use crate::message::NodeId;
 
 /// The number of colours. The style sheet has `--person-0` and the following ones.
@@ -91,6 +93,23 @@ pub(crate) fn mentions(text: &str, names: &[&str]) -> Vec<(Range<usize>, usize)>
         start += piece.len();
     }
     found
+}
+
+/// The most letters of a name in the picture.
+pub(crate) const NAME_CHARS_MAX: usize = 11;
+
+/// Returns the width of a name in the picture with the space around it, in CSS pixels at the default text size.
+pub(crate) fn name_width(name: &str) -> f64 {
+    width_of(&shortened(name, NAME_CHARS_MAX)) * 14.0 + 6.0
+}
+
+/// Returns the size of names for a text size: the style sheet enlarges them further on a projector.
+pub(crate) fn name_scale(text: f64) -> f64 {
+    if text >= LARGE_TEXT {
+        text * 8.0 / 7.0
+    } else {
+        text
+    }
 }
 
 #[cfg(test)]

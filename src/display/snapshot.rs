@@ -40,7 +40,7 @@ mod cuts;
 mod faults;
 mod flight;
 mod frame;
-mod links;
+pub(super) mod links;
 mod log;
 mod nemesis;
 mod preview;

@@ -261,4 +261,6 @@ impl<'a> Situation<'a> {
 }
 
 #[cfg(test)]
+mod geometry_tests;
+#[cfg(test)]
 mod tests;

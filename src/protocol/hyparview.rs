@@ -97,7 +97,7 @@ impl Protocol for State {
         purpose: Purpose::Connect,
         title: "HyParView",
         tagline: "a few close friends",
-        scenario: "spare-friends",
+        scenario: "friends-in-reserve",
         rules: &[
             "Take a newcomer as a peer, and send its name on random walks.",
             "A walk ends with you? Become the newcomer's peer too.",

@@ -92,6 +92,7 @@ pub const SCENARIOS: &[Scenario] = scenarios! {
     "all-know-all"
     "spare-friends"
     "swapping-peers"
+    "friends-in-reserve"
 };
 
 /// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as

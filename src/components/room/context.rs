@@ -6,6 +6,7 @@ use crate::display::exchange::view::ExchangeView;
 use crate::display::following::{Choice, Followed};
 use crate::display::membership::Standing;
 use crate::display::question::Verdict;
+use crate::display::seat_plan::SeatPlan;
 use crate::display::shade::Shade;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
@@ -28,6 +29,8 @@ pub(crate) struct RoomContext {
     pub follow_choice: Choice,
     /// The news that is followed, and who has heard it.
     pub followed_news: Option<Rc<Followed>>,
+    /// The seats of a small room.
+    pub seats: Option<Rc<SeatPlan>>,
     /// The exchange that is followed.
     pub exchange: Option<Rc<ExchangeView>>,
     /// The protocol whose rules the room is about; `None` for a script.

@@ -214,7 +214,7 @@ struct ProtocolPreviewProps {
 /// The picture of a protocol's scenario at its most typical moment. It is a component, so that the scenario is played only once.
 #[component]
 fn ProtocolPreview(props: &ProtocolPreviewProps) -> Html {
-    let Some((snapshot, exchange)) = still(Showcase::of(&props.entry)) else {
+    let Some((snapshot, exchange, seats)) = still(Showcase::of(&props.entry)) else {
         return Html::default();
     };
     let exchange = Some(Rc::new(ExchangeView {
@@ -223,6 +223,7 @@ fn ProtocolPreview(props: &ProtocolPreviewProps) -> Html {
     }));
     let context = RoomContext {
         exchange,
+        seats: Some(Rc::new(seats)),
         ..RoomContext::default()
     };
     html! {

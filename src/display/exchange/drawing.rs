@@ -1,12 +1,17 @@
 //! The positions of an exchange's arrows and labels in the picture. No label covers another, a name or a node.
 
+use std::cmp::Reverse;
+
 use super::Loss;
 use super::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::display::geometry::{Area, RIM, Seating, Size, Spot, between_discs, distance};
-use crate::display::layout::figure::width_of;
-use crate::simulation::trail::{By, MARKED_NODES_MAX};
+use crate::display::geometry::{
+    Area, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
+};
+use crate::display::layout::PLANNED_MAX;
+use crate::display::layout::figure::{Way, width_of};
+use crate::simulation::trail::By;
 
 /// The size of the letters and the height of a label, in CSS pixels at the default text size. The style sheet has the same.
 const LETTER_PX: f64 = 12.0;
@@ -15,6 +20,8 @@ const LABEL_PX: f64 = 20.0;
 const LANE_PX: f64 = 7.0;
 /// The most arrows that all get a number.
 const NUMBERED_MAX: usize = 14;
+/// The number of latest steps that have words.
+const WORDED_STEPS: usize = 3;
 /// The places along an arrow at which its label is tried.
 const ALONG: [f64; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82];
 
@@ -38,24 +45,8 @@ pub(crate) struct Label {
 /// The lines of the arrows, in their order, and the labels that fit.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Drawing {
-    pub lines: Vec<(Spot, Spot)>,
+    pub lines: Vec<Way>,
     pub labels: Vec<Label>,
-}
-
-/// Returns a small ring drawn out to the sides of the picture, but for the space of a label.
-pub(crate) fn widened(mut seating: Seating, (width, _): Size, text: f64) -> Seating {
-    const MARGIN_PX: f64 = 130.0;
-    let middle = width / 2.0;
-    let reach = seating
-        .seats
-        .iter()
-        .map(|seat| (seat.place.x - middle).abs())
-        .fold(1.0, f64::max);
-    let factor = ((middle - MARGIN_PX * text) / reach).clamp(1.0, 1.6);
-    for seat in seating.seats.iter_mut().filter(|_| seating.has_level_names) {
-        seat.place.x = middle + (seat.place.x - middle) * factor;
-    }
-    seating
 }
 
 /// Places labels one after the other.
@@ -66,15 +57,6 @@ struct Placer {
     size: Size,
     text: f64,
     labels: Vec<Label>,
-}
-
-fn around(middle: Spot, (width, height): Size) -> Area {
-    Area {
-        left: middle.x - width / 2.0,
-        top: middle.y - height / 2.0,
-        width,
-        height,
-    }
 }
 
 fn number(by: By) -> String {
@@ -108,7 +90,7 @@ impl Placer {
             (LABEL_PX + bar) * self.text,
         );
         let inside = |middle: Spot| {
-            let area = around(middle, size);
+            let area = Area::around(middle, size);
             Area {
                 left: area.left.min(self.size.0 - size.0).max(0.0),
                 top: area.top.min(self.size.1 - size.1).max(0.0),
@@ -116,7 +98,19 @@ impl Placer {
             }
         };
         let is_free = |area: &Area| !self.taken.iter().any(|taken| taken.overlaps(*area));
-        let Some(area) = positions(size).into_iter().map(inside).find(is_free) else {
+        // Words that fit nowhere may stand a little higher or lower.
+        let lines: &[f64] = if words.is_empty() {
+            &[0.0]
+        } else {
+            &[0.0, 0.6, -0.6, 1.2, -1.2, 2.0, -2.0]
+        };
+        let positions = positions(size);
+        let tries = lines.iter().flat_map(|down| {
+            positions
+                .iter()
+                .map(move |spot| Spot::at(spot.x, spot.y + down * size.1))
+        });
+        let Some(area) = tries.map(inside).find(is_free) else {
             return false;
         };
         self.taken.push(area);
@@ -130,7 +124,7 @@ impl Placer {
     }
 
     /// Puts a label beside a node, away from the middle of the picture if it can.
-    fn beside(&mut self, node: Spot, radius: f64, label: (String, &str, Kind)) {
+    fn beside(&mut self, node: Spot, radius: f64, label: (String, &str, Kind)) -> bool {
         let away = |position: f64, length: f64| {
             if position < length / 2.0 - 1.0 {
                 -1.0
@@ -159,19 +153,20 @@ impl Placer {
             sort::sort_by_key(&mut spots, |spot| {
                 on_arrows
                     .iter()
-                    .any(|part| part.overlaps(around(*spot, (width, height))))
+                    .any(|part| part.overlaps(Area::around(*spot, (width, height))))
             });
             spots
-        });
+        })
     }
 
     /// Puts a label on a line, or else beside it.
-    fn along(&mut self, (from, to): (Spot, Spot), label: (String, &str, Kind)) -> bool {
+    fn along(&mut self, way: Way, label: (String, &str, Kind)) -> bool {
+        let Way { from, to, .. } = way;
         let length = distance(from, to).max(1e-9);
         let (x, y) = ((from.y - to.y) / length, (to.x - from.x) / length);
         self.place(label, &|(width, height)| {
             let aside = (x * width).abs() / 2.0 + (y * height).abs() / 2.0;
-            let on_line = ALONG.map(|share| from.towards(to, share));
+            let on_line = ALONG.map(|share| way.at(share));
             let shifted = |by: f64| on_line.map(|spot| Spot::at(spot.x + x * by, spot.y + y * by));
             [0.0, 0.8, -0.8, 1.6, -1.6]
                 .map(|share| share * aside)
@@ -180,6 +175,86 @@ impl Placer {
                 .collect()
         })
     }
+}
+
+/// What a node or a message does in a step.
+struct Remark<'a> {
+    anchor: Anchor,
+    at: SimTime,
+    by: By,
+    /// What it has in common with the same step of other nodes.
+    gist: &'a str,
+    words: &'a str,
+    emphasis: Emphasis,
+}
+
+/// The thing that a remark is about, by its index.
+#[derive(Clone, Copy)]
+enum Anchor {
+    Node(usize),
+    Arrow(usize),
+}
+
+/// Returns the remarks of each step, beginning with the step that the caption tells, and then back in time.
+fn steps(view: &ExchangeView) -> Vec<Vec<Remark<'_>>> {
+    let of_notes = view.notes.iter().map(|note| Remark {
+        anchor: Anchor::Node(note.node),
+        at: note.at,
+        by: note.by,
+        gist: note.does,
+        words: &note.words,
+        emphasis: note.emphasis,
+    });
+    let of_arrows = view.arrows.iter().enumerate().map(|(index, arrow)| Remark {
+        anchor: Anchor::Arrow(index),
+        at: arrow.sent_at,
+        by: arrow.by,
+        gist: &arrow.words,
+        words: &arrow.words,
+        emphasis: arrow.emphasis,
+    });
+    let mut remarks: Vec<Remark<'_>> = of_notes.chain(of_arrows).collect();
+    sort::sort_by_key(&mut remarks, |remark| {
+        (remark.emphasis != Emphasis::Latest, Reverse(remark.at))
+    });
+
+    let mut steps: Vec<Vec<Remark<'_>>> = Vec::new();
+    for remark in remarks {
+        match steps
+            .iter_mut()
+            .find(|step| (step[0].by, step[0].gist) == (remark.by, remark.gist))
+        {
+            Some(step) => step.push(remark),
+            None => steps.push(vec![remark]),
+        }
+    }
+    steps
+}
+
+/// Returns the least bent way that stays in the picture and touches nobody; a straight one if there is none, or the room is large.
+fn clear_way(from: Spot, to: Spot, seating: &Seating, size: Size) -> Way {
+    const PIECES: u8 = 8;
+    let reach = seating.disc() + 3.0;
+    let is_clear = |piece| {
+        seating
+            .seats
+            .iter()
+            .all(|seat| away_from_line(seat.place, piece) >= reach)
+    };
+    let straight = Way::bent(from, to, 0.0);
+    if seating.seats.len() > PLANNED_MAX || is_clear((from, to)) {
+        return straight;
+    }
+
+    let bends = (1..=12)
+        .map(|step| f64::from(step) * 0.05)
+        .flat_map(|bend| [bend, -bend]);
+    let clear = bends.map(|bend| Way::bent(from, to, bend)).find(|way| {
+        let at = |piece: u8| way.at(f64::from(piece) / f64::from(PIECES));
+        Area::of(size).has(way.at(0.5))
+            && (0..PIECES).all(|piece| is_clear((at(piece), at(piece + 1))))
+    });
+    clear.unwrap_or(straight)
 }
 
 impl Drawing {
@@ -205,12 +280,13 @@ impl Drawing {
             text,
             labels: Vec::new(),
         };
-        let discs = seating.seats.iter().enumerate().filter(|(node, _)| {
-            seating.seats.len() <= MARKED_NODES_MAX || view.nodes.contains(node)
-        });
+        let discs =
+            seating.seats.iter().enumerate().filter(|(node, _)| {
+                seating.seats.len() <= PLANNED_MAX || view.nodes.contains(node)
+            });
         placer
             .taken
-            .extend(discs.map(|(_, seat)| around(seat.place, (1.8 * radius, 1.8 * radius))));
+            .extend(discs.map(|(_, seat)| Area::around(seat.place, (1.8 * radius, 1.8 * radius))));
 
         let line = |(index, arrow): (usize, &ArrowView)| {
             let lane = view.arrows[..index]
@@ -222,22 +298,21 @@ impl Drawing {
             let by = LANE_PX * (lane as f64 + 0.8) / distance(from, to).max(1e-9);
             let shifted =
                 |spot: Spot| Spot::at(spot.x + (from.y - to.y) * by, spot.y + (to.x - from.x) * by);
-            (shifted(from), shifted(to))
+            clear_way(shifted(from), shifted(to), seating, size)
         };
-        let lines: Vec<(Spot, Spot)> = view.arrows.iter().enumerate().map(line).collect();
-        for (arrow, (from, to)) in view
+        let lines: Vec<Way> = view.arrows.iter().enumerate().map(line).collect();
+        for (arrow, way) in view
             .arrows
             .iter()
             .zip(&lines)
             .filter(|(arrow, _)| arrow.is_lost(view.now))
         {
-            placer.taken.push(around(
-                from.towards(*to, arrow.progress(view.now)),
-                (14.0, 14.0),
-            ));
+            placer
+                .taken
+                .push(Area::around(way.at(arrow.progress(view.now)), (14.0, 14.0)));
         }
 
-        for (_, (from, to)) in view
+        for (_, way) in view
             .arrows
             .iter()
             .zip(&lines)
@@ -245,7 +320,7 @@ impl Drawing {
         {
             placer
                 .on_arrows
-                .extend(ALONG.map(|share| around(from.towards(*to, share), (LANE_PX, LANE_PX))));
+                .extend(ALONG.map(|share| Area::around(way.at(share), (LANE_PX, LANE_PX))));
         }
         for gauge in &view.gauges {
             placer.beside(
@@ -254,36 +329,31 @@ impl Drawing {
                 (String::new(), &gauge.words, Kind::Gauge(gauge.dial)),
             );
         }
-        for note in &view.notes {
-            placer.beside(
-                seat(note.node),
-                radius,
-                (number(note.by), &note.words, Kind::Step(note.emphasis)),
-            );
-        }
-        // Words stand once, on the most important arrow that says them. The others have only their number.
-        let mut order: Vec<usize> = (0..lines.len()).collect();
-        sort::sort_by_key(&mut order, |index| view.arrows[*index].emphasis);
-        let mut wordless = Vec::new();
-        for index in order {
-            let arrow = &view.arrows[index];
-            let label = (number(arrow.by), &*arrow.words, Kind::Step(arrow.emphasis));
-            let is_said = placer
-                .labels
-                .iter()
-                .any(|other| other.number == label.0 && other.words == label.1);
-            if is_said || !placer.along(lines[index], label) {
-                wordless.push(index);
+        let mut place = |remark: &Remark<'_>, words: &str| {
+            let label = (number(remark.by), words, Kind::Step(remark.emphasis));
+            match remark.anchor {
+                Anchor::Node(node) => placer.beside(seat(node), radius, label),
+                Anchor::Arrow(index) => placer.along(lines[index], label),
+            }
+        };
+        // Each of the latest steps has its words once, in the most important place that is free. The others have only their number.
+        let (mut steps, mut wordless) = (steps(view), Vec::new());
+        for (age, remarks) in steps.iter_mut().enumerate() {
+            sort::sort_by_key(remarks, |remark| remark.emphasis);
+            let mut needs_words = age < WORDED_STEPS;
+            for remark in &*remarks {
+                if needs_words && place(remark, remark.words) {
+                    needs_words = false;
+                } else if age < WORDED_STEPS || matches!(remark.anchor, Anchor::Arrow(_)) {
+                    wordless.push(remark);
+                }
             }
         }
-        for index in wordless.into_iter().filter(|index| {
-            lines.len() <= NUMBERED_MAX && matches!(view.arrows[*index].by, By::Rule(_))
-        }) {
-            let arrow = &view.arrows[index];
-            placer.along(
-                lines[index],
-                (number(arrow.by), "", Kind::Step(arrow.emphasis)),
-            );
+        for remark in wordless
+            .into_iter()
+            .filter(|remark| lines.len() <= NUMBERED_MAX && matches!(remark.by, By::Rule(_)))
+        {
+            place(remark, "");
         }
         Self {
             lines,

@@ -6,9 +6,10 @@ use super::{Exchange, Loss, Step};
 use crate::base::english::plural;
 use crate::base::time::{SimTime, Span};
 use crate::display::people::colours;
+use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::protocol::{Answer, Circumstances, Layer, Mark};
-use crate::simulation::trail::By;
+use crate::simulation::trail::{Act, By};
 use crate::simulation::{Simulation, Status};
 
 /// The number of latest steps whose arrows and notes stay even if they brought nothing new.
@@ -49,7 +50,10 @@ pub(crate) struct ArrowView {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NoteView {
     pub node: usize,
+    pub at: SimTime,
     pub by: By,
+    /// Its words before names are filled in: the same for the same step of other nodes.
+    pub does: &'static str,
     pub words: String,
     pub emphasis: Emphasis,
 }
@@ -210,11 +214,15 @@ impl ExchangeView {
                     || !is_worth_words && note.emphasis == Emphasis::Main && act.sent.is_empty()
             });
             if is_worth_words
-                && (is_on_path || exchange.news.is_none() || recent.contains(step) && !is_over)
+                && !is_over
+                && (is_on_path || exchange.news.is_none() || recent.contains(step))
+                && still_holds(act, run)
             {
                 view.notes.push(NoteView {
                     node,
+                    at: act.at,
                     by: act.by,
+                    does: act.does,
                     words: step.phrase.clone(),
                     emphasis: emphasis(step.act, is_on_path),
                 });
@@ -374,6 +382,21 @@ impl ExchangeView {
                 .extend(gauge.map(|(dial, words)| Gauge { node, dial, words }));
         }
     }
+}
+
+/// Returns whether the node of an act is alive, and has not changed its mind since about the node that the act was about.
+fn still_holds(act: &Act, run: &Simulation) -> bool {
+    /// The most entries of the log that are read for it.
+    const ENTRIES_MAX: usize = 500;
+    let latest = run.journal().latest_first().take(ENTRIES_MAX);
+    let mut since = latest
+        .map(|(_, entry)| entry)
+        .take_while(|entry| entry.at > act.at);
+    let is_revision = |what: &EventKind| matches!(what, EventKind::Believes { about, .. } if Some(*about) == act.about);
+    run.members()
+        .get(act.node)
+        .is_some_and(|member| member.status != Status::Dead)
+        && !since.any(|entry| entry.node == act.node && is_revision(&entry.what))
 }
 
 /// Returns the gauge of the wait that a node has begun last in an exchange, while it lasts.

@@ -4,6 +4,7 @@ use super::{Arrow, Exchange, Loss, Step};
 use crate::base::english::{capital, counted, listed};
 use crate::base::time::tenths;
 use crate::display::people::shortened;
+use crate::display::snapshot::titles::ttl_matters;
 use crate::message::{BookId, Kind, Mass, Message, NodeId, Packet};
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, subject};
@@ -101,6 +102,9 @@ fn says(run: &Simulation, act: &Act, packet: &Packet) -> String {
         _ if !words.contains("{}") => return words,
         Packet::Custom(_, custom) if custom.rumors.is_empty() => {
             shortened(&custom.name, TITLE_CHARS_MAX)
+        }
+        Packet::Rumor(_, rumor) if kind == Kind::RUMOR && ttl_matters(run) => {
+            format!("{}, TTL {}", book(run, rumor.book), rumor.ttl)
         }
         Packet::Rumor(..) | Packet::Rumors(..) | Packet::Custom(..) => books(run, packet.rumors()),
         Packet::Versions(_, all) if all.len() > 2 => counted(all.len() as u64, "book"),

@@ -41,6 +41,25 @@ impl Watched {
 }
 
 #[test]
+fn a_rumor_shows_a_ttl_that_may_run_out() {
+    for (ttl, followed, title) in [
+        (3, None, "Kim"),
+        (2, None, "Kim, TTL 2"),
+        (2, Some(NodeId(8001)), "TTL 2"),
+    ] {
+        let run = played(&format!(
+            "latency 5s\nset gossip 1s\nset topology line\nset ttl {ttl}\nnew 4\nbook 8001 Kim\nrun 2s"
+        ));
+        assert!(
+            playground_titles(&run, followed)
+                .iter()
+                .any(|(_, it)| it == title),
+            "{title}"
+        );
+    }
+}
+
+#[test]
 fn above_twelve_nodes_the_latest_change_is_followed_or_else_the_first_favourite() {
     for (lines, origin) in [
         ("new 12", None),
@@ -82,7 +101,7 @@ fn chosen_news_is_followed_in_a_small_room_until_the_run_is_before_it() {
 
 #[test]
 fn nodes_keep_their_seats_while_the_protocol_changes_their_links() {
-    let mut room = Watched::new("protocol flooding over cyclon\nnew 30\nrun 3s\nbook 8001 Emma");
+    let mut room = Watched::new("protocol flooding over cyclon\nnew 31\nrun 3s\nbook 8001 Emma");
     let first = room.rings(Cue::Time).expect("rings");
     let links = Rc::clone(&room.follower.links);
     room.pass(3_000);
@@ -93,8 +112,8 @@ fn nodes_keep_their_seats_while_the_protocol_changes_their_links() {
 #[test]
 fn where_all_know_all_there_are_no_rings() {
     for lines in [
-        "protocol flooding over everyone\nnew 20",
-        "set topology complete\nnew 20",
+        "protocol flooding over everyone\nnew 31",
+        "set topology complete\nnew 31",
     ] {
         let mut room = Watched::new(lines);
         assert_eq!(

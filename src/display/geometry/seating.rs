@@ -43,14 +43,28 @@ impl Seating {
     /// Returns the radius of the discs: small enough that neighbours and their rings do not touch, and that the links show.
     #[must_use]
     pub fn disc(&self) -> f64 {
-        let share = if self.is_ring {
+        (self.spacing * self.disc_share()).clamp(DISC.0, DISC.1)
+    }
+
+    /// Returns the radius of the discs, relative to the spacing.
+    fn disc_share(&self) -> f64 {
+        if self.is_ring || self.has_level_names {
             0.29
         } else if self.spacing < NAMED_FROM {
             0.36
         } else {
             0.24
-        };
-        (self.spacing * share).clamp(DISC.0, DISC.1)
+        }
+    }
+
+    /// Gives the discs this radius. The names have to be horizontal.
+    pub(crate) fn set_disc(&mut self, radius: f64) {
+        self.spacing = radius / self.disc_share();
+    }
+
+    /// Returns the centres of the discs.
+    pub(crate) fn spots(&self) -> Vec<Spot> {
+        self.seats.iter().map(|seat| seat.place).collect()
     }
 
     /// Returns the positions as seen through a lens: they move apart, but discs grow only until they are readable.
@@ -159,6 +173,9 @@ impl Seating {
     ) -> Vec<Option<LevelName>> {
         /// The number of positions that are tried to the side of the usual one.
         const STEPS: u8 = 4;
+        if self.has_level_names && !self.is_ring {
+            return self.names_outward(widths, high, (width, height), first);
+        }
         let mut places = vec![None; self.seats.len()];
         let whole = Area::of((width, height));
         let (discs, mut names) = (self.taken_by_discs(whole), TakenAreas::default());

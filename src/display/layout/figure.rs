@@ -259,6 +259,16 @@ pub(crate) struct Way {
 }
 
 impl Way {
+    /// Returns a way whose control point is a fraction of its length to the right of the straight line.
+    pub(crate) fn bent(from: Spot, to: Spot, bend: f64) -> Self {
+        let middle = from.towards(to, 0.5);
+        let via = Spot::at(
+            middle.x - (to.y - from.y) * bend,
+            middle.y + (to.x - from.x) * bend,
+        );
+        Self { from, via, to }
+    }
+
     /// Returns the position at a fraction of the way.
     pub(crate) fn at(self, share: f64) -> Spot {
         let first = self.from.towards(self.via, share);
@@ -282,26 +292,20 @@ impl Placing {
 
     /// Returns the straight way between two people.
     pub(crate) fn straight(&self, a: usize, b: usize) -> Way {
-        let (from, to) = (self.spot(a), self.spot(b));
-        let via = from.towards(to, 0.5);
-        Way { from, via, to }
+        Way::bent(self.spot(a), self.spot(b), 0.0)
     }
 
     /// Returns the least bent way between two people that passes behind the fewest others, within a picture of this size.
     pub(crate) fn way(&self, a: usize, b: usize, size: Size) -> Way {
         const BENDS: [f64; 8] = [0.0, 0.08, 0.16, 0.25, 0.35, 0.5, 0.7, 0.95];
         let straight = self.straight(a, b);
-        let Way { from, via, to } = straight;
+        let Way { from, to, .. } = straight;
         if self.sizes.len() > BENT_MAX || self.seating.wall_between(from, to).is_some() {
             return straight;
         }
         let mut best = (usize::MAX, straight);
         for bend in BENDS.into_iter().flat_map(|bend| [bend, -bend]) {
-            let via = Spot::at(
-                via.x - (to.y - from.y) * bend,
-                via.y + (to.x - from.x) * bend,
-            );
-            let way = Way { from, via, to };
+            let way = Way::bent(from, to, bend);
             let hidden = self.hidden(way, (a, b));
             if hidden < best.0 && Area::of(size).has(way.at(0.5)) {
                 best = (hidden, way);

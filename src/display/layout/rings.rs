@@ -102,6 +102,22 @@ impl Rings {
         steps <= RINGS_MAX || steps * steps <= nodes
     }
 
+    /// Returns the number of rings around the origin.
+    pub(crate) fn depth(&self) -> usize {
+        self.rings.len() - 1
+    }
+
+    /// Returns the positions with each ring as a row below the origin, in no particular unit. The links of a tree do not cross there.
+    pub(crate) fn unrolled(&self) -> Vec<Spot> {
+        let mut spots = vec![Spot::default(); self.rings.iter().map(Vec::len).sum()];
+        for (depth, ring) in self.rings.iter().enumerate() {
+            for &(node, turn) in ring {
+                spots[node] = Spot::at(turn, depth as f64);
+            }
+        }
+        spots
+    }
+
     /// Returns a node of the outermost ring.
     pub(crate) fn farthest(&self) -> Option<usize> {
         Some(self.rings.last()?.last()?.0)

@@ -73,7 +73,7 @@ pub struct WayMark {
 }
 
 /// Returns the links, in order: the indexes of two peers, the smaller first if both know each other, and whether they do.
-pub(super) fn links(simulation: &Simulation) -> Vec<(usize, usize, bool)> {
+pub(crate) fn links(simulation: &Simulation) -> Vec<(usize, usize, bool)> {
     if simulation.choice().knows_everybody() {
         // Every pair would be linked, which shows nothing.
         return Vec::new();
@@ -109,7 +109,7 @@ pub(super) fn links(simulation: &Simulation) -> Vec<(usize, usize, bool)> {
 }
 
 /// Returns the state of all links with a fault or a role.
-pub(super) fn marks(simulation: &Simulation, links: &[(usize, usize, bool)]) -> Vec<LinkMark> {
+pub(crate) fn marks(simulation: &Simulation, links: &[(usize, usize, bool)]) -> Vec<LinkMark> {
     let ids = simulation.members().ids();
     let network = simulation.network();
     let holds_nothing = network.holds().is_empty() && network.held_by().is_empty();

@@ -22,6 +22,11 @@ pub(crate) type Titles = Vec<(u64, String)>;
 ///
 /// If the picture is `about` one node, the rumors of other nodes have no titles.
 pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
+    titled(run, about, false)
+}
+
+/// The same, with or without the TTL of each rumor.
+pub(crate) fn titled(run: &Simulation, about: Option<NodeId>, has_ttl: bool) -> Titles {
     let network = run.network();
     // Messages pile up before a frozen node, and would take the room of those that move.
     let moving = || network.flights_unsorted().filter(|flight| !flight.waits());
@@ -34,7 +39,11 @@ pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
             Some(rumor) => run.directory().title(rumor.book).to_string(),
             None => Narrator::of(run).brief(&flight.packet),
         };
-        (flight.number, shortened(&printable(&whole)))
+        let title = shortened(&printable(&whole));
+        match flight.packet.rumor().filter(|_| is_news && has_ttl) {
+            Some(rumor) => (flight.number, format!("{title}, TTL {}", rumor.ttl)),
+            None => (flight.number, title),
+        }
     };
     let matters = |flight: &&Flight| {
         let origin = flight.packet.rumor().map(|rumor| rumor.origin);
@@ -43,6 +52,35 @@ pub(crate) fn titles(run: &Simulation, about: Option<NodeId>) -> Titles {
             .is_none_or(|(origin, about)| origin == about)
     };
     let mut titles: Titles = moving().filter(matters).map(title).collect();
+    sort::sort_by_key(&mut titles, |(number, _)| *number);
+    titles
+}
+
+/// Returns whether the TTL may end a rumor before it has reached everyone.
+pub(crate) fn ttl_matters(run: &Simulation) -> bool {
+    run.choice().about().floods && usize::from(run.settings().ttl()) + 1 < run.members().len()
+}
+
+/// Returns the TTL of each rumor of one origin as its title. Empty if there are too many, or the protocol has no use for a TTL.
+pub(crate) fn ttl_titles(run: &Simulation, origin: NodeId) -> Titles {
+    if !run.choice().about().floods || run.network().in_flight() > IN_FLIGHT_MAX {
+        return Titles::new();
+    }
+    let moving = run
+        .network()
+        .flights_unsorted()
+        .filter(|flight| !flight.waits());
+    let titles = moving.filter_map(|flight| {
+        let rumor = flight
+            .packet
+            .rumor()
+            .filter(|rumor| rumor.origin == origin)?;
+        Some((flight.number, format!("TTL {}", rumor.ttl)))
+    });
+    let mut titles: Titles = titles.take(TITLES_MAX + 1).collect();
+    if titles.len() > TITLES_MAX {
+        return Titles::new();
+    }
     sort::sort_by_key(&mut titles, |(number, _)| *number);
     titles
 }

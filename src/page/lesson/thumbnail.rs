@@ -7,6 +7,7 @@ use crate::base::time::SimTime;
 use crate::display::exchange::Target;
 use crate::display::exchange::view::ExchangeView;
 use crate::display::layout::figure::Plan;
+use crate::display::seat_plan::SeatPlan;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::page::story::exchange::find;
@@ -98,8 +99,8 @@ pub(crate) fn thumbnail(lesson: &Lesson) -> Option<Figure> {
     telling(lesson).map(|(figure, _)| figure)
 }
 
-/// Returns the room of a protocol's scenario and its exchange at the telling moment; `None` if the scenario cannot be played.
-pub(crate) fn still(showcase: Showcase) -> Option<(Rc<Snapshot>, ExchangeView)> {
+/// Returns the room of a protocol's scenario, its exchange at the telling moment, and its seats; `None` if it cannot be played.
+pub(crate) fn still(showcase: Showcase) -> Option<(Rc<Snapshot>, ExchangeView, SeatPlan)> {
     let history = Session::scenario(showcase.index, None).ok()?.history;
     let target = Target::Promise {
         promise: showcase.promise(false)?,
@@ -111,5 +112,6 @@ pub(crate) fn still(showcase: Showcase) -> Option<(Rc<Snapshot>, ExchangeView)> 
     Some((
         Snapshotter::default().snapshot(&run, 0),
         ExchangeView::of(&exchange, &run),
+        SeatPlan::of(history.simulation()),
     ))
 }

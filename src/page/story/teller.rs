@@ -7,7 +7,7 @@ use super::exchange::Tracker;
 use super::showcase::Progress;
 use super::{Figures, Situation, Story, story};
 use crate::display::caption::YOU;
-use crate::display::following::{Choice, Cue, Followed, Follower, UNFOLLOWED_MAX};
+use crate::display::following::{Choice, Cue, Followed, Follower};
 use crate::display::news::News;
 use crate::history::runs::History;
 use crate::message::NodeId;
@@ -139,9 +139,6 @@ impl Storyteller {
         }
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);
-        // The text of a protocol's scenario refers to its picture: a bridge, a far corner.
-        self.follower.keeps_seats =
-            situation.showcase.is_some() && run.members().len() <= UNFOLLOWED_MAX;
         self.follower.update(run, situation.snapshot, cue);
         if cue == Cue::Settled && before != topic(self) {
             self.interrupt();

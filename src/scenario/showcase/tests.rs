@@ -275,7 +275,7 @@ fn claims(protocol: &str) -> [fn(&Play) -> bool; 2] {
                         .all(|member| (1..=3).contains(&member.node.peers().len()))
             },
             |it| {
-                it.right() == (Question::Books, 8, 8)
+                it.right() == (Question::Books, 6, 6)
                     && it.links_to_the_dead() == 0
                     && it.then("book 8005 Kim", 20).knows_all()
             },

@@ -348,7 +348,7 @@ impl Component for InteractivePicture {
                         />
                     }
                     if let Some(border) = ttl_border {
-                        { following::ttl_label(border, size) }
+                        { following::ttl_label(border, size, picture_props.text, &name_areas(picture_props, &self.screen_seating, &self.name_placements)) }
                     }
                     if let Some(stop) = marked_stop { { following::stop_marks(stop, &self.screen_seating, size) } }
                     { self.tooltip(ctx).unwrap_or_default() }
@@ -383,6 +383,8 @@ impl Component for InteractivePicture {
             colour_indexes: Rc::clone(&self.node_layout.colour_indexes),
             text_scale: picture_props.text,
             allows_titles: allows_titles(picture_props),
+            has_turns: ctx.props().room_context.allowed_actions.is_some(),
+            names: name_areas(picture_props, &self.screen_seating, &self.name_placements),
             draws_static_arrows: picture_props.is_still,
             is_dark: picture_props.is_dark,
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
@@ -445,13 +447,36 @@ impl InteractivePicture {
         // Rings that stay the same are shared, so their addresses can be compared.
         let have_rings_changed =
             self.node_layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        self.node_layout
-            .refresh(picture_props, rings, *size, room_context.shows_rules);
+        // Nobody moves under the pointer, unless a newcomer needs a seat.
+        let old_plan = self.node_layout.plan().cloned();
+        let is_pointed_at = || {
+            self.container
+                .cast::<web_sys::Element>()
+                .is_some_and(|it| it.matches(":hover") == Ok(true))
+        };
+        let waits = old_plan
+            .as_ref()
+            .zip(room_context.seats.as_ref())
+            .is_some_and(|(old, new)| new.rearranges(old) && is_pointed_at());
+        let plan = if waits {
+            &old_plan
+        } else {
+            &room_context.seats
+        };
+        self.node_layout.refresh(
+            picture_props,
+            rings,
+            plan.clone(),
+            *size,
+            room_context.shows_rules,
+        );
         let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
             let has_same_node_count = old_seating.seats.len() == new_seating.seats.len();
             let starts_glide = !picture_props.is_still
-                && (old_seating.has_walls() != new_seating.has_walls() || have_rings_changed)
+                && (old_seating.has_walls() != new_seating.has_walls()
+                    || have_rings_changed
+                    || old_plan.as_ref() != self.node_layout.plan())
                 && new_seating.seats.len() <= GLIDING_NODES_MAX
                 && has_same_node_count;
             // A glide outlasts other changes: the size may change in the same moment, when a notice appears.

@@ -13,6 +13,7 @@ use crate::display::animation::Animation;
 use crate::display::exchange::drawing::{Drawing, Kind, Label};
 use crate::display::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::display::geometry::{Area, RIM, Seating, Size, Spot, distance, px, segment};
+use crate::display::layout::figure::Way;
 use crate::page::action::{Action, RoomAction};
 
 /// Half the size of an arrow's head and of a cross, in CSS pixels.
@@ -168,7 +169,7 @@ fn label(
 #[derive(PartialEq, Properties)]
 struct ArrowsProps {
     exchange: Rc<ExchangeView>,
-    lines: Vec<(Spot, Spot)>,
+    lines: Vec<Way>,
     moving: Animation,
     is_still: bool,
 }
@@ -191,17 +192,31 @@ fn Arrows(props: &ArrowsProps) -> Html {
 }
 
 /// An arrow as far as its message has come, on a faint line to its receiver. One that has ended early has a cross for a head.
-fn arrow(view: &ArrowView, (from, to): (Spot, Spot), now: SimTime, is_still: bool) -> Html {
+fn arrow(view: &ArrowView, way: Way, now: SimTime, is_still: bool) -> Html {
     let is_lost = view.is_lost(now);
-    let tip = from.towards(
-        to,
-        if is_still && !is_lost {
-            1.0
-        } else {
-            // A head that touched the sender would seem to point at it.
-            view.progress(now).max(0.25)
-        },
+    // A head that touched the sender would seem to point at it.
+    let share = if is_still && !is_lost {
+        1.0
+    } else {
+        view.progress(now).max(0.25)
+    };
+    // The control points of the parts before and after the tip. The line between them has the direction of the head.
+    let (from, to) = (
+        way.from.towards(way.via, share),
+        way.via.towards(way.to, share),
     );
+    let tip = way.at(share);
+    let curve = |a: Spot, b: Spot, c: Spot| {
+        format!(
+            "M{} {}Q{} {} {} {}",
+            px(a.x),
+            px(a.y),
+            px(b.x),
+            px(b.y),
+            px(c.x),
+            px(c.y)
+        )
+    };
     let length = distance(from, to).max(1e-9);
     let (x, y) = (
         (to.x - from.x) / length * ARM_PX,
@@ -233,8 +248,8 @@ fn arrow(view: &ArrowView, (from, to): (Spot, Spot), now: SimTime, is_still: boo
     };
     html! {
         <g class={classes!("arrow", emphasis_class(view.emphasis))}>
-            <path class="ahead" d={segment((tip.x, tip.y), (to.x, to.y))} />
-            <path d={segment((from.x, from.y), (tip.x - x, tip.y - y))} />
+            <path class="ahead" d={curve(tip, to, way.to)} />
+            <path d={curve(way.from, from, Spot::at(tip.x - x, tip.y - y))} />
             <path class={if is_lost { "cross" } else { "head" }} d={head} />
         </g>
     }

@@ -10,7 +10,9 @@ use crate::components::widgets::controls::{button, paragraph, toggle_button};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::following::{Choice, Followed, UNFOLLOWED_MAX};
-use crate::display::geometry::{RIM, Seating, Size, between_discs, distance, px, segment};
+use crate::display::geometry::{
+    Area, RIM, Seating, Size, Spot, between_discs, distance, on_circle, px, segment,
+};
 use crate::display::people::shortened;
 use crate::display::prospect::Stop;
 use crate::display::snapshot::Snapshot;
@@ -89,10 +91,25 @@ pub(super) fn ring_guides(
     html! { <svg {class} viewBox={view_box(size)} aria-hidden="true">{ for radii.iter().map(ring) }</svg> }
 }
 
-/// The label on the border of that area.
-pub(super) fn ttl_label((_, radius): Size, (_, height): Size) -> Html {
+/// The label on the border of that area: at the top, or wherever it covers no name.
+pub(super) fn ttl_label(
+    (wide, high): Size,
+    (width, height): Size,
+    text: f64,
+    names: &[Area],
+) -> Html {
+    let spots = [0.0, 0.5, 0.08, -0.08, 0.42, 0.58].map(|turn| {
+        let (x, y) = on_circle(turn, 1.0);
+        Spot::at(width / 2.0 + x * wide, height / 2.0 + y * high)
+    });
+    let is_free = |spot: &Spot| {
+        !names
+            .iter()
+            .any(|name| name.overlaps(Area::around(*spot, (130.0 * text, 22.0 * text))))
+    };
+    let Spot { x, y } = spots.into_iter().find(is_free).unwrap_or(spots[0]);
     html! {
-        <p class="ttl-label" aria-hidden="true" style={format!("top: {}px", px(height / 2.0 - radius))}>
+        <p class="ttl-label" aria-hidden="true" style={format!("left: {}px; top: {}px", px(x), px(y))}>
             { "the TTL ends here" }
         </p>
     }

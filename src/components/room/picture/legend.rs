@@ -6,6 +6,7 @@ use super::canvas_room::link_stride;
 use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
+use crate::display::implied_links::is_implied;
 use crate::display::prospect::Stop;
 use crate::display::shade::Shade;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
@@ -199,10 +200,11 @@ impl Legend<'_> {
                     .get(mark.link)
                     .is_some_and(|&(a, b, _)| side(a) == side(b))
         };
+        let is_implied = is_implied(snapshot.nodes.len(), snapshot.links.len(), marks);
         let role_name = |has_role: fn(&LinkMark) -> bool| {
             marks
                 .iter()
-                .find(|mark| has_role(mark))
+                .find(|mark| has_role(mark) && (self.has_nodes_on_canvas || !is_implied(mark.link)))
                 .and_then(LinkMark::role)
         };
         // The rules beside an exchange do without the protocol's own words.

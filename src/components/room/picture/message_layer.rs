@@ -121,7 +121,7 @@ impl<'a> PlacedMessage<'a> {
         selected_index: Option<usize>,
         radius: f64,
     ) -> Option<Self> {
-        let is_arrow = scene.draws_static_arrows && !dot.is_lost;
+        let is_arrow = scene.draws_static_arrows && !scene.has_turns && !dot.is_lost;
         let progress = if is_arrow { 0.5 } else { dot.progress };
         let journey = Journey::of(&scene.seating, &Dot { progress, ..*dot })?;
         let position @ Spot { x, y } = journey.position();
@@ -193,7 +193,9 @@ impl MessageLayer {
             }
             _ => self.draw_sprites(shape_messages, radius),
         }
-        if scene.allows_titles && titles_fit(titles, scene.size, scene.text_scale) {
+        if scene.has_turns
+            || scene.allows_titles && titles_fit(titles, scene.size, scene.text_scale)
+        {
             self.draw_titles(&messages, titles, scene);
         }
         for message in &messages {
@@ -272,7 +274,7 @@ impl MessageLayer {
         self.sprites = sheet.map(|sheet| MessageSprites { radius, sheet });
     }
 
-    /// Covers messages with their titles, unless those would cover a node. `titles` are oldest first; of two that would
+    /// Covers messages with their titles, unless those would cover a node or a name. `titles` are oldest first; of two that would
     /// overlap, the older one is drawn.
     fn draw_titles(&self, messages: &[PlacedMessage<'_>], titles: &Titles, scene: &PictureScene) {
         /// The shortest journey with a title, in CSS pixels. On a shorter one it would cover a name.
@@ -293,8 +295,18 @@ impl MessageLayer {
                 && !seats
                     .iter()
                     .any(|seat| pill.covers(seat.place, disc_radius))
-                && !drawn_pills.iter().any(|earlier| earlier.overlaps(&pill));
-            if fits {
+                && !scene.names.iter().any(|name| name.overlaps(pill.area()))
+                && !drawn_pills
+                    .iter()
+                    .any(|earlier| earlier.area().overlaps(pill.area()));
+            if scene.has_turns {
+                pill.draw_tip(
+                    &self.context,
+                    self.colour(message.colour_index),
+                    message.journey.direction(),
+                );
+            }
+            if fits || scene.has_turns {
                 let Palette {
                     background,
                     font_family,

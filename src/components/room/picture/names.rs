@@ -4,15 +4,11 @@ use std::rc::Rc;
 
 use super::PictureProps;
 use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport};
-use crate::display::layout::LARGE_TEXT;
 use crate::display::layout::figure::width_of;
-use crate::display::people::shortened;
+use crate::display::layout::untangle::NAME_HEIGHT;
+use crate::display::people::{NAME_CHARS_MAX, name_scale, name_width, shortened};
 use crate::display::snapshot::NodeView;
 
-/// The most letters of a name in the picture.
-const NAME_CHARS_MAX: usize = 11;
-/// The size of names in large text, relative to other text: the style sheet enlarges them on a projector.
-const LARGE_TEXT_NAME_SCALE: f64 = 8.0 / 7.0;
 /// The horizontal space around a name, in CSS pixels.
 const PADDING_PX: f64 = 6.0;
 
@@ -39,7 +35,7 @@ pub(super) fn short_name(node: &NodeView) -> String {
     shortened(&node.name, NAME_CHARS_MAX)
 }
 
-/// Returns the position of each name: in small rooms above and below the ring, in larger ones around it, in other layouts below each disc
+/// Returns the position of each name: in small rooms beside its disc, in larger ones around the ring, in other layouts below each disc
 /// that has room for it. The names of the nodes at the `preferred_indexes` are placed before the others.
 pub(super) fn place_names(
     picture: &PictureProps,
@@ -48,13 +44,9 @@ pub(super) fn place_names(
     size: Size,
     preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
-    let name_scale = if picture.text >= LARGE_TEXT {
-        picture.text * LARGE_TEXT_NAME_SCALE
-    } else {
-        picture.text
-    };
+    let name_scale = name_scale(picture.text);
     if seating.has_level_names {
-        names_around_small_ring(picture, seating, size, name_scale, preferred_indexes)
+        names_of_small_room(picture, seating, size, name_scale, preferred_indexes)
     } else if seating.is_ring {
         names_around_large_ring(picture, seating, viewport, name_scale, preferred_indexes)
     } else {
@@ -62,8 +54,8 @@ pub(super) fn place_names(
     }
 }
 
-/// Places the names of a small ring outside it, each with the note that a highlight may add to it.
-fn names_around_small_ring(
+/// Places the names of a small room beside their discs, each with the note that a highlight may add to it.
+fn names_of_small_room(
     picture: &PictureProps,
     seating: &Seating,
     size: Size,
@@ -71,27 +63,21 @@ fn names_around_small_ring(
     preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
     const FONT_SIZE_PX: f64 = 14.0;
-    const LINE_HEIGHT_PX: f64 = 17.0;
     /// The space between a name and its note, relative to the font size.
     const NOTE_GAP: f64 = 0.3;
-    let name_width = |node: &Rc<NodeView>| {
+    let with_note = |node: &Rc<NodeView>| {
         let note_width = picture
             .lit
             .note(node.id)
             .map_or(0.0, |note| width_of(note) + NOTE_GAP);
-        ((width_of(&short_name(node)) + note_width) * FONT_SIZE_PX + PADDING_PX) * name_scale
+        (name_width(&node.name) + note_width * FONT_SIZE_PX) * name_scale
     };
-    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(name_width).collect();
+    let widths: Vec<f64> = picture.snapshot.nodes.iter().map(with_note).collect();
     let placement = |position| match position {
         Some(LevelName { x, y, .. }) => NamePlacement::AtOffset { x, y },
         None => NamePlacement::Hidden,
     };
-    let positions = seating.names_level(
-        &widths,
-        LINE_HEIGHT_PX * name_scale,
-        size,
-        preferred_indexes,
-    );
+    let positions = seating.names_level(&widths, NAME_HEIGHT * name_scale, size, preferred_indexes);
     positions.into_iter().map(placement).collect()
 }
 
@@ -205,7 +191,7 @@ pub(super) fn name_areas(
     placements: &[NamePlacement],
 ) -> Vec<Area> {
     const FONT_SIZE_PX: f64 = 14.0;
-    let height = FONT_SIZE_PX * picture.text;
+    let height = FONT_SIZE_PX * name_scale(picture.text);
     let nodes = picture
         .snapshot
         .nodes

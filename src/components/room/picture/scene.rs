@@ -5,16 +5,16 @@ use std::rc::Rc;
 
 use super::PictureProps;
 use crate::components::widgets::icons::status_word;
-use crate::display::exchange::drawing::widened;
 use crate::display::following::Followed;
 use crate::display::geometry::{
-    FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
+    Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
 };
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::seat_plan::SeatPlan;
 
 use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
-use crate::display::layout::{self, Force, Layout};
+use crate::display::layout::{self, Force, Layout, widened};
 use crate::display::people::colours;
 use crate::display::question::Verdict;
 use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
@@ -43,6 +43,10 @@ pub(super) struct PictureScene {
     pub text_scale: f64,
     /// Messages carry their titles if there is room.
     pub allows_titles: bool,
+    /// Messages stand still to be picked, so each has its title and shows its direction.
+    pub has_turns: bool,
+    /// The areas of the names that titles keep clear of.
+    pub names: Vec<Area>,
     /// Messages are arrows that do not move.
     pub draws_static_arrows: bool,
     pub is_dark: bool,
@@ -115,6 +119,8 @@ struct SeatingInputs {
     layout: Layout,
     /// The rings around the origin of followed news, which take the place of the layout.
     rings: Option<Rc<Rings>>,
+    /// The seats of a small room, which take the place of both.
+    plan: Option<Rc<SeatPlan>>,
     size: Size,
     text_scale: f64,
     /// A ring takes the whole width, so that labels fit on its links.
@@ -150,14 +156,14 @@ impl NodeLayout {
         &mut self,
         picture: &PictureProps,
         rings: Option<Rc<Rings>>,
+        plan: Option<Rc<SeatPlan>>,
         size: Size,
         is_wide: bool,
     ) {
         let (snapshot, chosen_layout, text_scale) =
             (&*picture.snapshot, picture.layout, picture.text);
-        let topology = topology(snapshot);
         let node_count = snapshot.nodes.len();
-        let is_grid = matches!(topology, "grid" | "torus" | "imperfect");
+        let grid_columns = layout::grid_columns(topology(snapshot), node_count);
         let sides = &snapshot.sides;
         let is_split = sides.iter().any(|side| *side != sides[0]);
         // Walls need the automatic layout, and not too many sides.
@@ -168,7 +174,7 @@ impl NodeLayout {
             Layout::Circle
         } else if is_split {
             Layout::Groups
-        } else if is_grid && node_count > layout::LEVEL_NAMES_MAX {
+        } else if grid_columns.is_some() && node_count > layout::LEVEL_NAMES_MAX {
             Layout::Grid
         } else {
             Layout::automatic(node_count)
@@ -178,16 +184,19 @@ impl NodeLayout {
             _ if has_walls => Groups::lettered(snapshot.sides.to_vec()),
             Layout::Circle | Layout::Grid | Layout::Force => Groups::default(),
         };
+        let node_ids: Vec<NodeId> = snapshot.nodes.iter().map(|node| node.id).collect();
+        let plan = plan.filter(|plan| {
+            chosen_layout.is_none() && layout != Layout::Groups && plan.has_all(&node_ids)
+        });
         let inputs = SeatingInputs {
             layout,
-            rings: rings.filter(|_| chosen_layout.is_none() && !is_split),
+            rings: rings.filter(|_| chosen_layout.is_none() && !is_split && plan.is_none()),
+            plan,
             size,
             text_scale,
             is_wide,
-            node_ids: snapshot.nodes.iter().map(|node| node.id).collect(),
-            // The square root, rounded up.
-            grid_columns: is_grid
-                .then(|| node_count.isqrt() + usize::from(node_count.isqrt().pow(2) < node_count)),
+            node_ids,
+            grid_columns,
             groups,
         };
         if self.inputs.as_ref() == Some(&inputs) {
@@ -273,6 +282,15 @@ impl NodeLayout {
                 (Rc::new(seating), radii, borders);
             return;
         }
+        if let Some(plan) = &inputs.plan {
+            let (ids, sides) = (&inputs.node_ids, &inputs.groups.group_by_node);
+            self.unzoomed_seating = Rc::new(if sides.is_empty() {
+                plan.seated(ids, inputs.size, inputs.text_scale, inputs.is_wide)
+            } else {
+                plan.seated_apart(ids, sides, inputs.size, inputs.text_scale)
+            });
+            return;
+        }
         let node_count = inputs.node_ids.len();
         let resting_position = |id| self.resting_positions.get(id).copied();
         let resting_positions: Vec<Spot> = inputs
@@ -310,11 +328,16 @@ impl NodeLayout {
         self.inputs.as_ref()?.rings.as_ref()
     }
 
-    /// Returns the current layout, unless the nodes sit in rings.
+    /// Returns the plan by which the nodes sit.
+    pub(super) fn plan(&self) -> Option<&Rc<SeatPlan>> {
+        self.inputs.as_ref()?.plan.as_ref()
+    }
+
+    /// Returns the current layout, unless the nodes sit in rings or by a plan.
     pub(super) fn layout(&self) -> Option<Layout> {
         self.inputs
             .as_ref()
-            .filter(|inputs| inputs.rings.is_none())
+            .filter(|inputs| inputs.rings.is_none() && inputs.plan.is_none())
             .map(|inputs| inputs.layout)
     }
 }

@@ -17,6 +17,7 @@ use crate::display::geometry::{
     segment,
 };
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::implied_links::is_implied;
 use crate::display::people::{colour_class, initial};
 use crate::display::question::Verdict;
 use crate::display::shade::Shade;
@@ -233,7 +234,8 @@ fn Links(props: &LinksProps) -> Html {
         (props.selected_index, &props.node_ids, &props.highlights);
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
-    let lines = links.iter().enumerate().filter_map(|(index, &(a, b, is_mutual))| {
+    let is_implied = is_implied(node_ids.len(), links.len(), link_marks);
+    let lines = links.iter().enumerate().filter(|(index, _)| !is_implied(*index)).filter_map(|(index, &(a, b, is_mutual))| {
         let mark = mark_of(link_marks, index);
         let (from, to) = ends(a, b)?;
         // Only dead nodes still know the link.

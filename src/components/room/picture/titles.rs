@@ -3,7 +3,7 @@
 use web_sys::CanvasRenderingContext2d as Context;
 
 use super::canvas::begin_line;
-use crate::display::geometry::{Size, Spot, away_from_line, px};
+use crate::display::geometry::{Area, Size, Spot, away_from_line, px};
 use crate::display::snapshot::titles::Titles;
 
 /// The height of a pill and the size of its letters, in CSS pixels at the default text size.
@@ -46,10 +46,21 @@ impl<'a> TitlePill<'a> {
         }
     }
 
-    pub(super) fn overlaps(&self, other: &Self) -> bool {
-        (self.centre.x - other.centre.x).abs() * 2.0 < self.width + other.width
-            && (self.centre.y - other.centre.y).abs() * 2.0
-                < PILL_HEIGHT_PX * (self.scale + other.scale)
+    pub(super) fn area(&self) -> Area {
+        Area::around(self.centre, (self.width, PILL_HEIGHT_PX * self.scale))
+    }
+
+    /// Draws a triangle ahead of it, in a direction that is given as a unit vector.
+    pub(super) fn draw_tip(&self, context: &Context, colour: &str, (x, y): (f64, f64)) {
+        let (area, arm) = (self.area(), 5.0 * self.scale);
+        let edge = (area.width / x.abs()).min(area.height / y.abs()) / 2.0 + 2.0;
+        let base = Spot::at(self.centre.x + x * edge, self.centre.y + y * edge);
+        context.begin_path();
+        context.move_to(base.x + 2.0 * arm * x, base.y + 2.0 * arm * y);
+        context.line_to(base.x - arm * y, base.y + arm * x);
+        context.line_to(base.x + arm * y, base.y - arm * x);
+        context.set_fill_style_str(colour);
+        context.fill();
     }
 
     /// Returns whether it covers a part of a disc.

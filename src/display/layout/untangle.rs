@@ -1,0 +1,459 @@
+//! Seats for a small room, chosen so that its links seldom cross, none runs through a person, and every name has its space.
+//!
+//! It starts from the other layouts, and moves one person at a time by simulated annealing. The random draws are fixed, so the same room
+//! gets the same seats. Stretching adds no crossing: the search is done once, and its result is fitted to each size of the picture.
+
+use super::Force;
+use super::rings::Rings;
+use crate::base::rng::mix;
+use crate::display::geometry::{
+    Area, RIM, Seat, Seating, Size, Spot, away_from_line, cross, nearest_gap, on_circle,
+};
+
+/// Two people, by index.
+pub(crate) type Pair = (usize, usize);
+
+/// The picture for which seats are searched, in CSS pixels.
+pub(crate) const USUAL_SIZE: Size = (520.0, 370.0);
+/// The height of a name, in CSS pixels at the default text size.
+pub(crate) const NAME_HEIGHT: f64 = 17.0;
+/// The smallest and the largest radius of a disc, in CSS pixels.
+const DISC: (f64, f64) = (6.0, 24.0);
+
+/// The costs of faults. A link of the usual length costs about 1.
+const CROSSING: f64 = 9.0;
+const NEEDLESS_CROSSING: f64 = 80.0;
+const THROUGH_PERSON: f64 = 14.0;
+const COVERED_NAME: f64 = 60.0;
+/// The weight of a line that is not drawn now, relative to one that is.
+const POSSIBLE: f64 = 0.5;
+
+/// The number of turns that each person has in a search, and the seats tried in a turn.
+const TURNS: u32 = 50;
+const TRIES: u32 = 6;
+/// The most people of a room that is searched thoroughly.
+const SMALL_MAX: usize = 10;
+
+/// The people of a room and the lines between them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Graph {
+    /// The width of each person's name, in CSS pixels at the default text size.
+    pub name_widths: Vec<f64>,
+    /// The links that give the room its shape.
+    pub links: Vec<Pair>,
+    /// Other lines that are drawn. They may cross.
+    pub minor: Vec<Pair>,
+    /// Lines that may be drawn one day.
+    pub possible: Vec<Pair>,
+    /// The user knows the seats from elsewhere, so people step aside only a little.
+    pub is_familiar: bool,
+}
+
+impl Graph {
+    fn count(&self) -> usize {
+        self.name_widths.len()
+    }
+
+    /// Returns the best seats found, in a picture of the usual size.
+    pub(crate) fn untangled(&self) -> Vec<Spot> {
+        if let Some(family) = self.family_tree() {
+            return family;
+        }
+
+        let everyone: Vec<usize> = (0..self.count()).collect();
+        let mut best = ((usize::MAX, f64::MAX), Vec::new());
+        let mut search = Search::new(self, USUAL_SIZE, 1.0);
+
+        // Small rooms can afford more searches. In a large one with many links, one crossing less would not be seen.
+        let attempts = match self.count() {
+            ..=SMALL_MAX => 14,
+            _ if self.is_sparse() => 6,
+            count => 56 / count,
+        };
+        for attempt in 0..attempts {
+            search.fill_with(&self.start(attempt));
+            // The first starts have a good shape, which heat would melt.
+            search.anneal(&everyone, if attempt < 2 { 0.5 } else { 12.0 });
+            let cost = everyone
+                .iter()
+                .map(|&person| search.cost(person, f64::MAX))
+                .sum();
+            let cost = (crossings(&search.spots, &self.links), cost);
+            if cost < best.0 {
+                best = (cost, search.spots.clone());
+            }
+            if cost.0 == 0 {
+                break;
+            }
+        }
+
+        // People read from the left, and the first person is usually the one with the news.
+        let mut spots = best.1;
+        if spots
+            .first()
+            .is_some_and(|first| first.x > USUAL_SIZE.0 / 2.0)
+        {
+            for spot in &mut spots {
+                spot.x = USUAL_SIZE.0 - spot.x;
+            }
+        }
+        spots
+    }
+
+    /// Returns whether it has no more links than a ring.
+    fn is_sparse(&self) -> bool {
+        self.links.len() <= self.count()
+    }
+
+    fn rings_around(&self, person: usize) -> Rings {
+        Rings::along(
+            person,
+            self.count(),
+            self.links.iter().flat_map(|&(a, b)| [(a, b), (b, a)]),
+        )
+    }
+
+    /// Returns seats in rows below a root, if the links form a small tree that branches, and is no star.
+    fn family_tree(&self) -> Option<Vec<Spot>> {
+        const LEAVES_MAX: usize = 6;
+        let degree = |person: usize| {
+            self.links
+                .iter()
+                .filter(|&&(a, b)| a == person || b == person)
+                .count()
+        };
+        let leaves = (0..self.count())
+            .filter(|person| degree(*person) == 1)
+            .count();
+        if self.links.len() + 1 != self.count() || !(3..=LEAVES_MAX).contains(&leaves) {
+            return None;
+        }
+        let rings = (0..self.count())
+            .map(|root| self.rings_around(root))
+            .min_by_key(Rings::depth)?;
+        (!rings.has_unlinked && (2..=4).contains(&rings.depth())).then(|| rings.unrolled())
+    }
+
+    /// Returns the seats from which a search starts: those of the force layout, then rings or rows from one person after the other.
+    fn start(&self, attempt: usize) -> Vec<Spot> {
+        if attempt == 0 {
+            let mut force = Force::new(self.count(), self.links.iter().copied(), &[]);
+            force.work(usize::MAX);
+            return force.places().to_vec();
+        }
+        let rings = self.rings_around((attempt - 1) / 2 % self.count());
+        if attempt % 2 == 1 {
+            rings.seated(USUAL_SIZE, 1.0).seating.spots()
+        } else {
+            rings.unrolled()
+        }
+    }
+
+    /// Returns seats for all, in which those who have one keep it.
+    pub(crate) fn completed(&self, known: &[Option<Spot>]) -> Vec<Spot> {
+        let mut search = Search::new(self, USUAL_SIZE, 1.0);
+        let middle = known.iter().flatten().next().copied().unwrap_or_default();
+        search.fill_with(&Vec::from_iter(
+            known.iter().map(|spot| spot.unwrap_or(middle)),
+        ));
+
+        let newcomers: Vec<usize> = (0..known.len())
+            .filter(|person| known[*person].is_none())
+            .collect();
+        search.anneal(&newcomers, 1.0);
+        search.spots
+    }
+
+    /// Stretches seats to fill a picture. People who are then in the way step aside. `text` is the size of names; 1 is the default.
+    pub(crate) fn fitted(&self, spots: &[Spot], size: Size, text: f64) -> Seating {
+        let mut search = Search::new(self, size, text);
+        search.fill_with(spots);
+        search.make_way();
+
+        let seats = search.spots.iter().map(|&place| Seat {
+            place,
+            outward: 90.0,
+        });
+        let mut seating = Seating {
+            seats: seats.collect(),
+            has_level_names: true,
+            ..Seating::default()
+        };
+        let drawn = [&self.links[..], &self.minor].concat();
+        // Slightly smaller discs may clear the last lines.
+        let clear = [&drawn, &self.possible].map(|lines| clearance(&search.spots, lines) - 2.0);
+        let clear = clear
+            .into_iter()
+            .filter(|disc| *disc >= search.disc * 0.5)
+            .fold(search.disc, f64::min);
+        seating.set_disc(clear.min(nearest_gap(&seating.seats) * 0.3));
+
+        let widths: Vec<f64> = self.name_widths.iter().map(|width| width * text).collect();
+        seating.turn_names(
+            &widths,
+            NAME_HEIGHT * text,
+            size,
+            &[&drawn[..], &self.links].concat(),
+        );
+        seating
+    }
+}
+
+/// Returns the number of pairs of links that cross.
+pub(crate) fn crossings(spots: &[Spot], links: &[Pair]) -> usize {
+    let line = |&(a, b): &Pair| (spots[a], spots[b]);
+    let with_earlier = |(index, link)| {
+        links[..index]
+            .iter()
+            .filter(|other| cross(line(link), line(other)))
+            .count()
+    };
+    links.iter().enumerate().map(with_earlier).sum()
+}
+
+/// Returns the least distance between a line and the centre of a third person.
+pub(crate) fn clearance(spots: &[Spot], lines: &[Pair]) -> f64 {
+    let distances = lines.iter().flat_map(|&(a, b)| {
+        let others = (0..spots.len()).filter(move |other| *other != a && *other != b);
+        others.map(move |other| away_from_line(spots[other], (spots[a], spots[b])))
+    });
+    distances.fold(f64::MAX, f64::min)
+}
+
+/// Seats that are being improved. Lengths are in CSS pixels.
+struct Search<'a> {
+    graph: &'a Graph,
+    /// All lines, each with its weight.
+    lines: Vec<(Pair, f64)>,
+    spots: Vec<Spot>,
+    /// The area for the centres of discs.
+    bounds: Area,
+    /// The distance between neighbours if all are spread evenly.
+    spacing: f64,
+    disc: f64,
+    /// The width that each person takes with a name below, and the height that all take.
+    widths: Vec<f64>,
+    height: f64,
+    draws: u64,
+}
+
+impl<'a> Search<'a> {
+    fn new(graph: &'a Graph, (width, height): Size, text: f64) -> Self {
+        let spacing = (width * height / graph.count() as f64).sqrt();
+        let disc = (spacing * 0.135).clamp(DISC.0, DISC.1);
+        let (rim, name) = (disc * RIM + 2.0, NAME_HEIGHT * text);
+        let widths: Vec<f64> = graph
+            .name_widths
+            .iter()
+            .map(|width| (width * text).max(2.0 * rim) + 1.0)
+            .collect();
+        let aside = widths
+            .iter()
+            .fold(spacing * 0.7, |most, width| width.max(most))
+            / 2.0;
+
+        let drawn = graph
+            .links
+            .iter()
+            .chain(&graph.minor)
+            .map(|pair| (*pair, 1.0));
+        Self {
+            graph,
+            lines: drawn
+                .chain(graph.possible.iter().map(|pair| (*pair, POSSIBLE)))
+                .collect(),
+            spots: Vec::new(),
+            bounds: Area::of((width, height)).shrunk(aside, rim + name + 2.0),
+            spacing,
+            disc,
+            widths,
+            height: 2.0 * rim + name,
+            draws: 0,
+        }
+    }
+
+    /// Takes these seats, stretched to the bounds.
+    fn fill_with(&mut self, spots: &[Spot]) {
+        let shares = |of: fn(&Spot) -> f64| {
+            let least = spots.iter().map(of).fold(f64::MAX, f64::min);
+            let range = spots.iter().map(of).fold(f64::MIN, f64::max) - least;
+            spots.iter().map(move |spot| {
+                if range > 1e-6 {
+                    (of(spot) - least) / range
+                } else {
+                    0.5
+                }
+            })
+        };
+        let Area {
+            left,
+            top,
+            width,
+            height,
+        } = self.bounds;
+        let both = shares(|spot| spot.x).zip(shares(|spot| spot.y));
+        self.spots = both
+            .map(|(x, y)| Spot::at(left + x * width, top + y * height))
+            .collect();
+    }
+
+    /// Returns a random number from 0 to 1.
+    fn draw(&mut self) -> f64 {
+        self.draws += 1;
+        f64::from(mix(self.draws) as u32) / f64::from(u32::MAX)
+    }
+
+    fn put(&mut self, person: usize, x: f64, y: f64) {
+        let Area {
+            left,
+            top,
+            width,
+            height,
+        } = self.bounds;
+        self.spots[person] = Spot::at(x.clamp(left, left + width), y.clamp(top, top + height));
+    }
+
+    /// Moves people by ever smaller steps. At first a step may raise the cost by up to `heat`.
+    fn anneal(&mut self, people: &[usize], heat: f64) {
+        for turn in 0..TURNS {
+            let left = f64::from(TURNS - turn) / f64::from(TURNS);
+            for &person in people {
+                let mut cost = self.cost(person, f64::MAX);
+                for nth in 0..TRIES {
+                    // Only a leap gets a person to the other side of a link. While all are crowded, leaps would only scatter them.
+                    let reach =
+                        if nth < 2 && (left < 0.7 || people.len() <= SMALL_MAX && heat >= 1.0) {
+                            self.bounds.width
+                        } else {
+                            self.spacing * (0.05 + 0.6 * left)
+                        };
+                    let from = self.spots[person];
+                    let (x, y) = (self.draw() - self.draw(), self.draw() - self.draw());
+                    self.put(person, from.x + x * reach, from.y + y * reach);
+
+                    let limit = cost + heat * left * left * self.draw();
+                    let new_cost = self.cost(person, limit);
+                    if new_cost < limit {
+                        cost = new_cost;
+                    } else {
+                        self.spots[person] = from;
+                    }
+                }
+            }
+        }
+    }
+
+    /// Lets people step aside who cover a name, sit on a line, or have a line through somebody.
+    fn make_way(&mut self) {
+        const DIRECTIONS: u8 = 12;
+        /// The lengths of the steps in each turn, relative to the spacing.
+        const STEPS: [f64; 11] = [0.08, 0.16, 0.08, 0.3, 0.16, 0.5, 0.08, 0.9, 0.3, 0.16, 0.08];
+        for reach in if self.graph.is_familiar {
+            &STEPS[..2]
+        } else {
+            &STEPS[..]
+        } {
+            for person in 0..self.spots.len() {
+                if (self.graph.is_familiar || self.covering(person) == 0.0)
+                    && self.obstruction(person, self.disc + 2.0, f64::MIN_POSITIVE) == 0.0
+                {
+                    continue;
+                }
+                let from = self.spots[person];
+                let mut best = (self.cost(person, f64::MAX), from);
+                for direction in 0..DIRECTIONS {
+                    let (x, y) = on_circle(
+                        f64::from(direction) / f64::from(DIRECTIONS),
+                        reach * self.spacing,
+                    );
+                    self.put(person, from.x + x, from.y + y);
+                    let cost = self.cost(person, best.0);
+                    if cost < best.0 {
+                        best = (cost, self.spots[person]);
+                    }
+                }
+                self.spots[person] = best.1;
+            }
+        }
+    }
+
+    /// Returns the cost of a person's seat. It may stop counting at `limit`.
+    fn cost(&self, person: usize, limit: f64) -> f64 {
+        let (spots, links) = (&self.spots[..], &self.graph.links[..]);
+        let here = spots[person];
+        let square = |there: Spot| {
+            let (x, y) = (here.x - there.x, here.y - there.y);
+            (x * x + y * y) / (self.spacing * self.spacing)
+        };
+
+        let crossing = if self.graph.is_sparse() {
+            NEEDLESS_CROSSING
+        } else {
+            CROSSING
+        };
+
+        // Neighbours push, and links pull.
+        let mut cost = self.covering(person);
+        for (other, there) in spots.iter().enumerate() {
+            if other != person {
+                let square = square(*there) + 0.01;
+                cost += 0.6 / (square * square);
+            }
+        }
+        for &(a, b) in links {
+            if (a == person || b == person) && cost < limit {
+                let crossed = links
+                    .iter()
+                    .filter(|&&(c, d)| cross((spots[a], spots[b]), (spots[c], spots[d])));
+                cost += 0.7 * square(spots[a + b - person]) + crossing * crossed.count() as f64;
+            }
+        }
+        cost + self.obstruction(person, self.disc * 2.4, limit - cost)
+    }
+
+    /// Returns the cost of the overlaps between a person and the others, with their names.
+    fn covering(&self, person: usize) -> f64 {
+        let (here, mut cost) = (self.spots[person], 0.0);
+        for (other, there) in self.spots.iter().enumerate() {
+            let down = self.height - (here.y - there.y).abs();
+            if down > 0.0 && other != person {
+                let across =
+                    (self.widths[person] + self.widths[other]) / 2.0 - (here.x - there.x).abs();
+                if across > 0.0 {
+                    cost += COVERED_NAME * (0.3 + 3.0 * across.min(down) / self.height);
+                }
+            }
+        }
+        cost
+    }
+
+    /// Returns the cost of lines within `reach` of a person, and of that person's lines near others. It may stop counting at `limit`.
+    fn obstruction(&self, person: usize, reach: f64, limit: f64) -> f64 {
+        let (spots, mut cost) = (&self.spots[..], 0.0);
+        for &((a, b), weight) in &self.lines {
+            if cost >= limit {
+                break;
+            }
+            let (from, x, y) = (spots[a], spots[b].x - spots[a].x, spots[b].y - spots[a].y);
+            let square = x * x + y * y;
+            let third_people = if a == person || b == person {
+                spots
+            } else {
+                &spots[person..=person]
+            };
+            for spot in third_people {
+                // Both are multiplied by the line's length, which saves a root for most people. The line's own ends do not count.
+                let along = (spot.x - from.x) * x + (spot.y - from.y) * y;
+                let aside = (spot.x - from.x) * y - (spot.y - from.y) * x;
+                if along > 0.0 && along < square && aside * aside < reach * reach * square {
+                    let away = aside.abs() / square.sqrt();
+                    let depth = 1.0 - away / reach;
+                    cost += weight
+                        * THROUGH_PERSON
+                        * (depth * depth + f64::from(away < self.disc + 2.0));
+                }
+            }
+        }
+        cost
+    }
+}

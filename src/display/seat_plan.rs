@@ -1,0 +1,388 @@
+//! The seats of a small room. They are chosen once, from the links that the room is about to have, so nobody moves while it plays.
+
+use std::rc::Rc;
+
+use super::geometry::{Seating, Size, Spot};
+use super::implied_links::is_implied;
+use super::layout::figure::{self, Plan, Widths};
+use super::layout::untangle::{Graph, NAME_HEIGHT, Pair, clearance, crossings};
+use super::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
+use super::people::{name_scale, name_width};
+use super::snapshot::LinkMark;
+use super::snapshot::links::{links, marks};
+use crate::base::time::Span;
+use crate::command::Command;
+use crate::message::NodeId;
+use crate::simulation::Simulation;
+
+/// The most people among whom the line between any two is kept clear, for links and messages that nobody can foresee.
+const ALL_CLEAR_MAX: usize = 10;
+/// The length of each half of the look-ahead, and the most [work](Simulation::work) for it.
+const LOOK_AHEAD: Span = Span::from_secs(6);
+const LOOK_AHEAD_WORK_MAX: u64 = 5_000;
+
+/// The seats of a room, for a picture of any size.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SeatPlan {
+    ids: Vec<NodeId>,
+    graph: Graph,
+    shape: Shape,
+    /// The seats of [`Shape::Free`], and those for when a ring has no space for all names. A ring without them stays a ring.
+    spots: Vec<Spot>,
+    /// The number of people who were given a seat between the others.
+    newcomers: usize,
+    /// It has replaced the seats of a room only because their links were tangled.
+    is_tidying: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Shape {
+    Ring,
+    Grid { columns: usize },
+    Free,
+}
+
+impl SeatPlan {
+    /// Seats a room by its links. It keeps the ring if that shows them well, or if they are too many for any other shape.
+    pub(crate) fn of(run: &Simulation) -> Self {
+        let (mut plan, count) = (Self::ring(run), run.members().len());
+        if let Some(columns) = layout::grid_columns(&run.topology().to_string(), count)
+            .filter(|_| count > LEVEL_NAMES_MAX)
+        {
+            plan.shape = Shape::Grid { columns };
+            return plan;
+        }
+
+        plan.graph = foreseen(run);
+        let links = &plan.graph.links;
+        let is_dense = links.len() > 2 * count || links.len() == pairs(count).count();
+        let is_along_ring = links.iter().all(|&(a, b)| b - a == 1 || b - a == count - 1);
+        if !is_dense && !is_along_ring {
+            plan.shape = Shape::Free;
+        }
+        if plan.shape == Shape::Ring && count <= ALL_CLEAR_MAX {
+            return plan;
+        }
+
+        if is_dense {
+            plan.graph.links = spanning_tree(links);
+        }
+        plan.spots = plan.graph.untangled();
+        plan
+    }
+
+    fn ring(run: &Simulation) -> Self {
+        Self {
+            ids: run.members().ids().to_vec(),
+            graph: present(run),
+            shape: Shape::Ring,
+            spots: Vec::new(),
+            newcomers: 0,
+            is_tidying: false,
+        }
+    }
+
+    /// Returns the seats that a lesson's picture has.
+    fn of_lesson(run: &Simulation, arrangement: &Plan, widths: &Widths) -> Self {
+        const LESSON_SIZE: Size = (900.0, 450.0);
+        let mut plan = Self::ring(run);
+        if *arrangement != Plan::Ring {
+            plan.shape = Shape::Free;
+            plan.spots = figure::place(arrangement, widths, LESSON_SIZE, 1.0)
+                .seating
+                .spots();
+            plan.graph.is_familiar = true;
+            plan.graph.possible.clear();
+            if plan.graph.links.len() > 2 * PLANNED_MAX {
+                plan.graph.links.clear();
+            }
+        }
+        plan
+    }
+
+    pub(crate) fn has_all(&self, ids: &[NodeId]) -> bool {
+        ids.iter().all(|id| self.ids.contains(id))
+    }
+
+    /// Returns whether it only has better seats for the people of an earlier plan, so that the change can wait.
+    pub(crate) fn rearranges(&self, earlier: &Self) -> bool {
+        self.is_tidying && self != earlier && earlier.has_all(&self.ids)
+    }
+
+    fn index_of(&self, id: NodeId) -> Option<usize> {
+        self.ids.iter().position(|other| *other == id)
+    }
+
+    /// Returns the seats after people have joined. A few sit down between the others; with many, everyone gets a new seat.
+    pub(crate) fn with_newcomers(&self, run: &Simulation) -> Self {
+        let ids = run.members().ids().to_vec();
+        let known: Vec<Option<Spot>> = ids
+            .iter()
+            .map(|id| self.spots.get(self.index_of(*id)?).copied())
+            .collect();
+        let newcomers = self.newcomers + known.iter().filter(|spot| spot.is_none()).count();
+        if self.shape != Shape::Free || 3 * newcomers > ids.len() {
+            return Self::of(run);
+        }
+
+        let mut graph = foreseen(run);
+        if graph.links.len() > 2 * ids.len() {
+            graph.links = spanning_tree(&graph.links);
+        }
+        Self {
+            spots: graph.completed(&known),
+            ids,
+            graph,
+            shape: Shape::Free,
+            newcomers,
+            is_tidying: false,
+        }
+    }
+
+    /// Returns the seats of these people in a picture. `text` is the text size; 1 is the default. A wide ring has space for labels.
+    pub(crate) fn seated(&self, ids: &[NodeId], size: Size, text: f64, is_wide: bool) -> Seating {
+        let mut seating = match self.shape {
+            Shape::Grid { columns } => {
+                return self.with_names(
+                    layout::grid(ids.len(), size, Some(columns)),
+                    ids,
+                    size,
+                    text,
+                );
+            }
+            Shape::Ring if self.spots.is_empty() && ids.len() > ALL_CLEAR_MAX => {
+                return layout::circular(ids.len(), size, text);
+            }
+            Shape::Ring => {
+                let ring = layout::clear_ring(ids.len(), size, text, is_wide);
+                if self.spots.is_empty() || self.names_fit(&ring, ids, size, text) {
+                    return ring;
+                }
+                self.graph.fitted(&self.spots, size, name_scale(text))
+            }
+            Shape::Free => self.graph.fitted(&self.spots, size, name_scale(text)),
+        };
+        seating.seats = ids
+            .iter()
+            .filter_map(|id| Some(seating.seats[self.index_of(*id)?]))
+            .collect();
+        seating
+    }
+
+    /// Returns the seats during a partition: a ring for each side, or rows if only those have space for all names.
+    pub(crate) fn seated_apart(
+        &self,
+        ids: &[NodeId],
+        side_of: &[u32],
+        size: Size,
+        text: f64,
+    ) -> Seating {
+        let rings = walls::apart(side_of, size, text);
+        if ids.len() <= ALL_CLEAR_MAX
+            || rings.has_level_names && self.names_fit(&rings, ids, size, text)
+        {
+            return rings;
+        }
+        self.with_names(walls::apart_in_rows(side_of, size), ids, size, text)
+    }
+
+    fn name_widths(&self, ids: &[NodeId], text: f64) -> Vec<f64> {
+        ids.iter()
+            .filter_map(|id| Some(self.graph.name_widths[self.index_of(*id)?] * name_scale(text)))
+            .collect()
+    }
+
+    fn names_fit(&self, seating: &Seating, ids: &[NodeId], size: Size, text: f64) -> bool {
+        !seating
+            .names_level(
+                &self.name_widths(ids, text),
+                NAME_HEIGHT * name_scale(text),
+                size,
+                &[],
+            )
+            .contains(&None)
+    }
+
+    /// Makes space for names in rows.
+    fn with_names(&self, mut rows: Seating, ids: &[NodeId], size: Size, text: f64) -> Seating {
+        rows.has_level_names = true;
+        rows.set_disc(rows.spacing * 0.18);
+        if ids == self.ids && !rows.has_walls() {
+            rows.turn_names(
+                &self.name_widths(ids, text),
+                NAME_HEIGHT * name_scale(text),
+                size,
+                &self.graph.links,
+            );
+        }
+        rows
+    }
+
+    /// Returns the number of crossings that links would have in these seats, and more if one runs through a person.
+    fn tangles(&self, ids: &[NodeId], links: &[Pair]) -> usize {
+        let seating = self.seated(ids, layout::untangle::USUAL_SIZE, 1.0, false);
+        let spots = seating.spots();
+        crossings(&spots, links)
+            + TANGLES_MIN * usize::from(clearance(&spots, links) < seating.disc())
+    }
+}
+
+fn pairs(count: usize) -> impl Iterator<Item = Pair> {
+    (0..count).flat_map(|b| (0..b).map(move |a| (a, b)))
+}
+
+/// Returns the links on the shortest ways from the first person. They stand for all where there are too many to untangle.
+fn spanning_tree(links: &[Pair]) -> Vec<Pair> {
+    let (mut reached, mut tree, mut next) = (vec![0], Vec::new(), 0);
+    while let Some(&person) = reached.get(next) {
+        for &(a, b) in links {
+            let other = if a == person { b } else { a };
+            if (a == person || b == person) && !reached.contains(&other) {
+                reached.push(other);
+                tree.push((a, b));
+            }
+        }
+        next += 1;
+    }
+    tree
+}
+
+/// Returns the room as it is. Where a protocol has a tree or a mesh, those are the links that matter.
+fn present(run: &Simulation) -> Graph {
+    let (ids, all) = (run.members().ids(), links(run));
+    let marks = marks(run, &all);
+    let has_roles = marks.iter().any(LinkMark::is_of_use);
+    let is_implied = is_implied(ids.len(), all.len(), &marks);
+
+    let mut graph = Graph {
+        name_widths: ids
+            .iter()
+            .map(|id| name_width(&run.directory().label(*id)))
+            .collect(),
+        ..Graph::default()
+    };
+    for (index, &(a, b, _)) in all.iter().enumerate() {
+        if !has_roles
+            || marks
+                .iter()
+                .any(|mark| mark.link == index && mark.is_of_use())
+        {
+            graph.links.push((a.min(b), a.max(b)));
+        } else if !is_implied(index) {
+            graph.minor.push((a.min(b), a.max(b)));
+        }
+    }
+    if graph.minor.len() > 2 * ids.len() {
+        // No seats would keep so many clear.
+        graph.minor.clear();
+    }
+    if ids.len() <= ALL_CLEAR_MAX {
+        graph.possible = pairs(ids.len())
+            .filter(|pair| !graph.links.contains(pair) && !graph.minor.contains(pair))
+            .collect();
+    }
+    graph
+}
+
+/// Returns the room as a copy of the run has it some seconds later. Links that keep changing give it no shape.
+fn foreseen(run: &Simulation) -> Graph {
+    let mut future = run.clone();
+    let [sooner, mut later] = [(); 2].map(|()| {
+        future.run_until(future.now() + LOOK_AHEAD, LOOK_AHEAD_WORK_MAX);
+        present(if future.members().ids() == run.members().ids() {
+            &future
+        } else {
+            run
+        })
+    });
+    let lasting = sooner
+        .links
+        .iter()
+        .filter(|link| later.links.contains(link));
+    if 3 * lasting.count() < 2 * sooner.links.len().min(later.links.len()) {
+        later.links.clear();
+    }
+    later
+}
+
+/// The fewest crossings that new seats have to save.
+const TANGLES_MIN: usize = 3;
+
+/// Decides when the playground's room gets new seats.
+#[derive(Debug, Default)]
+pub(crate) struct Planner {
+    plan: Option<Rc<SeatPlan>>,
+    /// The number of commands that it has read.
+    commands: usize,
+}
+
+impl Planner {
+    /// Takes over the seats of a lesson's picture.
+    pub(crate) fn keep_lesson(&mut self, run: &Simulation, arrangement: &Plan, widths: &Widths) {
+        self.plan = Some(Rc::new(SeatPlan::of_lesson(run, arrangement, widths)));
+        self.commands = run.commands().len();
+    }
+
+    /// Returns the seats; `None` in a large room. They change when people come, when many have left, or when a command has tangled the
+    /// links and no exchange is under way. The home room keeps its ring while it is small.
+    pub(crate) fn update(
+        &mut self,
+        run: &Simulation,
+        is_home: bool,
+        is_exchanging: bool,
+    ) -> Option<Rc<SeatPlan>> {
+        let ids = run.members().ids();
+        let unread = run.commands().get(self.commands..).unwrap_or_default();
+        self.commands = run.commands().len();
+        let may_rewire = unread.iter().any(|given| match given.command {
+            Command::Link(..) | Command::Join { .. } | Command::Protocol(_) => true,
+            Command::Book { .. } => run.choice().about().chooses_links,
+            _ => false,
+        });
+        let keeps_ring = is_home && ids.len() <= LEVEL_NAMES_MAX;
+        let is_small = (1..=PLANNED_MAX).contains(&ids.len());
+
+        self.plan = match self
+            .plan
+            .take()
+            .filter(|plan| 3 * ids.len() >= 2 * plan.ids.len())
+        {
+            Some(plan) if plan.has_all(ids) => {
+                let may_move = may_rewire && is_small && !keeps_ring && !is_exchanging;
+                Some(
+                    may_move
+                        .then(|| clearer(&plan, run))
+                        .flatten()
+                        .map_or(plan, Rc::new),
+                )
+            }
+            _ if !is_small => None,
+            _ if keeps_ring => Some(Rc::new(SeatPlan::ring(run))),
+            Some(plan) => Some(Rc::new(plan.with_newcomers(run))),
+            None => Some(Rc::new(SeatPlan::of(run))),
+        };
+        self.plan.clone()
+    }
+}
+
+/// Returns new seats if they are so much clearer that moving everyone is worth it.
+fn clearer(plan: &SeatPlan, run: &Simulation) -> Option<SeatPlan> {
+    let (ids, links) = (run.members().ids(), foreseen(run).links);
+    let tangles = plan.tangles(ids, &links);
+    if links == plan.graph.links
+        || tangles < TANGLES_MIN
+        || plan.shape != Shape::Free && links.len() > 2 * ids.len()
+    {
+        return None;
+    }
+    let new = SeatPlan {
+        is_tidying: true,
+        ..SeatPlan::of(run)
+    };
+    (new.shape != plan.shape && new.shape == Shape::Ring
+        || 2 * new.tangles(ids, &links) + TANGLES_MIN <= tangles)
+        .then_some(new)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,75 @@
+//! Tests of when people change seats. The geometry of whole pictures is tested in `page/story/geometry_tests.rs`.
+
+use super::*;
+use crate::test_support::{give, played};
+
+const SIZE: Size = (760.0, 380.0);
+const TREE: &str =
+    "protocol flooding over fixed\nset peers 0\nset gossip off\nset topology tree\nnew 9";
+
+fn spots(planner: &mut Planner, run: &Simulation) -> Vec<Spot> {
+    planner
+        .update(run, false, false)
+        .expect("a small room")
+        .seated(run.members().ids(), SIZE, 1.0, false)
+        .spots()
+}
+
+#[test]
+fn nobody_moves_for_a_link_a_fault_or_somebody_who_leaves() {
+    let (mut run, mut planner) = (played(TREE), Planner::default());
+    let before = spots(&mut planner, &run);
+    for line in [
+        "link 8004 8005",
+        "kill 8002",
+        "unlink 8001 8003",
+        "remove 8009",
+    ] {
+        give(&mut run, line);
+        assert_eq!(spots(&mut planner, &run)[..8], before[..8], "{line}");
+    }
+}
+
+#[test]
+fn tangled_links_get_new_seats_but_not_at_home_or_during_an_exchange() {
+    for (is_home, is_exchanging, shape) in [
+        (false, false, Shape::Free),
+        (true, false, Shape::Ring),
+        (false, true, Shape::Ring),
+    ] {
+        let mut run = played("protocol mail over fixed\nnew a\nnew b\nnew c\nnew d\nnew e");
+        let mut planner = Planner::default();
+        planner.update(&run, is_home, false);
+        for pair in ["a c", "c e", "e b", "b d", "d a"] {
+            give(&mut run, &format!("link {pair}"));
+        }
+        assert_eq!(
+            planner
+                .update(&run, is_home, is_exchanging)
+                .expect("a small room")
+                .shape,
+            shape
+        );
+    }
+}
+
+#[test]
+fn the_columns_of_a_lesson_stay_columns() {
+    let (run, mut planner) = (played(TREE), Planner::default());
+    let columns =
+        [vec![8], vec![0, 1, 2], vec![3, 4, 5, 6, 7]].map(|people| (String::new(), people));
+    planner.keep_lesson(
+        &run,
+        &Plan::Columns(columns.to_vec()),
+        &Widths {
+            names: vec![(3.0, false); 9],
+            note: 0.0,
+        },
+    );
+    let spots = spots(&mut planner, &run);
+    assert!(spots[8].x < spots[0].x && spots[0].x < spots[3].x);
+    assert!(
+        spots[3..8]
+            .is_sorted_by(|upper, lower| (upper.x - lower.x).abs() < 50.0 && upper.y < lower.y)
+    );
+}
