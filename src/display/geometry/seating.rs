@@ -62,6 +62,21 @@ impl Seating {
         self.spacing = radius / self.disc_share();
     }
 
+    /// Returns the seats stretched by so many CSS pixels, with the same margins above and below.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn heightened(&self, by: f64) -> Self {
+        let heights = || self.seats.iter().map(|seat| seat.place.y);
+        let (top, bottom) = (
+            heights().fold(f64::MAX, f64::min),
+            heights().fold(f64::MIN, f64::max),
+        );
+        let mut seating = self.clone();
+        for seat in &mut seating.seats {
+            seat.place.y += by * (seat.place.y - top) / (bottom - top).max(1.0);
+        }
+        seating
+    }
+
     /// Returns the centres of the discs.
     pub(crate) fn spots(&self) -> Vec<Spot> {
         self.seats.iter().map(|seat| seat.place).collect()

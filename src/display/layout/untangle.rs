@@ -128,10 +128,34 @@ impl Graph {
         if self.links.len() + 1 != self.count() || !(3..=LEAVES_MAX).contains(&leaves) {
             return None;
         }
-        let rings = (0..self.count())
-            .map(|root| self.rings_around(root))
-            .min_by_key(Rings::depth)?;
-        (!rings.has_unlinked && (2..=4).contains(&rings.depth())).then(|| rings.unrolled())
+        let root = (0..self.count()).min_by_key(|root| self.rings_around(*root).depth())?;
+        let rings = self.rings_around(root);
+        if rings.has_unlinked || !(2..=4).contains(&rings.depth()) {
+            return None;
+        }
+        if self.minor.is_empty() {
+            return Some(rings.unrolled());
+        }
+
+        // Other lines would run along the rows. On a circle below the root they are clear, and branch after branch does not cross.
+        let (mut order, mut waiting) = (Vec::new(), vec![root]);
+        while let Some(person) = waiting.pop() {
+            order.push(person);
+            let own = self
+                .links
+                .iter()
+                .filter(|&&(a, b)| a == person || b == person);
+            waiting.extend(
+                own.map(|&(a, b)| a + b - person)
+                    .filter(|child| !order.contains(child)),
+            );
+        }
+        let mut spots = vec![Spot::default(); self.count()];
+        for (nth, person) in order.into_iter().enumerate() {
+            let (x, y) = on_circle(nth as f64 / self.count() as f64, 1.0);
+            spots[person] = Spot::at(x, y);
+        }
+        (self.count() <= SMALL_MAX).then_some(spots)
     }
 
     /// Returns the seats from which a search starts: those of the force layout, then rings or rows from one person after the other.
@@ -355,7 +379,7 @@ impl<'a> Search<'a> {
         } {
             for person in 0..self.spots.len() {
                 if (self.graph.is_familiar || self.covering(person) == 0.0)
-                    && self.obstruction(person, self.disc + 2.0, f64::MIN_POSITIVE) == 0.0
+                    && self.obstruction(person, 0.0, f64::MIN_POSITIVE) == 0.0
                 {
                     continue;
                 }
@@ -408,7 +432,9 @@ impl<'a> Search<'a> {
                 cost += 0.7 * square(spots[a + b - person]) + crossing * crossed.count() as f64;
             }
         }
-        cost + self.obstruction(person, self.disc * 2.4, limit - cost)
+        // Small rooms have arrows and labels along their links.
+        let margin = self.disc * if spots.len() <= SMALL_MAX { 2.6 } else { 1.2 };
+        cost + self.obstruction(person, margin, limit - cost)
     }
 
     /// Returns the cost of the overlaps between a person and the others, with their names.
@@ -427,15 +453,15 @@ impl<'a> Search<'a> {
         cost
     }
 
-    /// Returns the cost of lines within `reach` of a person, and of that person's lines near others. It may stop counting at `limit`.
-    fn obstruction(&self, person: usize, reach: f64, limit: f64) -> f64 {
+    /// Returns the cost of lines within `margin` of a person, and of that person's lines near others. It may stop counting at `limit`.
+    fn obstruction(&self, person: usize, margin: f64, limit: f64) -> f64 {
         let (spots, mut cost) = (&self.spots[..], 0.0);
         for &((a, b), weight) in &self.lines {
             if cost >= limit {
                 break;
             }
             let (from, x, y) = (spots[a], spots[b].x - spots[a].x, spots[b].y - spots[a].y);
-            let square = x * x + y * y;
+            let (square, reach) = (x * x + y * y, self.disc + 2.0 + margin * weight * weight);
             let third_people = if a == person || b == person {
                 spots
             } else {

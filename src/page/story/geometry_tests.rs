@@ -20,9 +20,9 @@ use crate::simulation::Simulation;
 use crate::test_support::{cases, give, played};
 
 /// The picture at 1280x720: beside the rules, beside full cards, and beside the tiles of a large room.
-const BESIDE_RULES: Size = (770.0, 360.0);
+const BESIDE_RULES: Size = (768.0, 352.0);
 const BESIDE_CARDS: Size = (385.0, 350.0);
-const BESIDE_TILES: Size = (650.0, 370.0);
+const BESIDE_TILES: Size = (656.0, 368.0);
 
 struct Picture {
     seating: Seating,

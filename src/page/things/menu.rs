@@ -1,6 +1,7 @@
 //! The menu of a thing: its title, its actions, and the things next to it.
 
 use super::{Effect, Icon, Thing, ThingAction};
+use crate::display::implied_links::is_implied;
 use crate::display::snapshot::{CutLinks, Dot, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -108,10 +109,18 @@ impl Things<'_> {
     /// Returns the ends of the links, by index. A link that only the dead know is gone.
     pub(crate) fn links(&self) -> impl Iterator<Item = (usize, usize)> {
         let is_alive = |index: usize| self.snapshot.nodes[index].status != Status::Dead;
+        let is_left_out = is_implied(
+            self.snapshot.nodes.len(),
+            self.snapshot.links.len(),
+            &self.snapshot.marks,
+        );
         let known = self
             .snapshot
             .links
             .iter()
+            .enumerate()
+            .filter(move |(index, _)| !is_left_out(*index))
+            .map(|(_, link)| link)
             .filter(move |&&(a, b, is_mutual)| is_alive(a) || (is_mutual && is_alive(b)));
         let implied = self.implied_links.iter().chain(&self.cuts.implied);
 

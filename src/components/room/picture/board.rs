@@ -286,6 +286,7 @@ impl Component for InteractivePicture {
             has_walls: self.screen_seating.has_walls(),
             draws_static_arrows: picture_props.is_still,
         };
+        let names = || name_areas(picture_props, &self.screen_seating, &self.name_placements);
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
         html! {
             <>
@@ -340,7 +341,7 @@ impl Component for InteractivePicture {
                         <ExchangeLayer
                             {exchange}
                             seating={&self.screen_seating}
-                            names={name_areas(picture_props, &self.screen_seating, &self.name_placements)}
+                            names={names()}
                             {size}
                             text={picture_props.text}
                             moving={picture_props.moving.clone()}
@@ -348,9 +349,11 @@ impl Component for InteractivePicture {
                         />
                     }
                     if let Some(border) = ttl_border {
-                        { following::ttl_label(border, size, picture_props.text, &name_areas(picture_props, &self.screen_seating, &self.name_placements)) }
+                        { following::ttl_label(border, size, picture_props.text, &names()) }
                     }
-                    if let Some(stop) = marked_stop { { following::stop_marks(stop, &self.screen_seating, size) } }
+                    if let Some(stop) = marked_stop {
+                        { following::stop_marks(stop, &self.screen_seating, size, &names()) }
+                    }
                     { self.tooltip(ctx).unwrap_or_default() }
                 </div>
                 { self.panel(ctx).unwrap_or_default() }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::names::clipped_at;
 use crate::base::time::SimTime;
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::button;
@@ -102,7 +103,9 @@ pub(super) fn ExchangeLayer(props: &ExchangeLayerProps) -> Html {
     html! {
         <svg class="exchange layer" viewBox={view_box(props.size)} aria-hidden="true">
             { for rings }
-            <Arrows {exchange} {lines} moving={props.moving.clone()} is_still={props.is_still} />
+            <g style={clipped_at(&props.names, props.size)}>
+                <Arrows {exchange} {lines} moving={props.moving.clone()} is_still={props.is_still} />
+            </g>
             { for labels.iter().map(label) }
         </svg>
     }

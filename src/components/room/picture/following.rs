@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::names::short_name;
+use super::names::{clipped_at, short_name};
 use crate::analysis::diagnosis::Cause;
 use crate::components::widgets::controls::{button, paragraph, toggle_button};
 use crate::components::widgets::popover::Popover;
@@ -126,7 +126,7 @@ pub(super) fn stop_key(stop: &Stop) -> (&'static str, &'static str) {
 
 /// The links on which news has ended, each drawn part of the way: up to a cross where a copy was lost, or else up to a bar.
 #[inline(never)]
-pub(super) fn stop_marks(stop: &Stop, seating: &Seating, size: Size) -> Html {
+pub(super) fn stop_marks(stop: &Stop, seating: &Seating, size: Size, names: &[Area]) -> Html {
     /// Half the size of a mark, in CSS pixels.
     const ARM_PX: f64 = 5.0;
     let is_lost = matches!(stop.cause(), Cause::Lost(_));
@@ -157,8 +157,7 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Seating, size: Size) -> Html {
             viewBox={view_box(size)}
             aria-hidden="true"
         >
-            <path class="way" d={lines} />
-            <path d={marks} />
+            <g style={clipped_at(names, size)}><path class="way" d={lines} /><path d={marks} /></g>
         </svg>
     }
 }

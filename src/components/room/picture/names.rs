@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::PictureProps;
-use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport};
+use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport, px};
 use crate::display::layout::figure::width_of;
 use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::people::{NAME_CHARS_MAX, name_scale, name_width, shortened};
@@ -182,6 +182,24 @@ pub(super) fn make_room_for_preferred_names(
             placements[index] = NamePlacement::Below;
         }
     }
+}
+
+/// Returns a style that keeps lines off the names below them.
+pub(super) fn clipped_at(names: &[Area], size: Size) -> String {
+    let rectangle = |it: &Area| {
+        format!(
+            "M{} {}h{}v{}H{0}Z",
+            px(it.left),
+            px(it.top),
+            px(it.width),
+            px(it.height)
+        )
+    };
+    let holes: String = names.iter().map(rectangle).collect();
+    format!(
+        "clip-path: path(evenodd, '{}{holes}') view-box",
+        rectangle(&Area::of(size))
+    )
 }
 
 /// Returns the areas that horizontal names take.

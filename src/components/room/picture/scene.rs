@@ -10,13 +10,13 @@ use crate::display::geometry::{
     Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
 };
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::seat_plan::SeatPlan;
-
+use crate::display::implied_links::is_implied;
 use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, Layout, widened};
 use crate::display::people::colours;
 use crate::display::question::Verdict;
+use crate::display::seat_plan::SeatPlan;
 use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 
@@ -109,6 +109,8 @@ pub(super) struct NodeLayout {
     resting_positions: BTreeMap<NodeId, Spot>,
     /// The running force layout, and its nodes.
     force_layout: Option<(Vec<NodeId>, Force)>,
+    /// The height of the picture for which the positions were computed.
+    fitted_height: f64,
     /// The inputs from which the positions were computed.
     inputs: Option<SeatingInputs>,
 }
@@ -202,6 +204,11 @@ impl NodeLayout {
         if self.inputs.as_ref() == Some(&inputs) {
             return;
         }
+        if self.follow_caption(&inputs) {
+            self.inputs = Some(inputs);
+            return;
+        }
+        self.fitted_height = size.1;
         self.colour_indexes = Rc::new(colours(snapshot.nodes.iter().map(|node| node.port)));
         if layout == Layout::Force && inputs.rings.is_none() {
             // Coming back from another layout restarts the force layout.
@@ -219,6 +226,29 @@ impl NodeLayout {
         }
         self.inputs = Some(inputs);
         self.compute_seating();
+    }
+
+    /// Only stretches planned seats if the caption has gained or lost a line: fitted again, people might jump. Returns whether it did.
+    fn follow_caption(&mut self, new: &SeatingInputs) -> bool {
+        let Some(old) = self
+            .inputs
+            .as_ref()
+            .filter(|old| old.plan.is_some() && !self.unzoomed_seating.is_ring)
+        else {
+            return false;
+        };
+        let is_slight = (new.size.1 - self.fitted_height).abs() < 0.1 * self.fitted_height;
+        if !is_slight
+            || *new
+                != (SeatingInputs {
+                    size: (old.size.0, new.size.1),
+                    ..old.clone()
+                })
+        {
+            return false;
+        }
+        self.unzoomed_seating = Rc::new(self.unzoomed_seating.heightened(new.size.1 - old.size.1));
+        true
     }
 
     /// Starts the force layout from the nodes' last positions, unless all have one or it runs already.
@@ -498,10 +528,12 @@ pub(super) fn hit_test(
     if let Some(node) = seating.nearest(position, radius * HALO) {
         return Some(Hit::Node(node));
     }
+    let is_implied = is_implied(snapshot.nodes.len(), snapshot.links.len(), &snapshot.marks);
     let candidates = snapshot
         .links
         .iter()
         .enumerate()
+        .filter(|(index, _)| !is_implied(*index))
         .filter_map(|(index, &(a, b, _))| {
             let (from, to) = (seating.seats.get(a)?.place, seating.seats.get(b)?.place);
             let gap = away_from_line(position, (from, to));
