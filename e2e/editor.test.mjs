@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { axe, shot, test } from "./harness.mjs";
+import { axe, DIST, shot, test } from "./harness.mjs";
 import { becomes, open as openApp } from "./page.mjs";
 
-const index = readFileSync(new URL("../dist/index.html", import.meta.url), "utf8");
+const index = readFileSync(`${DIST}index.html`, "utf8");
 const [policy] = index.match(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/) ?? [""];
 const links = index.match(/<link rel="(stylesheet|icon)"[^>]*>/g).join("");
 const [, script] = index.match(/ data-editor="([^"]+)"/);

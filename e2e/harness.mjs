@@ -22,7 +22,7 @@ import { chromium } from "playwright-core";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 /** The site under test: the released one, or with `make e2e BUILD=dev` the build of `make serve`. */
-const DIST = here(process.env.BUILD === "dev" ? "../target/dev-site/" : "../dist/");
+export const DIST = here(process.env.BUILD === "dev" ? "../target/dev-site/" : "../dist/");
 const OUT = here("./out/");
 
 /** The site is served below a path, as most static hosts do for a project. */
