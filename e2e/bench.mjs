@@ -1,4 +1,4 @@
-// The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs and the grader in the terminal;
+// The benchmarks of `make bench`: the same rumors in other simulators (benches/peers); series of runs, grader and puzzles in the terminal;
 // events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // compared with a bare Yew page (arrival.mjs); the work per frame (frames.mjs); a crowd in the picture compared with the same scene in
 // SVG; the tasks of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); repeated runs with and
@@ -13,6 +13,7 @@ import { grader } from "./grader.mjs";
 import { launch, serve } from "./harness.mjs";
 import { longest } from "./longest.mjs";
 import { scenario, view } from "./page.mjs";
+import { puzzleCheck } from "./puzzle-check.mjs";
 import { quantile, views } from "./views.mjs";
 import { workshop } from "./workshop.mjs";
 
@@ -284,6 +285,7 @@ const PARTS = {
   series,
   check,
   grader: () => grader(join(out, "../release/watercooler")),
+  puzzles: () => puzzleCheck(join(out, "../release/watercooler")),
   wasm: throughput,
   seeking,
   bugs: () => execFileSync(join(out, "../release/examples/planted_bugs"), ["3"], { stdio: "inherit" }),

@@ -44,7 +44,7 @@ const CASES = [
 ];
 
 /** Returns the exit status and the CPU seconds of a command. */
-function timed(line) {
+export function timed(line) {
   const { status, stderr } = spawnSync("bash", ["-c", 'TIMEFORMAT="%U %S"; time "$@"', "bash", ...line], {
     encoding: "utf8",
     env: { ...process.env, LC_ALL: "C" },

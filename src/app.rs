@@ -34,7 +34,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, Dialog, Place, TimeAction, View, WriteAction};
+use crate::page::action::{Action, Dialog, LessonAction, Place, TimeAction, View, WriteAction};
 use crate::page::experiment::ExperimentPage;
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::{Mode, named_scenario};
@@ -64,6 +64,7 @@ mod jobs;
 mod lessons;
 mod listeners;
 mod places;
+mod puzzles;
 mod refresh;
 mod sharing;
 mod state;
@@ -400,6 +401,7 @@ impl Component for App {
             _ => self.selection.range,
         };
         let is_lesson = self.lesson.open.is_some();
+        let is_puzzle = self.lesson.puzzle.is_some();
         let writing = self.writing.open.as_ref();
         let writing = writing.filter(|_| !is_lesson && !self.mode.is_embedded);
         let place = self.place();
@@ -421,6 +423,7 @@ impl Component for App {
             writing.map(|_| "writing"),
             self.mode.is_embedded.then_some("embedded"),
             is_lesson.then_some("lesson"),
+            is_puzzle.then_some("puzzle"),
             (!has_controls && !is_lesson).then_some("roomless"),
         );
         let page = html! {
@@ -538,6 +541,7 @@ impl Component for App {
                     None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
                     Some(Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
                     Some(Dialog::Display) => display_preferences_dialog(dispatch, self.look.display, self.stage.density),
+                    Some(Dialog::Share(_) | Dialog::Code) if is_puzzle => self.view_share_puzzle(),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
@@ -553,7 +557,7 @@ impl Component for App {
         let page = html! {
             <ContextProvider<RoomContext> context={self.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
         };
-        let cards = if is_lesson {
+        let cards = if is_lesson && !is_puzzle {
             CardViews::default()
         } else {
             self.snapshotter.cards()
@@ -580,6 +584,11 @@ impl App {
             }
             Action::Download(kind) => self.download(ctx, kind),
             Action::AskForFile => browser::click("open-file"),
+            // In a puzzle only its moves change the room.
+            Action::Menu(Some(_)) if self.lesson.puzzle.is_some() => return false,
+            Action::Time(TimeAction::Undo) if self.lesson.puzzle.is_some() => {
+                self.act_on_lesson(&LessonAction::Back)
+            }
             // The pointer often moves within one thing.
             Action::Point(pointed) if pointed == self.selection.pointed => return false,
             action => self.act(action),

@@ -19,6 +19,7 @@ mod output;
 mod parallel;
 mod progress;
 mod prompt;
+mod puzzle;
 mod rows;
 mod run;
 mod serve;

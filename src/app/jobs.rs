@@ -28,6 +28,8 @@ enum Work {
     Rooms,
     /// The search for a bug.
     Bugs,
+    /// The check of a puzzle.
+    Puzzle,
 }
 
 impl Work {
@@ -36,7 +38,7 @@ impl Work {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
             Self::Retelling | Self::Rooms => 12.0,
-            Self::Experiment | Self::Bugs => 9.0,
+            Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
     }
@@ -54,6 +56,13 @@ impl App {
             (job.is_some_and(|job| job.is_running()), Work::Experiment),
             (self.beside.is_working(), Work::Comparison),
             (is_hunting, Work::Bugs),
+            (
+                self.lesson
+                    .puzzle
+                    .as_ref()
+                    .is_some_and(|puzzle| puzzle.is_checking()),
+                Work::Puzzle,
+            ),
             (self.writing.is_trying(), Work::Rooms),
             (has_rumor && charts.retelling.is_some(), Work::Retelling),
             (has_curves && charts.looking_back.is_some(), Work::Beginning),
@@ -111,6 +120,7 @@ impl App {
                 is_done
             }
             Work::Bugs => self.hunt_on(&is_late),
+            Work::Puzzle => self.check_puzzle(&is_late),
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
                 self.workers.advance(job, &is_late);
                 job.is_over()
@@ -123,6 +133,7 @@ impl App {
         match work {
             Work::Experiment if is_done => self.find_limit_again(),
             Work::Experiment | Work::Rooms | Work::Bugs => {}
+            Work::Puzzle => self.refresh(),
             Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
             Work::Retelling => self.show_rumor_replay(is_done),

@@ -9,6 +9,7 @@ use super::browser::Area;
 use super::state::ParkedRun;
 use crate::base::text::printable;
 use crate::command::statements;
+use crate::components::room::context::RoomContext;
 use crate::components::stage::{Scene, stage};
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
 use crate::display::highlight::Highlights;
@@ -22,6 +23,7 @@ use crate::page::writing::Writing;
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lint::describe_problems;
+use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::{
     Count, LESSONS, Lesson, find_built_in, find_node, informed_nodes, is_lesson,
 };
@@ -36,6 +38,7 @@ impl App {
     pub(super) fn open_named_lesson(&mut self, slug: Option<&str>) {
         if let Some((series, at)) = slug.and_then(find_built_in) {
             self.open_lesson(OpenLesson::built_in(series, at));
+            self.watch_shared_moves();
         }
     }
 
@@ -87,7 +90,12 @@ impl App {
     }
 
     pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
+        if self.lesson.puzzle.is_some() && self.act_on_puzzle(action) {
+            return;
+        }
+
         let cues = match (&mut self.lesson.open, action) {
+            (_, LessonAction::Puzzle(at)) => return self.open_lesson(OpenLesson::puzzle(*at)),
             (_, LessonAction::Failure(at)) => {
                 self.windows.dialog = None;
                 return self.open_lesson(OpenLesson::failure(*at));
@@ -137,15 +145,20 @@ impl App {
                         return;
                     };
                     let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
+                    let has_puzzle = is_puzzle(text);
                     match Session::of_text(text) {
                         Ok(session) => {
                             self.bar.queue.clear();
                             self.lesson.plays_to = None;
+                            self.lesson.puzzle = None;
                             self.begin(session);
                             self.session.playback.speed = speed;
                             self.show_view(View::Picture);
                             self.selection.node =
                                 find_node(self.session.run(), lesson_about(&self.lesson.open));
+                            if has_puzzle {
+                                self.open_puzzle();
+                            }
                         }
                         Err(why) => self.refuse(why),
                     }
@@ -157,7 +170,9 @@ impl App {
                 Cue::Give(commands) => self.apply_all(&commands),
                 Cue::PlayTo(at) => self.lesson.plays_to = Some(at),
                 Cue::Leave => {
-                    self.keep_lesson_seats();
+                    if self.lesson.puzzle.is_none() {
+                        self.keep_lesson_seats();
+                    }
                     self.close_lesson();
                 }
             }
@@ -183,6 +198,7 @@ impl App {
         // The lesson's commands and its node mean nothing in another room.
         self.bar.queue.clear();
         self.selection.node = None;
+        self.lesson.puzzle = None;
         // Before the lesson is closed, so that its run is not stored.
         self.load(scenario, None);
         self.close_lesson();
@@ -193,6 +209,9 @@ impl App {
     fn close_lesson(&mut self) {
         self.lesson.left = self.lesson.open.take();
         self.lesson.parked = None;
+        if self.lesson.puzzle.take().is_some() {
+            self.story.room = RoomContext::default();
+        }
         self.session.stop_at = None;
         self.session.playback.speed = REAL_TIME;
         self.show_room();
@@ -205,6 +224,7 @@ impl App {
             return;
         };
         let speed = parked.session.playback.speed;
+        self.lesson.puzzle = None;
         self.bar.queue.clear();
         // Before the lesson is closed, so that its run is not stored.
         self.begin(parked.session);
@@ -229,6 +249,9 @@ impl App {
             view.text.clone_from(&self.lesson.view.text);
         }
         self.lesson.view = view;
+        if self.lesson.puzzle.is_some() {
+            return self.refresh_puzzle();
+        }
         keep_if_equal(&mut self.lesson.step_context, lesson.step_context());
         self.lesson.figure = self.figure();
         let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
@@ -275,12 +298,19 @@ impl App {
         lesson_toolbar(
             &self.dispatch,
             &self.lesson.view,
-            Some(&self.lesson.step_context),
+            self.lesson
+                .puzzle
+                .is_none()
+                .then_some(&self.lesson.step_context),
         )
     }
 
     #[inline(never)]
     pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
+        if self.lesson.puzzle.is_some() {
+            return self.view_puzzle(scene);
+        }
+
         let (dispatch, lesson) = (&self.dispatch, &self.lesson);
         html! {
             <LessonPage
@@ -299,7 +329,9 @@ impl App {
     }
 
     fn say_lesson(&mut self) {
-        if self.lesson.open.is_some() {
+        if self.lesson.puzzle.is_some() {
+            self.say_puzzle();
+        } else if self.lesson.open.is_some() {
             let view = &self.lesson.view;
             self.say(format!("{} {}", view.lead, view.text.replace('*', "")));
         }
@@ -307,6 +339,10 @@ impl App {
 
     /// Returns the nodes that have heard the lesson's news, as highlights.
     pub(super) fn heard_in_lesson(&self) -> Highlights {
+        if let Some(puzzle) = &self.lesson.puzzle {
+            return puzzle.highlights(self.session.run());
+        }
+
         let lesson = self.lesson.open.as_ref().map(OpenLesson::lesson);
         let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
         let about = lesson.and_then(|lesson| lesson.about.as_deref());

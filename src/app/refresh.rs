@@ -276,6 +276,12 @@ impl App {
             return;
         }
         let run = self.session.run();
+        if let Some(puzzle) = &self.lesson.puzzle {
+            let mut frame = self.frame_of(run);
+            self.moving
+                .set_titles(puzzle.label_messages(run, &mut frame));
+            return self.moving.show(frame);
+        }
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
         if has_picture {
             let followed = self.followed_news().map(|news| news.origin);

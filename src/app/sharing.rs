@@ -85,6 +85,7 @@ impl App {
             return match open_link_body(lesson) {
                 Ok((text, warning)) => {
                     self.open_lesson_file("the link", &text);
+                    self.watch_shared_moves();
                     if let Some(warning) = warning {
                         self.add_note(warning);
                     }
@@ -377,7 +378,12 @@ impl App {
     /// Returns the option of the address that names the lesson or the experiment on the screen.
     fn shared_option(&self) -> Option<String> {
         match &self.lesson.open {
-            Some(lesson) => lesson.slug().map(|slug| format!("lesson={slug}")),
+            Some(lesson) => {
+                let name = lesson.slug().map(|slug| format!("lesson={slug}"));
+                name.into_iter()
+                    .chain(self.shared_moves())
+                    .reduce(|name, moves| format!("{name}&{moves}"))
+            }
             // The link to a sweep leads to its page by itself.
             None if self.sweep_in_sight().is_some() => None,
             None => self.places.page.map(|page| page.option.to_owned()),

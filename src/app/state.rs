@@ -25,6 +25,8 @@ use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
 use crate::page::lesson::figure::Figure;
+use crate::page::lesson::puzzle::OpenPuzzle;
+use crate::page::lesson::puzzle::view::PuzzleView;
 use crate::page::lesson::{LessonView, OpenLesson, StepContext};
 use crate::page::notices::Words;
 
@@ -216,6 +218,9 @@ pub(super) struct LookState {
 pub(super) struct LessonState {
     pub(super) open: Option<OpenLesson>,
     pub(super) view: LessonView,
+    /// The play, if the open lesson is a puzzle.
+    pub(super) puzzle: Option<Box<OpenPuzzle>>,
+    pub(super) puzzle_view: Rc<PuzzleView>,
     pub(super) step_context: Rc<StepContext>,
     /// The time to play to once the commands before it have been given.
     pub(super) plays_to: Option<SimTime>,

@@ -53,7 +53,7 @@ impl StoryState {
         };
     }
 
-    fn pick(&mut self, node: NodeId) {
+    pub(super) fn pick(&mut self, node: NodeId) {
         self.picked.retain(|other| *other != node);
         self.picked.insert(0, node);
         self.picked.truncate(self.cards_fit.max(1));
@@ -213,6 +213,10 @@ impl App {
 
     /// Updates the news that is followed.
     pub(super) fn refresh_following(&mut self) {
+        // A puzzle tells the room by itself what to show.
+        if self.lesson.puzzle.is_some() {
+            return;
+        }
         if self.lesson.open.is_some() {
             self.story.offers_lesson = false;
             return self.story.forget_run();
@@ -350,12 +354,13 @@ impl App {
         keep_if_equal(&mut state.room.full_card_nodes, open);
     }
 
-    /// Returns the news whose messages stand out in the picture.
+    /// Returns the news whose messages stand out in the picture. In a puzzle all messages matter.
     pub(super) fn followed_news(&self) -> Option<News> {
         self.story
             .room
             .followed_news
             .as_ref()
+            .filter(|_| self.lesson.puzzle.is_none())
             .map(|it| it.audience.news)
     }
 }

@@ -136,8 +136,41 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
 
 /// The dialog that shows nothing but the QR code.
 pub fn qr_code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
+    code_dialog(dispatch, Html::default(), share)
+}
+
+/// The dialog in a puzzle. Once the user has a solution, the link can have it too.
+pub(crate) fn share_puzzle_dialog(
+    dispatch: &Callback<Action>,
+    has_solution: bool,
+    is_solution_chosen: bool,
+    share: &ShareData,
+) -> Html {
+    let segment = |label, is_on, dialog| {
+        toggle_button(
+            dispatch,
+            "segment",
+            label,
+            is_on,
+            Some(Action::Dialog(Some(dialog))),
+        )
+    };
+    let choice = html! {
+        if has_solution {
+            <Toolbar class="views" label="What to share">
+                { segment("The puzzle", !is_solution_chosen, Dialog::Code) }
+                { segment("My solution", is_solution_chosen, Dialog::Share(Extent::Commands)) }
+            </Toolbar>
+        }
+    };
+    code_dialog(dispatch, choice, share)
+}
+
+/// The QR code, below a `choice` of what it contains.
+fn code_dialog(dispatch: &Callback<Action>, choice: Html, share: &ShareData) -> Html {
     html! {
         <ModalDialog {dispatch} class="code" title="Scan to open this on your phone">
+            { choice }
             { qr_code(&share.address) }
             if let Some(address) = typeable_address(&share.address) { <p class="code-address">{ address }</p> }
             { button(dispatch, "off-projector", "Copy link", Action::Copy(share.address.clone())) }

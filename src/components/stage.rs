@@ -323,9 +323,10 @@ fn crowd_class(node_count: usize) -> Option<&'static str> {
 /// beside it.
 #[component]
 fn AverageChartOrChildren(props: &ChildrenProps) -> Html {
-    let has_exchange = use_context::<RoomContext>().is_some_and(|room| room.exchange.is_some());
+    let needs_picture = use_context::<RoomContext>()
+        .is_some_and(|room| room.exchange.is_some() || room.allowed_actions.is_some());
     match use_question().map(|view| view.question) {
-        Some(Question::Average) if !has_exchange => {
+        Some(Question::Average) if !needs_picture => {
             html! { <div class="picture-room"><AnswerChart /></div> }
         }
         _ => props.children.clone(),

@@ -3,6 +3,7 @@
 mod figure;
 pub(crate) mod learn;
 pub(crate) mod lesson;
+pub(crate) mod puzzle;
 mod show_of_hands;
 mod text;
 mod thumbnail;

@@ -169,6 +169,18 @@ pub enum LessonAction {
     Try(usize),
     /// Closes the lesson and shows its room with all controls.
     Leave,
+    /// Opens a built-in puzzle, by its index.
+    Puzzle(usize),
+    /// Makes a move in a puzzle, by its index among those that can be made now.
+    Move(usize),
+    /// Plays a puzzle to its end, without another move.
+    Finish,
+    /// Begins a puzzle again.
+    Again,
+    /// Shows the last play of a puzzle again.
+    Replay,
+    /// Shows the next hint of a puzzle, and after the last one a solution.
+    Hint,
 }
 
 /// An action on the protocol that the user writes.

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
+use crate::teaching::lesson::built_in::{PUZZLES, named_in_line};
 use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};
+use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::{
     BuiltInLesson, Count, FAILURE_LESSONS, IncidentReport, LESSONS, Lesson, Try, fill_placeholders,
     format_run_time,
@@ -15,6 +17,8 @@ use crate::teaching::lesson::{
 pub(crate) mod figure;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod puzzle;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod thumbnail;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -118,6 +122,8 @@ pub(crate) struct StepContext {
     pub revealed_guesses: Option<(Vec<String>, usize)>,
     /// After the answer: a system that uses the idea.
     pub used_in: Option<UsedIn>,
+    /// After the answer: the index of the lesson's puzzle.
+    pub puzzle: Option<usize>,
     /// The index of the thing to try that the main button runs.
     pub next_try: Option<usize>,
     /// The line about the system that uses the idea, or the main button, leads to the playground.
@@ -198,6 +204,13 @@ impl OpenLesson {
     #[must_use]
     pub fn failure(at: usize) -> Self {
         Self::built_in(FAILURE_LESSONS, at)
+    }
+
+    /// Opens a built-in puzzle. Not inlined either.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    #[inline(never)]
+    pub(crate) fn puzzle(at: usize) -> Self {
+        Self::built_in(PUZZLES, at)
     }
 
     /// Opens the lessons of a file.
@@ -291,7 +304,13 @@ impl OpenLesson {
                 self.go(Place::Tried(*which), cues)
             }
             // The app opens another series.
-            LessonAction::Failure(_) => Vec::new(),
+            LessonAction::Failure(_) | LessonAction::Puzzle(_) => Vec::new(),
+            // These are for the open puzzle.
+            LessonAction::Move(_)
+            | LessonAction::Finish
+            | LessonAction::Again
+            | LessonAction::Replay
+            | LessonAction::Hint => Vec::new(),
             LessonAction::Leave => vec![Cue::Leave],
         }
     }
@@ -486,6 +505,10 @@ impl OpenLesson {
             revealed_guesses: (place == Place::Answer)
                 .then(|| (lesson.guesses.clone(), lesson.right)),
             used_in,
+            puzzle: (self.is_done() && is_paused && place != Place::Recap)
+                .then(|| named_in_line(lesson, "puzzle", PUZZLES))
+                .flatten()
+                .map(|(index, _)| index),
             next_try: match self.neighbour(1) {
                 Some(Place::Tried(which)) if is_paused => Some(which),
                 _ => None,
@@ -554,6 +577,8 @@ impl OpenLesson {
         LessonView {
             called: if lesson.account.is_some() {
                 "Real failure"
+            } else if is_puzzle(&lesson.text) {
+                "Puzzle"
             } else {
                 "Lesson"
             },

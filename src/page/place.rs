@@ -72,9 +72,10 @@ impl Place {
         Self::query_with(place_option.as_deref(), query)
     }
 
-    /// Returns `query` with this option in place of those that lead to places.
+    /// Returns `query` with this option in place of those that lead to places, and of the moves in a puzzle.
     pub(crate) fn query_with(place_option: Option<&str>, query: &str) -> String {
-        let others = options(query).filter(|option| Self::of_option(option).is_none());
+        let others = options(query)
+            .filter(|option| Self::of_option(option).is_none() && !option.starts_with("moves="));
         let all: Vec<&str> = place_option.into_iter().chain(others).collect();
         if all.is_empty() {
             String::new()

@@ -16,13 +16,17 @@ pub use built_in::{BuiltInLesson, FAILURE_LESSONS, LESSONS, find_built_in, resto
 pub(crate) use count::format_run_time;
 pub use count::{Count, fill_placeholders, find_node, informed_nodes};
 pub use link::{LINK_PREFIX, decode_link_body, encode_link_body};
+use puzzle::{Puzzle, is_puzzle};
 
-mod built_in;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod built_in;
 mod count;
 pub(crate) mod link;
 pub(crate) mod lint;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod presentation;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod puzzle;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rehearsal;
 
@@ -33,7 +37,7 @@ const NODES_MAX: u64 = 1_000;
 
 /// What is wrong with a line of a lesson.
 #[derive(Debug, PartialEq, Eq)]
-struct Problem {
+pub(crate) struct Problem {
     /// The number of the line within its lesson, from 1.
     line: usize,
     sentence: String,
@@ -133,11 +137,11 @@ pub fn is_lesson(text: &str) -> bool {
             .filter_map(KeyedLine::parse)
             .any(|line| keys.contains(&line.key))
     };
-    has_any_key(&["question"]) && has_any_key(&["at", "answer"])
+    has_any_key(&["question"]) && (has_any_key(&["at", "answer"]) || is_puzzle(text))
 }
 
 /// The words that begin a line of a lesson.
-const KEYS: [&str; 17] = [
+const KEYS: [&str; 24] = [
     "question",
     "guesses",
     "about",
@@ -155,6 +159,13 @@ const KEYS: [&str; 17] = [
     "source",
     "show",
     "used in",
+    "puzzle",
+    "goal",
+    "moves",
+    "protected",
+    "turns",
+    "hint",
+    "failure",
 ];
 
 /// A line of a lesson, like `# at 2s: Ada tells two others.`
@@ -183,6 +194,14 @@ impl<'a> KeyedLine<'a> {
             value: value.trim_matches(is_blank),
         })
     }
+}
+
+/// Returns the number and the value of each line with one of these keys.
+fn lines_with_keys<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'a str)> {
+    (1..).zip(text.lines()).filter_map(|(number, line)| {
+        let KeyedLine { key, value, .. } = KeyedLine::parse(line)?;
+        keys.contains(&key).then_some((number, value))
+    })
 }
 
 /// Returns the rest of a text that begins with these whole words, however they are spaced.
@@ -301,7 +320,26 @@ impl Lesson {
                 sentence,
             }));
         }
+        if is_puzzle(text) {
+            problems.extend(lesson.read_puzzle(&scenario));
+        }
         Ok((lesson, problems))
+    }
+
+    /// Returns what keeps its puzzle from being played. As a lesson, a puzzle has one stop: its first turn.
+    #[inline(never)]
+    fn read_puzzle(&mut self, scenario: &ScenarioFile) -> Vec<Problem> {
+        let puzzle = match Puzzle::read(&self.text, scenario) {
+            Ok(puzzle) => puzzle,
+            Err(problems) => return problems,
+        };
+
+        self.steps = vec![Stop {
+            at: puzzle.turns[0],
+            text: self.question.clone(),
+            order: None,
+        }];
+        Vec::from_iter(puzzle::game::Game::begin(self).err())
     }
 
     /// Returns a sentence about the first required line that is missing.
@@ -326,7 +364,7 @@ impl Lesson {
                 "a result after each thing to try, like # after 9s: All have heard.",
             ),
             (
-                self.answer.is_empty(),
+                self.answer.is_empty() && !is_puzzle(&self.text),
                 "an answer, like # answer: This is gossip.",
             ),
         ];
@@ -336,7 +374,7 @@ impl Lesson {
         Some(format!("the lesson needs {description}"))
     }
 
-    /// Reads a line into the lesson. The keys `show` and `used in` are left to [`presentation`], and `lesson` has split the file.
+    /// Reads a line into the lesson. Other keys are left to [`presentation`] and [`puzzle`], and `lesson` has split the file.
     fn read_line(&mut self, KeyedLine { key, time, value }: KeyedLine<'_>) -> Result<(), String> {
         match key {
             "question" => value.clone_into(&mut self.question),

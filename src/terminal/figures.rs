@@ -6,6 +6,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::output::VERSION;
+use super::puzzle::PuzzleReport;
 use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
@@ -28,6 +29,8 @@ pub(super) fn json(ended: &FinishedRun) -> String {
         stopped: Option<&'a str>,
         #[serde(skip_serializing_if = "Option::is_none")]
         script: Option<Value>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        puzzle: Option<&'a PuzzleReport>,
     }
     let poll = ended.run.poll(ended.run.question());
     let report = Report {
@@ -37,6 +40,7 @@ pub(super) fn json(ended: &FinishedRun) -> String {
         refused: &ended.skipped,
         stopped: ended.stopped.as_deref(),
         script: ended.run.script().map(|_| script(&ended.run)),
+        puzzle: ended.puzzle.as_ref(),
     };
     rows::json(&report) + "\n"
 }

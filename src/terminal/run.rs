@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::input::{File, Source};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
+use super::puzzle::{PuzzleReport, check_puzzles};
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
@@ -53,6 +54,8 @@ pub(super) struct FinishedRun {
     pub(super) stopped: Option<String>,
     /// Its measures.
     pub(super) measures: Values,
+    /// The result of the check, if the source is a puzzle.
+    pub(super) puzzle: Option<PuzzleReport>,
 }
 
 /// A command that was not given or had no effect.
@@ -106,6 +109,7 @@ impl FinishedRun {
             skipped,
             stopped,
             measures,
+            puzzle: None,
         }
     }
 }
@@ -118,12 +122,19 @@ pub(super) fn run(request: &Request) -> Result<FinishedRun, String> {
     run_unless(request, Goal::Nothing)
 }
 
-/// Like [`run`], but a script's mistake stops the run, as in the page. Its warnings and its broken invariant are printed.
+/// Like [`run`], but a script's mistake stops the run, as in the page. Its warnings and its broken invariant are printed, and so is
+/// the check of a puzzle.
 ///
 /// # Errors
 /// As [`run`].
 pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
-    let ended = run_unless(request, Goal::Mistake { beyond: 0 })?;
+    let mut ended = run_unless(request, Goal::Mistake { beyond: 0 })?;
+    if let Source::File(file) = &request.source
+        && let Ok(read) = file.text()
+    {
+        ended.puzzle = check_puzzles(request.program, &file.name, &read.text);
+    }
+
     let warnings = ended.run.script_warnings().iter();
     let warnings = warnings.map(|warning| about_warning(&warning.mistake));
     for sentence in warnings.chain(about_broken(&ended.run)) {

@@ -199,6 +199,25 @@ fn a_check_as_json_names_mistakes_even_if_nothing_can_be_simulated() {
 }
 
 #[test]
+fn a_puzzle_as_json_has_its_fewest_moves_or_null() {
+    let narrow = include_str!("../../lessons/puzzles/narrow.txt");
+    let check = |file: &str| {
+        write("puzzle.txt", file);
+        object(text(&fed(&["run", "puzzle.txt", "--json"], "").stdout))["puzzle"].clone()
+    };
+
+    let solution = ["at 500ms freeze frances", "at 500ms freeze tony"];
+    assert_eq!(
+        check(narrow),
+        json!({ "fewest_moves": 2, "solution": solution, "ways": 37, "winning_ways": 1, "cannot_tell": null })
+    );
+    assert_eq!(
+        check(&narrow.replace("2 freeze", "1 freeze")),
+        json!({ "fewest_moves": null, "solution": null, "ways": 9, "winning_ways": 0, "cannot_tell": null })
+    );
+}
+
+#[test]
 fn a_run_is_summed_up_for_people() {
     write("summary.txt", &format!("# Two friends\n{TWO}"));
     let summary = "\

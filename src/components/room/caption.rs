@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::node_actions::send_on_first_click;
-use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
@@ -79,6 +79,9 @@ pub(crate) fn story_caption(
                 <Toolbar class="caption-buttons" label="What to do next">
                     { for action_buttons(dispatch, content) }
                     { for offer_button }
+                    if story.leads_to_puzzles {
+                        { button(dispatch, "task inline", "Try the puzzles", Action::Lesson(LessonAction::Puzzle(0))) }
+                    }
                 </Toolbar>
             </div>
             if let Some(notice) = notice {

@@ -39,6 +39,8 @@ pub(crate) struct RoomContext {
     pub rule_texts: Vec<&'static str>,
     /// The rules stand beside the picture, above fewer cards.
     pub shows_rules: bool,
+    /// The numbers of the rules that have decided a puzzle.
+    pub lit_rules: Vec<u8>,
     /// What the user has done to break the protocol, in the words of its scenario.
     pub done_task: Option<&'static str>,
     /// The state of the members, in a scenario that is about them and not about books.

@@ -22,7 +22,8 @@ pub(crate) fn BelowRules(props: &BelowRulesProps) -> Html {
     };
     let exchange = room.exchange.as_deref();
     let rules = (1..).zip(&room.rule_texts).map(|(number, rule)| {
-        let is_lit = exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
+        let is_lit = room.lit_rules.contains(&number)
+            || exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
         let is_applied = exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
         html! {
             <li class={is_applied.then_some("applied")} aria-current={is_lit.then_some("step")}>

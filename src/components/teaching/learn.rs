@@ -1,4 +1,4 @@
-//! The place Learn: the lessons, further topics and the real failures, with ticks for those that are done.
+//! The place Learn: the lessons, the puzzles, further topics and the real failures, with ticks for those that are done.
 
 use yew::prelude::*;
 
@@ -12,6 +12,7 @@ use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
+use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS};
 
 /// What each lesson is about.
@@ -80,6 +81,8 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             </div>
             <h3>{ "The basics" }{ done_label(LESSONS) }</h3>
             <ul class="gallery">{ for lessons }</ul>
+            <h3>{ "Puzzles: you are the network" }{ done_label(PUZZLES) }</h3>
+            <ul class="gallery">{ puzzle_tiles(dispatch, finished_slugs) }</ul>
             <h3>{ "Going further" }</h3>
             <ul class="gallery">{ further_tiles(dispatch, finished_slugs) }</ul>
             <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
@@ -88,6 +91,21 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             { failure_gallery(dispatch, finished_slugs) }
         </>
     }
+}
+
+/// The tiles of the puzzles, each with its task.
+fn puzzle_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
+    let tile = |(index, puzzle): (usize, &BuiltInLesson)| {
+        let tile = Tile {
+            is_done: is_done(puzzle.slug, finished_slugs),
+            ..Tile::plain(
+                &format!("{}. {}", index + 1, puzzle.title()),
+                puzzle.question(),
+            )
+        };
+        tile.into_list_item(dispatch, Action::Lesson(LessonAction::Puzzle(index)))
+    };
+    PUZZLES.iter().enumerate().map(tile).collect()
 }
 
 /// The tiles of the experiment with 100,000 people and of the exercise, with ticks if they are among the `finished_slugs`.

@@ -250,9 +250,10 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                         { incident_report(incident) }
                     </Popover>
                 }
-                if can_skip {
-                    { lesson_button("quiet", "Next lesson", LessonAction::Open(view.at + 1)) }
+                if let Some(index) = &step_context.puzzle {
+                    { lesson_button("", "Solve its puzzle", LessonAction::Puzzle(*index)) }
                 }
+                if can_skip { { lesson_button("quiet", "Next lesson", LessonAction::Open(view.at + 1)) } }
             </div>
             // These buttons stay where they are from step to step.
             <div class="lesson-steps">
@@ -347,7 +348,7 @@ fn person_card(figure: &Figure) -> Option<Html> {
 }
 
 /// The mistakes in a teacher's file.
-fn file_error_list(errors: &[String]) -> Html {
+pub(super) fn file_error_list(errors: &[String]) -> Html {
     let rows = errors
         .iter()
         .map(|error| html! { <li>{ whole(error) }</li> });

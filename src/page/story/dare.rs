@@ -57,6 +57,7 @@ impl Dare {
             return Some(foul);
         } else if story.outcome.is_some() {
             story.lead = format!("You kept {title} from {name}.");
+            story.leads_to_puzzles = true;
             story.offer = growth::first_step(situation, news.origin).or(story.offer);
         }
         Some(story)

@@ -1,6 +1,6 @@
-//! The built-in lessons: the introductory series, and the series of real failures.
+//! The built-in lessons: the introductory series, the puzzles, and the real failures.
 
-use super::Lesson;
+use super::{Lesson, lines_with_keys};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::loader::LoadedRun;
 use crate::scenario::scheduled_run::ScenarioAction;
@@ -29,6 +29,13 @@ impl BuiltInLesson {
         let mut lines = self.text.lines();
         let systems = lines.find_map(|line| line.strip_prefix("# reported for: "));
         systems.unwrap_or_default()
+    }
+
+    /// Returns its question.
+    pub(crate) fn question(&self) -> &'static str {
+        lines_with_keys(self.text, &["question"])
+            .next()
+            .map_or("", |(_, question)| question)
     }
 
     /// Parses its lesson.
@@ -68,7 +75,25 @@ pub const FAILURE_LESSONS: &[BuiltInLesson] = lessons!(
     "the-repair-that-prevents-repair" "published-into-a-void" "starved-by-gossip-about-gossip" "island-of-three" "the-year-old-cluster"
 );
 
-/// Finds the built-in lesson with that slug. Returns its series, [`LESSONS`] or [`FAILURE_LESSONS`], and its index there.
+/// The puzzles, from easy to hard.
+pub(crate) const PUZZLES: &[BuiltInLesson] = lessons!(
+    "lessons/puzzles":
+    "bridge" "spare" "narrow" "shortcut" "amnesia" "late" "average" "zombie" "echo" "tree" "suspect" "young"
+);
+
+/// Returns the index and the title of the built-in lesson that a line of a lesson names, if it is in this series.
+pub(crate) fn named_in_line(
+    lesson: &Lesson,
+    key: &str,
+    series: &[BuiltInLesson],
+) -> Option<(usize, String)> {
+    let keys = [key];
+    let (_, slug) = lines_with_keys(&lesson.text, &keys).last()?;
+    let index = series.iter().position(|other| other.slug == slug)?;
+    Some((index, series[index].title()))
+}
+
+/// Finds the built-in lesson with that slug. Returns its series ([`LESSONS`], [`FAILURE_LESSONS`] or the puzzles) and its index there.
 ///
 /// Not inlined: the page's code is split, and any part that refers to [`FAILURE_LESSONS`] directly would have to load their texts.
 #[inline(never)]
@@ -78,7 +103,9 @@ pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
         let index = series.iter().position(|lesson| lesson.slug == slug)?;
         Some((series, index))
     };
-    find_in(LESSONS).or_else(|| find_in(FAILURE_LESSONS))
+    find_in(LESSONS)
+        .or_else(|| find_in(FAILURE_LESSONS))
+        .or_else(|| find_in(PUZZLES))
 }
 
 /// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.

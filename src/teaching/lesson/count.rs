@@ -2,6 +2,7 @@
 
 use crate::base::english::grouped;
 use crate::base::sort;
+use crate::base::text::printable;
 use crate::journal::EventKind;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::simulation::{NodeEntry, Simulation, Status};
@@ -257,6 +258,21 @@ pub fn find_node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId>
     run.directory()
         .named(name_or_port)
         .or_else(|| name_or_port.parse().ok().map(NodeId))
+}
+
+/// Returns the sentence that a room has nobody of this name, with the closest name that it has.
+pub(super) fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
+    let ids = run.members().ids().iter();
+    let distances = ids.map(|id| run.directory().label(*id)).map(|candidate| {
+        let distance = strsim::damerau_levenshtein(&name.to_lowercase(), &candidate.to_lowercase());
+        (distance, candidate)
+    });
+    let advice = match distances.min() {
+        Some((0..=2, candidate)) => format!("did you mean {candidate}?"),
+        Some((_, candidate)) => format!("write a name like {candidate}, or a port"),
+        None => "the room is empty".to_owned(),
+    };
+    format!("there is no node {}; {advice}", printable(name))
 }
 
 /// Returns the number of pairs of nodes that are up and think each other dead.

@@ -1,11 +1,14 @@
 //! Finds the mistakes in a file of lessons, also those that do not keep it from opening, so that the teacher meets them before the class
 //! does.
 
+use super::built_in::{FAILURE_LESSONS, PUZZLES};
+use super::count::unknown_name_sentence;
 use super::presentation::PictureOptions;
+use super::puzzle::is_puzzle;
 use super::rehearsal::{Halt, REHEARSALS_WORK_MAX, Rehearsal};
 use super::{
-    Count, KEYS, KeyedLine, Lesson, Problem, RawLesson, Try, find_node, split_into_lessons,
-    split_off_button,
+    BuiltInLesson, Count, KEYS, KeyedLine, Lesson, Problem, RawLesson, Try, find_node,
+    lines_with_keys, split_into_lessons, split_off_button,
 };
 use crate::base::sort;
 use crate::base::text::{nearest, printable};
@@ -21,9 +24,23 @@ const WORDS_THAT_NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
 /// The keys that nearly every lesson has.
 const TYPICAL_KEYS: [&str; 4] = ["question", "guesses", "at", "answer"];
 /// The keys that a lesson has at most once.
-const UNREPEATABLE_KEYS: [&str; 5] = ["question", "guesses", "answer", "about", "count"];
+const UNREPEATABLE_KEYS: [&str; 8] = [
+    "question", "guesses", "answer", "about", "count", "goal", "moves", "turns",
+];
+/// The keys that have an effect in a puzzle.
+const PUZZLE_KEYS: [&str; 9] = [
+    "question",
+    "goal",
+    "moves",
+    "protected",
+    "turns",
+    "hint",
+    "answer",
+    "failure",
+    "speed",
+];
 /// The keys whose values are shown as prose, with placeholders and stars.
-const PROSE_KEYS: [&str; 5] = ["question", "at", "answer", "after", "next"];
+const PROSE_KEYS: [&str; 6] = ["question", "at", "answer", "after", "next", "hint"];
 
 /// Returns a sentence for each mistake in a text that is a lesson or is meant to be one, in the order of the lines.
 pub(crate) fn describe_problems(text: &str) -> Vec<String> {
@@ -80,6 +97,8 @@ fn is_meant_as_lesson(text: &str) -> bool {
     };
     let keys: Vec<&str> = text.lines().filter_map(key_of).collect();
     TYPICAL_KEYS.iter().filter(|key| keys.contains(key)).count() >= 2
+        || is_puzzle(text)
+        || keys.contains(&"question") && keys.contains(&"goal") && keys.contains(&"moves")
 }
 
 /// Returns the key that a comment was probably meant to have.
@@ -115,6 +134,7 @@ fn check_lines(text: &str) -> LineProblems {
     let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
     let title_line_number = text.lines().position(has_words).map(|index| index + 1);
     let has_about = lines_with_keys(text, &["about"]).next().is_some();
+    let is_puzzle = is_puzzle(text);
     let last_caption_line_number = lines_with_keys(text, &["at"])
         .last()
         .map(|(number, _)| number);
@@ -143,6 +163,11 @@ fn check_lines(text: &str) -> LineProblems {
         if UNREPEATABLE_KEYS.contains(&key) && keys_so_far.contains(&key) {
             report(format!(
                 "this # {key}: replaces the one above; begin another lesson with # lesson:"
+            ));
+        }
+        if is_puzzle && !PUZZLE_KEYS.contains(&key) {
+            report(format!(
+                "# {key} has no effect in a puzzle; remove the line"
             ));
         }
         keys_so_far.push(key);
@@ -182,6 +207,12 @@ fn describe_value_problems(key: &str, value: &str, has_about: bool) -> Vec<Strin
             let (_, sentences) = PictureOptions::parse(value);
             sentences
         }
+        "puzzle" => Vec::from_iter(unknown_slug_sentence("built-in puzzle", PUZZLES, value)),
+        "failure" => Vec::from_iter(unknown_slug_sentence(
+            "real failure",
+            FAILURE_LESSONS,
+            value,
+        )),
         "used in" => Vec::from_iter(split_off_button(value).err()),
         "count" if !has_about && WORDS_THAT_NEED_ABOUT.contains(&value) => {
             vec![needs_about_sentence(value)]
@@ -231,6 +262,19 @@ fn misspelt_key_sentence(
     ))
 }
 
+/// Returns a sentence if a series has no lesson of this name.
+fn unknown_slug_sentence(noun: &str, series: &[BuiltInLesson], slug: &str) -> Option<String> {
+    let slugs = || series.iter().map(|lesson| lesson.slug);
+    let example = nearest(slug, slugs()).or_else(|| slugs().next())?;
+    let is_unknown = slugs().all(|known| known != slug);
+    is_unknown.then(|| {
+        format!(
+            "there is no {noun} {}; write its name as in its address, like {example}",
+            printable(slug)
+        )
+    })
+}
+
 /// Returns the sentence for a word that needs an `# about:` line.
 fn needs_about_sentence(word: &str) -> String {
     format!("{word} needs a person; add a line like # about: ada")
@@ -255,14 +299,6 @@ fn describe_placeholder_problems(text: &str, has_about: bool) -> impl Iterator<I
             ),
         };
         Some(format!("{{{}}} is no number; {advice}", printable(word)))
-    })
-}
-
-/// Returns the number and the value of each line with one of these keys.
-fn lines_with_keys<'a>(text: &'a str, keys: &'a [&str]) -> impl Iterator<Item = (usize, &'a str)> {
-    (1..).zip(text.lines()).filter_map(|(number, line)| {
-        let KeyedLine { key, value, .. } = KeyedLine::parse(line)?;
-        keys.contains(&key).then_some((number, value))
     })
 }
 
@@ -401,21 +437,6 @@ fn unknown_name_problems(
             sentence: unknown_name_sentence(run_at_end, &name),
         })
         .collect()
-}
-
-/// Returns the sentence that a room has nobody of this name, with the closest name that it has.
-fn unknown_name_sentence(run: &Simulation, name: &str) -> String {
-    let ids = run.members().ids().iter();
-    let distances = ids.map(|id| run.directory().label(*id)).map(|candidate| {
-        let distance = strsim::damerau_levenshtein(&name.to_lowercase(), &candidate.to_lowercase());
-        (distance, candidate)
-    });
-    let advice = match distances.min() {
-        Some((0..=2, candidate)) => format!("did you mean {candidate}?"),
-        Some((_, candidate)) => format!("write a name like {candidate}, or a port"),
-        None => "the room is empty".to_owned(),
-    };
-    format!("there is no node {}; {advice}", printable(name))
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use super::{Lesson, Try};
 use crate::base::time::SimTime;
-use crate::command::{Moment, Statement, parse, statements};
+use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
@@ -44,6 +44,19 @@ impl Rehearsal {
         &self.scheduled_run.simulation
     }
 
+    /// Returns the simulation with its timetable.
+    pub(super) fn scheduled_run(&self) -> &ScheduledRun {
+        &self.scheduled_run
+    }
+
+    /// Applies a command now.
+    pub(super) fn apply(&mut self, command: &Command) -> Result<(), Halt> {
+        self.scheduled_run
+            .simulation
+            .apply(command)
+            .map_err(Halt::Refused)
+    }
+
     /// Runs `play`, which gets a limit on its work and returns whether it has finished within it.
     fn play_within_work(
         &mut self,
@@ -71,10 +84,7 @@ impl Rehearsal {
             if let Ok(Some(parsed)) = parse(piece.text)
                 && let Statement::Do(command) = parsed.line.statement
             {
-                self.scheduled_run
-                    .simulation
-                    .apply(&command)
-                    .map_err(Halt::Refused)?;
+                self.apply(&command)?;
             }
         }
         Ok(())

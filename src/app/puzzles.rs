@@ -1,0 +1,232 @@
+//! Keeps the room of the open puzzle in step with its play, and remembers which puzzles are solved.
+//!
+//! Functions that other code calls are not inlined, so that they stay out of the page's first download.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::App;
+use super::browser::{self, Area};
+use crate::components::share::share_puzzle_dialog;
+use crate::components::stage::{Scene, stage};
+use crate::components::teaching::puzzle::PuzzlePage;
+use crate::display::implied_links::implied_links;
+use crate::display::seat_plan::SeatPlan;
+use crate::display::snapshot::keep_if_equal;
+use crate::display::suspicions::suspicions;
+use crate::page::action::{Dialog, LessonAction, Place, View};
+use crate::page::lesson::puzzle::OpenPuzzle;
+use crate::page::lesson::{OpenLesson, progress};
+use crate::protocol::guide::running;
+use crate::scenario::link::Extent;
+use crate::teaching::lesson::puzzle::review::deciding_layer;
+
+impl App {
+    /// Opens the puzzle of the lesson that has just begun.
+    #[inline(never)]
+    pub(super) fn open_puzzle(&mut self) {
+        let open = self.lesson.open.as_ref();
+        let Some(puzzle) =
+            open.and_then(|open| OpenPuzzle::of(open.lesson(), open.slug().is_none()))
+        else {
+            return;
+        };
+
+        let game = puzzle.game();
+        self.story.room.seats = Some(Rc::new(SeatPlan::of(game.run())));
+        if let Some(person) = game.puzzle().goal.people(game.run()).first() {
+            self.story.pick(*person);
+        }
+        self.lesson.puzzle = Some(Box::new(puzzle));
+        self.show_view(View::Both);
+        self.set_puzzle_up();
+    }
+
+    /// Shows the moves in the address, if it has led to a puzzle.
+    #[inline(never)]
+    pub(super) fn watch_shared_moves(&mut self) {
+        match self
+            .lesson
+            .puzzle
+            .as_mut()
+            .map(|puzzle| puzzle.watch_address(&browser::query()))
+        {
+            Some(Ok(())) => self.set_puzzle_up(),
+            Some(Err(why)) => self.refuse(why),
+            None => {}
+        }
+    }
+
+    /// Carries out an action if it is one of the open puzzle; returns whether it is.
+    #[inline(never)]
+    pub(super) fn act_on_puzzle(&mut self, action: &LessonAction) -> bool {
+        let is_last = self.is_last_of_series();
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return false;
+        };
+
+        match action {
+            LessonAction::Open(_)
+            | LessonAction::Failure(_)
+            | LessonAction::Puzzle(_)
+            | LessonAction::Leave => return false,
+            LessonAction::Next if puzzle.is_won() && is_last && !self.mode.is_embedded => {
+                self.go(Place::Learn)
+            }
+            LessonAction::Next if puzzle.is_won() && !is_last => {
+                self.act_on_lesson(&LessonAction::Open(self.lesson.view.at + 1))
+            }
+            _ => {
+                if puzzle.act(action) {
+                    self.selection.node = None;
+                    self.set_puzzle_up();
+                } else {
+                    self.refresh();
+                    self.say_puzzle();
+                }
+            }
+        }
+        true
+    }
+
+    /// Advances the check of the puzzle; returns whether it is over.
+    #[inline(never)]
+    pub(super) fn check_puzzle(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return true;
+        };
+        let has_solution_begun = puzzle.check(is_late);
+        let is_over = !puzzle.is_checking();
+
+        if has_solution_begun {
+            self.set_puzzle_up();
+        }
+        is_over
+    }
+
+    #[inline(never)]
+    fn set_puzzle_up(&mut self) {
+        match self.lesson.puzzle.as_ref().map(|puzzle| puzzle.session()) {
+            Some(Ok(session)) => self.session = session,
+            Some(Err(why)) => self.refuse(why),
+            None => return,
+        }
+        self.jumped();
+        self.say_puzzle();
+    }
+
+    fn is_last_of_series(&self) -> bool {
+        self.lesson.view.at + 1 >= self.lesson.view.titles.len()
+    }
+
+    /// Updates the words, and what picture, rules and cards are told. Playback stops at a turn and at the outcome.
+    #[inline(never)]
+    pub(super) fn refresh_puzzle(&mut self) {
+        let onward = match (self.is_last_of_series(), self.mode.is_embedded) {
+            (false, _) => "Next puzzle",
+            (true, false) => "All puzzles",
+            (true, true) => "Play again",
+        };
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return;
+        };
+        let (run, room) = (self.session.run(), &mut self.story.room);
+        let has_arrived = puzzle.look(run.now());
+        keep_if_equal(&mut self.lesson.puzzle_view, puzzle.view(run.now(), onward));
+
+        keep_if_equal(
+            room.allowed_actions.get_or_insert_default(),
+            puzzle.actions(),
+        );
+        keep_if_equal(&mut room.suspicions, suspicions(run));
+        keep_if_equal(&mut room.implied_links, implied_links(run));
+        if let Some(seats) = room
+            .seats
+            .as_mut()
+            .filter(|seats| !seats.has_all(run.members().ids()))
+        {
+            *seats = Rc::new(seats.with_newcomers(run));
+        }
+        room.followed_news = puzzle.followed(run).map(Rc::new);
+        room.has_books = room.followed_news.is_some();
+        room.rules = running(run.choice(), deciding_layer(&puzzle.game().puzzle().goal))
+            .filter(|entry| !entry.guide.rules.is_empty());
+        room.rule_texts = room
+            .rules
+            .map(|entry| entry.rules(run.choice()))
+            .unwrap_or_default();
+        room.shows_rules = true;
+        room.lit_rules = puzzle.lit_rules();
+
+        if let Some(slug) = self
+            .lesson
+            .open
+            .as_ref()
+            .and_then(OpenLesson::slug)
+            .filter(|_| puzzle.is_solved())
+        {
+            progress::add(&Area::Shared, slug);
+        }
+        if has_arrived {
+            self.session.pause();
+            self.say_puzzle();
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn say_puzzle(&mut self) {
+        let view = &self.lesson.puzzle_view;
+        let task = if view.can_undo {
+            &view.turn
+        } else {
+            &view.question
+        };
+        let hint = view.hints.last().map_or("", String::as_str);
+        self.say(
+            format!("{task} {} {} {hint}", view.lead, view.text)
+                .replace('*', "")
+                .trim()
+                .to_owned(),
+        );
+    }
+
+    /// Returns the option of the address with the user's moves, if those are what is being shared.
+    #[inline(never)]
+    pub(super) fn shared_moves(&self) -> Option<String> {
+        let puzzle = self.lesson.puzzle.as_ref()?;
+        puzzle
+            .solution_option()
+            .filter(|_| self.windows.dialog == Some(Dialog::Share(Extent::Commands)))
+    }
+
+    #[inline(never)]
+    pub(super) fn view_share_puzzle(&self) -> Html {
+        let has_solution = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .is_some_and(|puzzle| puzzle.solution_option().is_some());
+        share_puzzle_dialog(
+            &self.dispatch,
+            has_solution,
+            self.shared_moves().is_some(),
+            &self.windows.shared,
+        )
+    }
+
+    #[inline(never)]
+    pub(super) fn view_puzzle(&self, scene: &Scene<'_>) -> Html {
+        html! {
+            <PuzzlePage
+                dispatch={&self.dispatch}
+                view={&self.lesson.puzzle_view}
+                figure={self.lesson.figure.clone()}
+                file_errors={&self.lesson.problems}
+                refusal={self.bar.echo.refused().map(str::to_owned)}
+            >
+                { stage(&self.dispatch, scene) }
+            </PuzzlePage>
+        }
+    }
+}

@@ -1,0 +1,319 @@
+//! The open puzzle: the play so far, its undoing, hints, and moves to watch.
+
+use crate::base::time::SimTime;
+use crate::command::Moment;
+use crate::history::playback::SPEEDS;
+use crate::history::session::Session;
+use crate::message::NodeId;
+use crate::page::action::LessonAction;
+use crate::teaching::lesson::Lesson;
+use crate::teaching::lesson::puzzle::game::{Game, Outcome};
+use crate::teaching::lesson::puzzle::moves::{Move, Subject};
+use crate::teaching::lesson::puzzle::review::{Review, origin};
+use crate::teaching::lesson::puzzle::solver::Solver;
+
+mod picture;
+pub(crate) mod view;
+
+/// The longest that the user waits for the next turn or the outcome, in real seconds. A longer stretch is played faster.
+const WAIT_SECONDS_MAX: f64 = 8.0;
+/// The option of an address that has moves to watch.
+const MOVES_OPTION: &str = "moves=";
+
+/// The source of moves that are watched.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    User,
+    Check,
+    Link,
+}
+
+/// A puzzle as the user plays it.
+pub(crate) struct OpenPuzzle {
+    lesson: Lesson,
+    /// The node whose news the book of the goal is.
+    origin: Option<NodeId>,
+    start: Game,
+    game: Game,
+    /// The play before each move and each turn, the latest last.
+    earlier: Vec<Game>,
+    /// The turn or the outcome that playback leads to.
+    towards: Option<Game>,
+    /// The moves that are made for the user.
+    watched: Option<(Source, Vec<Move>)>,
+    review: Option<Review>,
+    hints_shown: usize,
+    solver: Option<Solver>,
+    is_solution_wanted: bool,
+    /// It is from a file, so its check is shown.
+    is_from_file: bool,
+}
+
+impl OpenPuzzle {
+    /// Opens the puzzle of a lesson; `None` if it has none.
+    pub(crate) fn of(lesson: &Lesson, is_from_file: bool) -> Option<Self> {
+        let start = Game::begin(lesson).ok()?;
+
+        Some(Self {
+            lesson: lesson.clone(),
+            origin: origin(&start.played_out(&[])),
+            game: start.clone(),
+            earlier: Vec::new(),
+            towards: None,
+            watched: None,
+            review: None,
+            hints_shown: 0,
+            solver: is_from_file.then(|| Solver::new(&start)),
+            is_solution_wanted: false,
+            is_from_file,
+            start,
+        })
+    }
+
+    pub(crate) fn game(&self) -> &Game {
+        &self.game
+    }
+
+    pub(crate) fn is_won(&self) -> bool {
+        self.game.outcome() == Some(&Outcome::Won)
+    }
+
+    /// Returns whether it was won by the user's own moves.
+    pub(crate) fn is_solved(&self) -> bool {
+        self.is_won() && matches!(self.watched, None | Some((Source::User, _)))
+    }
+
+    /// Carries out an action. Returns whether the room has to be [set up](Self::session) anew.
+    pub(crate) fn act(&mut self, action: &LessonAction) -> bool {
+        match action {
+            LessonAction::Hint => return self.hint(),
+            LessonAction::Again => self.begin_again(None),
+            LessonAction::Back => self.undo(),
+            LessonAction::Next | LessonAction::Finish if self.towards.is_some() => self.arrive(),
+            LessonAction::Next | LessonAction::Finish if self.review.is_some() => {
+                self.begin_again(None)
+            }
+            LessonAction::Next => self.play_on(false),
+            LessonAction::Finish => self.play_on(true),
+            LessonAction::Replay => {
+                let source = self
+                    .watched
+                    .as_ref()
+                    .map_or(Source::User, |(source, _)| *source);
+                self.begin_again(Some((source, self.game.moves().to_vec())));
+            }
+            LessonAction::Move(index) => {
+                let Some(&option) = self.options().get(*index) else {
+                    return false;
+                };
+                self.earlier.push(self.game.clone());
+                self.put(
+                    self.start
+                        .replayed(&[self.game.moves(), &[option]].concat(), option.turn),
+                );
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Notes the time; returns whether playback has arrived where it led to.
+    pub(crate) fn look(&mut self, now: SimTime) -> bool {
+        let has_arrived = self
+            .towards
+            .as_ref()
+            .is_some_and(|game| now >= game.run().now());
+        if has_arrived {
+            self.arrive();
+        }
+        has_arrived
+    }
+
+    /// Returns the room as the play has it. It plays if it is on its way to a turn or to the outcome.
+    ///
+    /// # Errors
+    /// One sentence if a command fails.
+    pub(crate) fn session(&self) -> Result<Session, String> {
+        let mut session = Session::of_text(&self.lesson.text)?;
+        let now = self.game.run().now();
+        for (at, command) in self.game.commands() {
+            session
+                .history
+                .run_to_in(Moment::end_of(*at), u64::MAX)
+                .map_err(|error| error.to_string())?;
+            session.apply(command)?;
+        }
+        // A play that was given up may have stopped within an instant that never ends.
+        session
+            .history
+            .run_to_in(self.game.run().moment(), u64::MAX)
+            .map_err(|error| error.to_string())?;
+
+        if let Some(until) = self.towards.as_ref().map(|game| game.run().now()) {
+            let is_fast_enough = |speed: &usize| {
+                SPEEDS[*speed].factor.is_none_or(|factor| {
+                    until.since(now).as_secs_f64() <= WAIT_SECONDS_MAX * factor
+                })
+            };
+            session.playback.speed = (self.lesson.speed..SPEEDS.len())
+                .find(is_fast_enough)
+                .unwrap_or(self.lesson.speed);
+            session.stop_at = Some(until);
+            session.play();
+        }
+        Ok(session)
+    }
+
+    pub(crate) fn is_checking(&self) -> bool {
+        self.solver
+            .as_ref()
+            .is_some_and(|solver| solver.findings().is_none())
+    }
+
+    /// Advances the check. Returns whether a solution has begun, for which the room has to be set up anew.
+    pub(crate) fn check(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+        if let Some(solver) = &mut self.solver {
+            solver.advance(is_late);
+        }
+        self.is_solution_wanted && self.watch_solution()
+    }
+
+    /// Returns the option of an address with which others can watch the user's win.
+    pub(crate) fn solution_option(&self) -> Option<String> {
+        let moves: Vec<String> = self.game.moves().iter().map(|it| written(*it)).collect();
+        (self.is_solved() && !moves.is_empty())
+            .then(|| format!("{MOVES_OPTION}{}", moves.join("_")))
+    }
+
+    /// Begins to show the moves in the query of an address, if it has any.
+    ///
+    /// # Errors
+    /// One sentence if they cannot be made in this puzzle.
+    #[inline(never)]
+    pub(crate) fn watch_address(&mut self, query: &str) -> Result<(), String> {
+        let mut options = query.trim_start_matches('?').split('&');
+        let Some(list) = options.find_map(|option| option.strip_prefix(MOVES_OPTION)) else {
+            return Ok(());
+        };
+
+        let mut moves = Vec::new();
+        for word in list.split('_') {
+            let mut turns =
+                (0..self.start.puzzle().turns.len()).map(|turn| self.start.replayed(&moves, turn));
+            let found = turns.find_map(|game| {
+                game.options()
+                    .find(|option| written(*option) == word && Some(option) > moves.last())
+            });
+            moves.push(found.ok_or(
+                "the moves in the address do not fit this puzzle; copy the link again, whole",
+            )?);
+        }
+        self.begin_again(Some((Source::Link, moves)));
+        Ok(())
+    }
+
+    /// Returns the moves that the user can make now.
+    fn options(&self) -> Vec<Move> {
+        self.game
+            .options()
+            .filter(|_| self.towards.is_none() && self.watched.is_none())
+            .collect()
+    }
+
+    /// Returns the watched moves that are still to be made in the turn at which a play waits.
+    fn due_moves(&self, game: &Game) -> Vec<Move> {
+        let is_watched = |option: &Move| {
+            self.watched
+                .as_ref()
+                .is_some_and(|(_, moves)| moves.contains(option))
+        };
+        game.options().filter(is_watched).collect()
+    }
+
+    fn put(&mut self, game: Game) {
+        self.review = game.outcome().map(|_| Review::of(&game, &self.start));
+        self.game = game;
+        self.towards = None;
+        self.is_solution_wanted = false;
+    }
+
+    fn arrive(&mut self) {
+        if let Some(game) = self.towards.take() {
+            self.put(game);
+        }
+    }
+
+    fn begin_again(&mut self, watched: Option<(Source, Vec<Move>)>) {
+        self.watched = watched;
+        self.earlier.clear();
+        self.put(self.start.clone());
+    }
+
+    /// Takes back the last move or turn. After the outcome it goes back before the last move.
+    fn undo(&mut self) {
+        let made = self.game.moves().len();
+        if self.review.is_some() && made > 0 {
+            self.earlier.retain(|game| game.moves().len() < made);
+        }
+        self.watched.take_if(|(source, _)| *source == Source::User);
+
+        if let Some(game) = self.earlier.pop() {
+            self.put(game);
+        }
+    }
+
+    /// Lets time pass up to the next turn in which there is something to do, or to the outcome.
+    fn play_on(&mut self, is_to_end: bool) {
+        self.earlier.push(self.game.clone());
+        if let Some((_, moves)) = &self.watched {
+            self.game = self.start.replayed(moves, self.game.turn());
+        }
+
+        let is_stop = |game: &Game| match self.watched {
+            Some(_) => !self.due_moves(game).is_empty(),
+            None => !is_to_end && game.options().next().is_some(),
+        };
+        let mut game = self.game.clone();
+        game.pass();
+        while game.outcome().is_none() && !is_stop(&game) {
+            game.pass();
+        }
+        self.towards = Some(game);
+    }
+
+    /// Shows the next hint, and after the last one a solution. Returns whether that has begun.
+    fn hint(&mut self) -> bool {
+        if self.hints_shown < self.start.puzzle().hints.len() {
+            self.hints_shown += 1;
+            return false;
+        }
+
+        self.solver.get_or_insert_with(|| Solver::new(&self.start));
+        self.is_solution_wanted = true;
+        self.watch_solution()
+    }
+
+    /// Begins to show the solution; returns whether there is one yet.
+    fn watch_solution(&mut self) -> bool {
+        let findings = self.solver.as_ref().and_then(Solver::findings);
+        let Some(solution) = findings.and_then(|findings| findings.solution.as_ref()) else {
+            return false;
+        };
+
+        self.begin_again(Some((Source::Check, solution.moves().to_vec())));
+        true
+    }
+}
+
+/// Returns a move as an address has it: its turn, and its people or the number of its message.
+fn written(Move { turn, subject }: Move) -> String {
+    let turn = turn + 1;
+    match subject {
+        Subject::Person(node) => format!("{turn}.{}", node.0),
+        Subject::Pair(a, b) => format!("{turn}.{}-{}", a.0, b.0),
+        Subject::Message { number, .. } => format!("{turn}.{number}"),
+    }
+}
+
+#[cfg(test)]
+mod tests;

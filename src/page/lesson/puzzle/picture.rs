@@ -1,0 +1,282 @@
+//! What the playground's picture shows of the open puzzle: the allowed actions, the news, and the way that decided.
+
+use std::rc::Rc;
+
+use super::OpenPuzzle;
+use crate::base::sort;
+use crate::display::following::Followed;
+use crate::display::highlight::{Highlights, named_in};
+use crate::display::news::{Audience, Hearing, News};
+use crate::display::people::{colours, shortened};
+use crate::display::snapshot::titles::{Titles, titles};
+use crate::display::snapshot::{Dot, Frame};
+use crate::message::{BookId, Mass, NodeId, Packet};
+use crate::page::action::{Action, LessonAction};
+use crate::page::things::{Effect, Icon, Thing, ThingAction};
+use crate::protocol::{PacketMark, Source};
+use crate::simulation::Simulation;
+use crate::teaching::lesson::puzzle::moves::{MoveKind, Subject};
+
+/// The most letters of a title beside a person.
+const TITLE_LETTERS_MAX: usize = 16;
+
+impl OpenPuzzle {
+    /// Returns a button for each move that the user can make now.
+    pub(crate) fn actions(&self) -> Vec<ThingAction> {
+        let kind = self.game.puzzle().allowance.kind;
+        let (icon, label) = match kind {
+            MoveKind::Freeze => (Icon::Freeze, "Freeze".to_owned()),
+            MoveKind::Restart(_) => (Icon::Power, "Restart".to_owned()),
+            MoveKind::Cut => (Icon::Cut, "Cut".to_owned()),
+            MoveKind::Link => (Icon::Link, "Link to…".to_owned()),
+            MoveKind::Drop => (Icon::Drop, "Drop".to_owned()),
+            MoveKind::Delay(span) => (Icon::Delay, format!("Delay by {} s", span.as_secs_f64())),
+        };
+        let button = |thing, effect| ThingAction {
+            thing,
+            icon,
+            label: label.clone(),
+            effect,
+        };
+        let options = self.options();
+        let moves = options
+            .iter()
+            .enumerate()
+            .map(|(index, option)| (option.subject, Action::Lesson(LessonAction::Move(index))));
+
+        if kind != MoveKind::Link {
+            return moves
+                .map(|(subject, action)| button(thing(subject), Effect::Send(action)))
+                .collect();
+        }
+
+        // A link that is not there yet takes no click, so each of its ends offers it.
+        let button_of = |&node: &NodeId| {
+            let own = moves
+                .clone()
+                .filter(|(subject, _)| subject.ends().contains(&node));
+            let others: Vec<_> = own
+                .filter_map(|(subject, action)| {
+                    Some((subject.ends().into_iter().find(|end| *end != node)?, action))
+                })
+                .collect();
+            (!others.is_empty()).then(|| button(Thing::Person(node), Effect::PickPerson(others)))
+        };
+        self.game
+            .run()
+            .members()
+            .ids()
+            .iter()
+            .filter_map(button_of)
+            .collect()
+    }
+
+    /// Returns the numbers of the rules that decided a lost play.
+    pub(crate) fn lit_rules(&self) -> Vec<u8> {
+        self.review
+            .as_ref()
+            .map(|review| review.rules.clone())
+            .unwrap_or_default()
+    }
+
+    fn way(&self) -> &[NodeId] {
+        self.review.as_ref().map_or(&[], |review| &review.way)
+    }
+
+    /// Returns who has the book of the goal. It goes by the title, because the book may have been handed in from outside the room.
+    pub(crate) fn followed(&self, run: &Simulation) -> Option<Followed> {
+        let (goal, members, origin) = (&self.game.puzzle().goal, run.members(), self.origin?);
+        let (title, book) = (goal.title()?, goal.book(run));
+        let rows: Vec<_> = members
+            .values()
+            .map(|member| member.node.row(origin).filter(|row| Some(row.book) == book))
+            .collect();
+
+        // After a loss, only the way that decided is drawn.
+        let is_drawn = |link: [NodeId; 2]| {
+            self.way().is_empty() || self.way().windows(2).any(|pair| pair == link)
+        };
+        let hearings = members.ids().iter().zip(&rows).map(|(id, row)| {
+            let row = (*row)?;
+            let teller = match row.source {
+                Source::Node(teller)
+                    if teller != *id
+                        && goal.is_known_by(run, teller)
+                        && is_drawn([teller, *id]) =>
+                {
+                    members.place(teller)
+                }
+                _ => None,
+            };
+            Some(Hearing {
+                teller,
+                at: row.heard_at,
+                hops: row.hops,
+            })
+        });
+
+        let handed_to = rows
+            .iter()
+            .position(|row| row.is_some_and(|row| row.source == Source::Hand));
+        let first = members.place(origin).or(handed_to).unwrap_or(0);
+        let version = rows
+            .iter()
+            .flatten()
+            .map(|row| row.version)
+            .max()
+            .unwrap_or(0);
+        let audience = Audience {
+            news: News {
+                origin,
+                version,
+                book: book.unwrap_or(BookId::GONE),
+            },
+            title: title.into(),
+            origin: first,
+            hearings: hearings.collect(),
+            heard: rows.iter().flatten().count(),
+            alive: members.len(),
+        };
+
+        let colour = *colours(members.ids().iter().filter_map(|id| id.port())).get(first)?;
+        Some(Followed {
+            audience,
+            colour,
+            rings: None,
+            stop: None,
+        })
+    }
+
+    /// Returns the people of the task, the way that decided, and the moves that are about to be made for the user.
+    #[inline(never)]
+    pub(crate) fn highlights(&self, run: &Simulation) -> Highlights {
+        let mut lit = Highlights {
+            nodes: self.game.puzzle().goal.people(run),
+            links: self
+                .way()
+                .windows(2)
+                .map(|pair| (pair[0], pair[1]))
+                .collect(),
+            notes: run
+                .members()
+                .ids()
+                .iter()
+                .filter_map(|id| Some((*id, Rc::from(self.note(run, *id)?))))
+                .collect(),
+            ..Highlights::default()
+        };
+        lit.nodes.extend(named_in(run, &self.lesson.question));
+        for due in self.due_moves(&self.game) {
+            match due.subject {
+                Subject::Person(node) => lit.nodes.push(node),
+                Subject::Pair(a, b) if run.can_tell(a, b) => lit.links.push((a, b)),
+                Subject::Pair(a, b) => lit.nodes.extend([a, b]),
+                Subject::Message { number, .. } => lit.messages.push(number),
+            }
+        }
+
+        sort::sort_by_key(&mut lit.nodes, |node| *node);
+        sort::sort_by_key(&mut lit.links, |link| *link);
+        sort::sort_by_key(&mut lit.notes, |(node, _)| *node);
+        lit.nodes.dedup();
+        lit
+    }
+
+    /// Returns the words beside a person: the row that a restart would keep or lose.
+    fn note(&self, run: &Simulation, node: NodeId) -> Option<String> {
+        if !matches!(self.game.puzzle().allowance.kind, MoveKind::Restart(_)) {
+            return None;
+        }
+
+        let row = run
+            .members()
+            .get(node)?
+            .node
+            .row(self.origin?)
+            .filter(|row| row.version > 0)?;
+        Some(format!(
+            "{} v{}",
+            shortened(run.directory().title(row.book), TITLE_LETTERS_MAX),
+            row.version
+        ))
+    }
+
+    /// Makes the messages of a frame stand out alike, and returns their titles. After the outcome only those of the moves are shown.
+    #[inline(never)]
+    pub(crate) fn label_messages(&self, run: &Simulation, frame: &mut Frame) -> Titles {
+        if self.review.is_some() {
+            frame.dots = self
+                .game
+                .moves()
+                .iter()
+                .filter_map(|it| marker(run, it.subject))
+                .collect();
+            let title = self.game.puzzle().allowance.kind.past_tense();
+            return frame
+                .dots
+                .iter()
+                .map(|dot| (dot.number, format!("{title} here")))
+                .collect();
+        }
+
+        for dot in &mut frame.dots {
+            dot.origin = Some(dot.from);
+        }
+
+        let mut titles = titles(run, None);
+        for (number, title) in &mut titles {
+            let Some((_, flight)) = run.network().find(*number) else {
+                continue;
+            };
+            let may_run_out =
+                |ttl: u8| usize::from(ttl) + flight.hops as usize <= run.members().len();
+
+            match &flight.packet {
+                Packet::Rumor(_, rumor)
+                    if run.choice().about().floods
+                        && Some(rumor.origin) == self.origin
+                        && may_run_out(rumor.ttl) =>
+                {
+                    *title = format!("TTL {}", rumor.ttl);
+                }
+                Packet::Mass(.., Mass { sum, weight }) => {
+                    *title = format!(
+                        "{:.1} × {:.2}",
+                        *sum as f64 / *weight as f64,
+                        *weight as f64 / Mass::ONE as f64
+                    );
+                }
+                _ => {}
+            }
+        }
+        titles
+    }
+}
+
+fn thing(subject: Subject) -> Thing {
+    match subject {
+        Subject::Person(node) => Thing::Person(node),
+        Subject::Pair(a, b) => Thing::link(a, b),
+        Subject::Message { number, .. } => Thing::Message(number),
+    }
+}
+
+/// Returns a dot in the middle of the way of a message that a move was made on.
+fn marker(run: &Simulation, subject: Subject) -> Option<Dot> {
+    let Subject::Message { number, from, to } = subject else {
+        return None;
+    };
+    let (from, to) = (run.members().place(from)?, run.members().place(to)?);
+
+    Some(Dot {
+        number,
+        from,
+        to,
+        origin: Some(from),
+        mark: PacketMark::News,
+        progress: 0.5,
+        is_lost: false,
+        is_held: false,
+        is_copy: false,
+    })
+}

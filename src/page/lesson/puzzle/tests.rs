@@ -1,0 +1,213 @@
+//! Tests of the open puzzle, played as a user does.
+
+use super::view::PuzzleView;
+use super::*;
+use crate::page::action::LessonAction::{Back, Finish, Hint, Next};
+use crate::simulation::Goal;
+use crate::teaching::lesson::built_in::PUZZLES;
+use crate::teaching::lesson::find_built_in;
+
+fn open(slug: &str) -> OpenPuzzle {
+    let (series, index) = find_built_in(slug).unwrap();
+    OpenPuzzle::of(&series[index].lesson(), false).unwrap()
+}
+
+impl OpenPuzzle {
+    fn shown(&self) -> PuzzleView {
+        self.view(self.game.run().now(), "Next puzzle")
+    }
+
+    /// Presses a button and lets the page's room play, which has to end where the play does.
+    fn press(&mut self, action: LessonAction) {
+        self.act(&action);
+        self.check(&|| false);
+
+        let mut session = self.session().unwrap();
+        for frame in 0..1_000 {
+            if self.towards.is_none() || self.look(session.run().now()) {
+                return assert_eq!(
+                    session.run().fingerprint(),
+                    self.game.run().fingerprint(),
+                    "{}",
+                    self.lesson.title
+                );
+            }
+            session.play_on(f64::from(frame) * 50.0, Goal::Nothing, &|| false);
+        }
+        panic!("{} plays for ever", self.lesson.title);
+    }
+
+    /// Waits for the first turn with a move whose words end like this, and makes it.
+    fn choose(&mut self, words: &str) {
+        let kind = self.game.puzzle().allowance.kind;
+        while self.review.is_none() {
+            match self
+                .options()
+                .iter()
+                .position(|it| kind.object(self.game.run(), it.subject).ends_with(words))
+            {
+                Some(index) => return self.press(LessonAction::Move(index)),
+                None => self.press(Next),
+            }
+        }
+        panic!("{} has no move {words}", self.lesson.title);
+    }
+}
+
+#[test]
+fn every_puzzle_explains_a_loss_and_shows_a_solution_after_two_hints() {
+    for built_in in PUZZLES {
+        let mut puzzle = open(built_in.slug);
+        assert!(!puzzle.actions().is_empty(), "{}", built_in.slug);
+        puzzle.press(Finish);
+        assert!(
+            !puzzle.is_won() && !puzzle.shown().text.is_empty(),
+            "{}",
+            built_in.slug
+        );
+
+        puzzle.press(Hint);
+        puzzle.press(Hint);
+        assert_eq!(
+            (puzzle.shown().hints.len(), puzzle.shown().hint_label),
+            (2, Some("Show a solution"))
+        );
+
+        puzzle.press(Hint);
+        while puzzle.review.is_none() {
+            assert_eq!(puzzle.actions(), []);
+            puzzle.press(Next);
+        }
+        assert!(puzzle.is_won() && !puzzle.is_solved(), "{}", built_in.slug);
+    }
+}
+
+#[test]
+fn a_loss_names_the_way_or_the_rule() {
+    let cases: [(&str, &str, &str, &[u8]); 10] = [
+        (
+            "spare",
+            "Radia and Ken",
+            "No link leads there from anyone who has it and is alive.",
+            &[],
+        ),
+        (
+            "shortcut",
+            "Barbara and Ken",
+            "The TTL ran out at Frances.",
+            &[4],
+        ),
+        (
+            "amnesia",
+            "Ada",
+            "It had version 5, and Barbara had only version 4.",
+            &[],
+        ),
+        (
+            "late",
+            "Edsger to Frances",
+            "It came from Ada through Grace and Leslie. Its TTL was just enough.",
+            &[],
+        ),
+        (
+            "average",
+            "Ada",
+            "The room lost a guess of 19.0 with weight 0.50",
+            &[],
+        ),
+        (
+            "zombie",
+            "Frances",
+            "Frances had it, but Barbara still knew of the deletion",
+            &[3],
+        ),
+        (
+            "echo",
+            "Ada to Grace",
+            "at Leslie, who got a repeat 2.0 s after the first copy",
+            &[3],
+        ),
+        (
+            "suspect",
+            "Ada to Barbara",
+            "An answer came from Barbara through Edsger.",
+            &[2, 3],
+        ),
+        (
+            "young",
+            "Frances to Barbara",
+            "Frances had not given up, and told Barbara again.",
+            &[],
+        ),
+        (
+            "tree",
+            "Edsger to Barbara",
+            "Rules 3, 4 and 5 repaired the damage.",
+            &[3, 4, 5],
+        ),
+    ];
+
+    for (slug, words, reason, rules) in cases {
+        let mut puzzle = open(slug);
+        puzzle.choose(words);
+        puzzle.press(Finish);
+        assert!(
+            puzzle.shown().text.contains(reason),
+            "{slug}: {}",
+            puzzle.shown().text
+        );
+        assert_eq!(puzzle.lit_rules(), rules, "{slug}");
+    }
+}
+
+#[test]
+fn undo_after_a_loss_gives_the_last_move_back_in_its_turn() {
+    let mut puzzle = open("late");
+    puzzle.choose("Frances to Leslie");
+    puzzle.press(Finish);
+
+    puzzle.press(Back);
+    assert_eq!(
+        (puzzle.shown().turn.as_str(), puzzle.shown().moves_left),
+        ("Turn 2 of 2", 1)
+    );
+
+    puzzle.press(Back);
+    assert_eq!(puzzle.shown(), open("late").shown());
+}
+
+#[test]
+fn a_shared_solution_is_watched_and_does_not_count_as_solved() {
+    let mut mine = open("narrow");
+    mine.choose("Tony");
+    mine.choose("Frances");
+    assert_eq!(mine.solution_option(), None);
+    mine.press(Finish);
+    assert_eq!(mine.solution_option().unwrap(), "moves=1.8006_1.8007");
+
+    let mut theirs = open("narrow");
+    theirs
+        .watch_address("?lesson=narrow&moves=1.8006_1.8007")
+        .unwrap();
+    assert_eq!(
+        theirs.shown().text,
+        "The move now: freeze Frances and Tony."
+    );
+    theirs.press(Next);
+    assert!(theirs.is_won() && !theirs.is_solved());
+
+    for moves in [
+        "",
+        "1.8004",
+        "2.8006",
+        "1.8006_1.8006",
+        "1.8005_1.8006_1.8007",
+    ] {
+        assert!(
+            open("narrow")
+                .watch_address(&format!("?moves={moves}"))
+                .is_err(),
+            "{moves}"
+        );
+    }
+}

@@ -1,0 +1,222 @@
+//! The words and buttons of the open puzzle.
+
+use super::{OpenPuzzle, Source};
+use crate::base::english::{capital, listed, whole};
+use crate::base::time::{SimTime, tenths};
+use crate::page::action::LessonAction;
+use crate::teaching::lesson::FAILURE_LESSONS;
+use crate::teaching::lesson::built_in::named_in_line;
+use crate::teaching::lesson::puzzle::moves::{Move, MoveKind};
+use crate::teaching::lesson::puzzle::review::names;
+use crate::teaching::lesson::puzzle::solver::Solver;
+
+/// The puzzle as the page shows it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct PuzzleView {
+    /// What the player has to know about the room.
+    pub setting: String,
+    pub question: String,
+    pub moves_left: usize,
+    /// The time, and the deadline if there is one.
+    pub clock: String,
+    /// The number of the turn; empty if there is only one, or none now.
+    pub turn: String,
+    /// The first sentence of the caption, and the rest, in which words between stars are new terms.
+    pub lead: String,
+    pub text: String,
+    pub hints: Vec<String>,
+    pub is_won: bool,
+    /// After a win: the index and the title of the real failure.
+    pub failure: Option<(usize, String)>,
+    /// The check, if the puzzle is from a file.
+    pub check: Option<CheckView>,
+    pub can_begin_again: bool,
+    pub can_undo: bool,
+    /// The label of the button for hints; `None` if it has nothing to give.
+    pub hint_label: Option<&'static str>,
+    /// The button beside the main one.
+    pub other_button: Option<(&'static str, LessonAction)>,
+    pub main_label: &'static str,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct CheckView {
+    pub verdict: String,
+    pub is_warning: bool,
+}
+
+impl OpenPuzzle {
+    /// Returns what the page shows at a time. `onward` is the label of the main button after a win.
+    pub(crate) fn view(&self, now: SimTime, onward: &'static str) -> PuzzleView {
+        let (puzzle, is_won) = (self.game.puzzle(), self.is_won());
+        let is_waiting = self.towards.is_none() && self.review.is_none();
+        let is_helped = is_won || self.watched.is_some();
+        let (lead, text) = self.caption();
+        let (other_button, main_label) = self.buttons(onward);
+
+        PuzzleView {
+            setting: self.lesson.why.clone(),
+            question: self.lesson.question.clone(),
+            moves_left: self.game.moves_left(),
+            clock: match puzzle.deadline() {
+                Some(deadline) => format!("{}, deadline {}", tenths(now), tenths(deadline)),
+                None => tenths(now),
+            },
+            turn: match puzzle.turns.len() {
+                count if count > 1 && is_waiting => {
+                    format!("Turn {} of {count}", self.game.turn() + 1)
+                }
+                _ => String::new(),
+            },
+            lead,
+            text,
+            hints: puzzle.hints[..if is_helped { 0 } else { self.hints_shown }].to_vec(),
+            is_won,
+            failure: is_won
+                .then(|| named_in_line(&self.lesson, "failure", FAILURE_LESSONS))
+                .flatten(),
+            check: self.is_from_file.then(|| self.check_view()),
+            can_begin_again: !self.earlier.is_empty() || self.watched.is_some(),
+            can_undo: !self.earlier.is_empty(),
+            hint_label: (!is_helped).then_some(if self.hints_shown < puzzle.hints.len() {
+                "Hint"
+            } else {
+                "Show a solution"
+            }),
+            other_button,
+            main_label,
+        }
+    }
+
+    fn check_view(&self) -> CheckView {
+        match self.solver.as_ref().and_then(Solver::findings) {
+            Some(findings) => CheckView {
+                verdict: whole(&findings.verdict()),
+                is_warning: matches!(findings.fewest_moves(), None | Some(0)),
+            },
+            None => CheckView {
+                verdict: "Trying all ways to play…".to_owned(),
+                is_warning: false,
+            },
+        }
+    }
+
+    fn buttons(
+        &self,
+        onward: &'static str,
+    ) -> (Option<(&'static str, LessonAction)>, &'static str) {
+        let replay = Some(("Watch it again", LessonAction::Replay));
+
+        if self.towards.is_some() {
+            (None, "Skip ahead")
+        } else if self.is_solved() {
+            (replay, onward)
+        } else if self.is_won() {
+            (Some(("Try it yourself", LessonAction::Again)), onward)
+        } else if self.review.is_some() {
+            (replay, "Try again")
+        } else if self.watched.is_some() {
+            (None, "Play on")
+        } else if self.game.has_next_turn() {
+            (Some(("Play to the end", LessonAction::Finish)), "Next turn")
+        } else {
+            (None, "Play to the end")
+        }
+    }
+
+    /// Returns the first sentence of the caption, and the rest.
+    fn caption(&self) -> (String, String) {
+        let kind = self.game.puzzle().allowance.kind;
+
+        if self.is_solution_wanted {
+            return (self.check_view().verdict, String::new());
+        }
+        if let Some(review) = &self.review {
+            return if self.is_solved() {
+                (
+                    format!("Solved! {}", review.result),
+                    self.lesson.answer.clone(),
+                )
+            } else if self.is_won() {
+                (review.result.clone(), self.lesson.answer.clone())
+            } else {
+                (
+                    format!("Not solved. {}", review.result),
+                    review.reason.clone(),
+                )
+            };
+        }
+        if self.towards.is_some() {
+            return ("Time runs.".to_owned(), String::new());
+        }
+        if let Some((source, _)) = &self.watched {
+            let lead = match source {
+                Source::User => "Your play, once more.",
+                Source::Check => "A solution.",
+                Source::Link => "Somebody's play.",
+            };
+            let text = match self.due_moves(&self.game).as_slice() {
+                [] => "No move yet.".to_owned(),
+                due => format!("The move now: {} {}.", kind.verb(), self.objects(due)),
+            };
+            return (lead.to_owned(), text);
+        }
+
+        let made: Vec<Move> = self
+            .game
+            .moves()
+            .iter()
+            .copied()
+            .filter(|it| it.turn == self.game.turn())
+            .collect();
+        if made.is_empty() {
+            ("Time waits for you.".to_owned(), self.prompt())
+        } else {
+            (
+                format!("You {} {}.", kind.past_tense(), self.objects(&made)),
+                self.prompt(),
+            )
+        }
+    }
+
+    fn objects(&self, moves: &[Move]) -> String {
+        let kind = self.game.puzzle().allowance.kind;
+        listed(
+            &moves
+                .iter()
+                .map(|it| kind.object(self.game.run(), it.subject))
+                .collect::<Vec<_>>(),
+        )
+    }
+
+    /// Returns what the user can do in this turn.
+    fn prompt(&self) -> String {
+        if self.game.moves_left() == 0 {
+            return "Play to the end, and see what comes of it.".to_owned();
+        }
+        if self.options().is_empty() {
+            return "There is no move to make in this turn.".to_owned();
+        }
+
+        let kind = self.game.puzzle().allowance.kind;
+        let how = match kind {
+            MoveKind::Freeze | MoveKind::Restart(_) => format!("click a person to {}", kind.verb()),
+            MoveKind::Cut => "click a link to cut it".to_owned(),
+            MoveKind::Link => "click a person to give them a new link".to_owned(),
+            MoveKind::Drop | MoveKind::Delay(_) => format!("click a message to {} it", kind.verb()),
+        };
+        let or_wait = if self.game.has_next_turn() {
+            ", or wait for a later turn"
+        } else {
+            ""
+        };
+        let limits = match self.game.protected().as_slice() {
+            [] => String::new(),
+            protected => format!(
+                " Your moves have to leave {} alone.",
+                names(self.game.run(), protected)
+            ),
+        };
+        format!("{}{or_wait}.{limits}", capital(&how))
+    }
+}

@@ -1,0 +1,165 @@
+//! Puzzles: lessons with a goal instead of a guess, and the lines of a file that describe them.
+
+use super::{KeyedLine, Problem, lines_with_keys};
+use crate::base::text::{printable, quoted};
+use crate::base::time::{SimTime, Span};
+use crate::scenario::file::ScenarioFile;
+use crate::teaching::comments::comment_text;
+
+use goal::PuzzleGoal;
+use moves::Allowance;
+
+pub(crate) mod game;
+pub(crate) mod goal;
+pub(crate) mod moves;
+pub(crate) mod review;
+pub(crate) mod solver;
+
+/// The most turns of a puzzle.
+const TURNS_MAX: usize = 12;
+
+/// The rules of a puzzle. Its room, question and answer are those of its lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Puzzle {
+    pub goal: PuzzleGoal,
+    pub allowance: Allowance,
+    /// The names of the people whom no move may touch, nor their links or messages.
+    pub protected: Vec<String>,
+    /// The times at which the run waits for moves, in order; at least one.
+    pub turns: Vec<SimTime>,
+    /// The end of the file's run, which is after the last turn.
+    pub end: SimTime,
+    pub hints: Vec<String>,
+}
+
+/// Returns whether the text of a lesson is meant as a puzzle. A lesson with captions may well have a comment about its goal.
+pub(crate) fn is_puzzle(text: &str) -> bool {
+    let keys: Vec<&str> = text
+        .lines()
+        .filter_map(KeyedLine::parse)
+        .map(|line| line.key)
+        .collect();
+    let own_count = ["goal", "moves", "turns"]
+        .iter()
+        .filter(|key| keys.contains(key))
+        .count();
+
+    own_count >= 2 || keys.contains(&"goal") && keys.contains(&"answer") && !keys.contains(&"at")
+}
+
+impl Puzzle {
+    /// Reads the puzzle in the text of a lesson.
+    ///
+    /// # Errors
+    /// The lines that are wrong or missing; at least one.
+    pub(super) fn read(text: &str, scenario: &ScenarioFile) -> Result<Self, Vec<Problem>> {
+        let end = scenario.end().map_or(SimTime::ZERO, |end| end.at);
+        let goal = read_line(text, "goal", "barbara lacks \"Solaris\"", |value| {
+            read_goal(value, text)
+        });
+        let allowance = read_line(text, "moves", "2 freeze", Allowance::parse);
+        let turns = read_line(text, "turns", "0.5s, 1.5s", |value| read_turns(value, end));
+
+        let protected = lines_with_keys(text, &["protected"]).flat_map(|(_, names)| items(names));
+        let hints = lines_with_keys(text, &["hint"]).map(|(_, hint)| hint.to_owned());
+
+        match (goal, allowance, turns) {
+            (Ok(goal), Ok(allowance), Ok(turns)) => Ok(Self {
+                goal,
+                allowance,
+                protected: protected.map(str::to_owned).collect(),
+                turns,
+                end,
+                hints: hints.collect(),
+            }),
+            (goal, allowance, turns) => Err([goal.err(), allowance.err(), turns.err()]
+                .into_iter()
+                .flatten()
+                .collect()),
+        }
+    }
+
+    /// Returns the time by which the goal has to be met; `None` if it has to hold for ever.
+    pub(crate) fn deadline(&self) -> Option<SimTime> {
+        (!matches!(self.goal, PuzzleGoal::Lacks { .. })).then_some(self.end)
+    }
+}
+
+/// Returns the number of the last line with a key. For a line that is missing it is that of the question, or of the title.
+fn line_number(text: &str, key: &str) -> usize {
+    let find = |key| {
+        lines_with_keys(text, &[key])
+            .last()
+            .map(|(number, _)| number)
+    };
+    find(key).or_else(|| find("question")).unwrap_or(1)
+}
+
+/// Reads the value of a line that every puzzle has.
+fn read_line<T>(
+    text: &str,
+    key: &str,
+    example: &str,
+    read: impl Fn(&str) -> Result<T, String>,
+) -> Result<T, Problem> {
+    let value = match lines_with_keys(text, &[key]).last() {
+        Some((_, value)) if items(value).next().is_some() => read(value),
+        _ => Err(format!(
+            "the puzzle needs its {key}, like # {key}: {example}"
+        )),
+    };
+
+    value.map_err(|sentence| Problem {
+        line: line_number(text, key),
+        sentence,
+    })
+}
+
+/// Returns the items of a list with commas.
+fn items(list: &str) -> impl Iterator<Item = &str> {
+    list.split(',')
+        .map(str::trim)
+        .filter(|item| !item.is_empty())
+}
+
+/// Reads a goal. A misspelt title would be lacked by everyone, so a command of the file has to name it.
+fn read_goal(value: &str, text: &str) -> Result<PuzzleGoal, String> {
+    let goal = PuzzleGoal::parse(value)?;
+    let mut commands = text.lines().filter(|line| comment_text(line).is_none());
+
+    match goal.title() {
+        Some(title) if !commands.any(|line| line.contains(title)) => Err(format!(
+            "no command has the title {}; write it as in book or send",
+            quoted(title)
+        )),
+        _ => Ok(goal),
+    }
+}
+
+fn read_turns(list: &str, end: SimTime) -> Result<Vec<SimTime>, String> {
+    let mut turns = Vec::new();
+    for item in items(list) {
+        let at = SimTime::ZERO + Span::parse(item)?;
+        if turns.last().is_some_and(|previous| *previous >= at) {
+            return Err(format!(
+                "{} is not after the turn before it",
+                printable(item)
+            ));
+        }
+        if at >= end {
+            let later = at + Span::from_secs(10);
+            return Err(format!(
+                "the run has to end after the turn at {at}; end the commands with a line like run to {later}"
+            ));
+        }
+        turns.push(at);
+    }
+
+    if turns.len() > TURNS_MAX {
+        return Err(format!("a puzzle has at most {TURNS_MAX} turns"));
+    }
+    Ok(turns)
+}
+
+#[cfg(test)]
+mod tests;

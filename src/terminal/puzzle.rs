@@ -1,0 +1,75 @@
+//! The check of the puzzles in a file, as notes and as JSON.
+
+use serde::Serialize;
+
+use super::output::print_notes;
+use crate::base::text::printable;
+use crate::teaching::lesson::puzzle::game::Game;
+use crate::teaching::lesson::puzzle::solver::{Findings, Solver};
+use crate::teaching::lesson::{Lesson, is_lesson};
+
+/// The result of a check.
+#[derive(Serialize)]
+pub(super) struct PuzzleReport {
+    /// Null if there is no solution, or if the check cannot tell.
+    fewest_moves: Option<usize>,
+    /// The moves of the shortest win that was found, as lines for the file.
+    solution: Option<Vec<String>>,
+    ways: u64,
+    winning_ways: u64,
+    /// The reason why not all ways were judged.
+    cannot_tell: Option<String>,
+}
+
+impl PuzzleReport {
+    fn of(findings: Findings) -> Self {
+        let lines = |game: &Game| {
+            game.commands()
+                .iter()
+                .map(|(at, command)| format!("at {at} {command}"))
+                .collect()
+        };
+
+        Self {
+            fewest_moves: findings.fewest_moves(),
+            solution: findings.solution.as_ref().map(lines),
+            ways: findings.ways,
+            winning_ways: findings.winning_ways,
+            cannot_tell: findings.doubt,
+        }
+    }
+}
+
+/// Checks every puzzle of a file and prints the results. Returns that of the first. Mistakes in lines are left to the lessons' check.
+pub(super) fn check_puzzles(
+    program: &'static str,
+    file_name: &str,
+    text: &str,
+) -> Option<PuzzleReport> {
+    if !is_lesson(text) {
+        return None;
+    }
+
+    let lessons = Lesson::read_all(text).ok()?;
+    let mut first = None;
+    for lesson in &lessons {
+        let Ok(start) = Game::begin(lesson) else {
+            continue;
+        };
+        let findings = Solver::solve(&start);
+
+        let place = match lessons.len() {
+            1 => file_name.to_owned(),
+            _ => format!("{file_name}: {}", printable(&lesson.title)),
+        };
+        print_notes(
+            program,
+            &place,
+            [findings.verdict()]
+                .iter()
+                .chain(&findings.solution_sentence()),
+        );
+        first.get_or_insert(findings);
+    }
+    first.map(PuzzleReport::of)
+}
