@@ -115,7 +115,9 @@ impl MoveKind {
             Self::Freeze | Self::Restart(_) => ids.iter().copied().map(Subject::Person).collect(),
             Self::Cut => pairs
                 .filter(are_linked)
-                .filter(|(a, b)| run.can_cross(*a, *b) || run.can_cross(*b, *a))
+                .filter(|(a, b)| {
+                    !run.network().links.is_cut(*a, *b) || !run.network().links.is_cut(*b, *a)
+                })
                 .map(pair)
                 .collect(),
             Self::Link => pairs.filter(|ends| !are_linked(ends)).map(pair).collect(),
