@@ -430,11 +430,6 @@ impl<W: Clone> Network<W> {
         NetworkEvent::Waits(flight.clone())
     }
 
-    /// Returns whether every link is certain to be like the one back.
-    pub(crate) fn is_symmetric(&self) -> bool {
-        self.links.is_whole() && self.links.own_settings() == 0 && !self.has_holds()
-    }
-
     #[inline(always)]
     fn has_holds(&self) -> bool {
         !self.holds.is_empty() || !self.held_by.is_empty()

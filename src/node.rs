@@ -95,6 +95,7 @@ pub struct Node {
     dissemination: Dissemination,
     /// The numbers of its two protocols.
     runs: (u8, u8),
+    is_about_to_start: bool,
     /// Their start counts, which void timers of earlier starts.
     begun: (u32, u32),
     gossip_token: u32,
@@ -130,8 +131,14 @@ impl Node {
             gossip_token: 0,
             repick_token: 0,
             protocol_token: 0,
+            is_about_to_start: false,
             repicks_drawn: 0,
         }
+    }
+
+    /// Returns whether the run has switched to a protocol that has not started at this node yet.
+    pub(crate) fn is_about_to_start(&self) -> bool {
+        self.is_about_to_start
     }
 
     /// Returns a timer of its current membership protocol, with its purpose and the node it is about.
@@ -223,6 +230,7 @@ impl Node {
         let around = &around;
         match input {
             Input::Start => {
+                self.is_about_to_start = false;
                 let begun = self.me.begin_protocols(now);
                 self.begun = (begun, begun);
                 self.runs = around.choice.numbers();
@@ -269,6 +277,7 @@ impl Node {
             }
             Input::Timer(Timer::Protocol(token)) => {
                 if token == self.protocol_token {
+                    self.is_about_to_start = false;
                     self.dissemination
                         .start(&mut dissemination_context!(self, now, around, out));
                 }
@@ -411,6 +420,7 @@ impl Node {
             self.begun.1 = self.begun.0;
         }
         self.protocol_token += 1;
+        self.is_about_to_start = true;
         out.push(Output::Wake {
             after: Span::ZERO,
             timer: Timer::Protocol(self.protocol_token),

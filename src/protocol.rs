@@ -28,6 +28,7 @@ pub(crate) use mark::{Circumstances, Mark};
 pub use members::{Belief, MemberView, Reason};
 pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
 pub use question::{Answer, Question};
+pub(crate) use reach::{Peering, Retelling, Routes};
 pub use records::Records;
 pub use seen::{CACHE_MAX, SeenCache};
 
@@ -41,12 +42,15 @@ mod node_state;
 mod origins;
 mod probing;
 mod question;
+mod reach;
 mod records;
 pub mod script;
 mod seen;
 
 /// The name of the protocol that is offered where news was missed and nobody repeats it.
 pub(crate) const REPAIRING: &str = "anti-entropy";
+/// The name of the membership protocol that is offered where another keeps dropping links.
+pub(crate) const ALL_KNOWING: &str = "everyone";
 
 /// The description of a protocol: its texts, its options and the properties that other modules depend on.
 #[derive(Debug)]
@@ -260,6 +264,48 @@ pub trait Protocol: Clone + fmt::Debug + Default {
         true
     }
 
+    /// Dissemination: returns every way in which a node may hand news to others.
+    #[doc(hidden)]
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::ALL
+    }
+
+    /// Dissemination: returns whether nodes pass on the news of others.
+    #[doc(hidden)]
+    fn forwards(&self) -> bool {
+        true
+    }
+
+    /// Dissemination: returns what the node will still do with the favourite of `origin` that it knows.
+    #[doc(hidden)]
+    fn retelling(&self, _origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        Retelling::only_if(self.has_news(), self.routes(at.config))
+    }
+
+    /// Dissemination: returns whether the node will request an announced favourite of this origin, or of any if none is given.
+    #[doc(hidden)]
+    fn is_fetching(&self, _origin: Option<NodeId>) -> bool {
+        false
+    }
+
+    /// Returns whether a packet may draw such a favourite from a node that no longer tells it of its own accord.
+    #[doc(hidden)]
+    fn leads_to_copy(&self, _: &Packet, _origin: Option<NodeId>) -> bool {
+        false
+    }
+
+    /// Membership: returns which nodes may become peers without a command.
+    #[doc(hidden)]
+    fn peering(&self) -> Peering {
+        Peering::Hearsay
+    }
+
+    /// Membership: returns the nodes besides its peers that the node may still write to.
+    #[doc(hidden)]
+    fn contacts(&self, _: Circumstances<'_>) -> Vec<NodeId> {
+        Vec::new()
+    }
+
     /// Returns the node's view of which others are alive, if the protocol detects failures.
     fn members(&self) -> Option<&MemberView> {
         None
@@ -467,6 +513,40 @@ macro_rules! protocols {
                 #[allow(dead_code, reason = "only membership protocols have spares")]
                 pub(crate) fn spares(&self) -> &[NodeId] {
                     match self { $(Self::$name(state) => state.spares()),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn routes(&self, config: &ProtocolConfig) -> Routes {
+                    match self { $(Self::$name(state) => state.routes(config)),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn forwards(&self) -> bool {
+                    match self { $(Self::$name(state) => state.forwards()),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+                    match self { $(Self::$name(state) => state.retelling(origin, at)),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn is_fetching(&self, origin: Option<NodeId>) -> bool {
+                    match self { $(Self::$name(state) => state.is_fetching(origin)),+ }
+                }
+
+                pub(crate) fn leads_to_copy(&self, packet: &Packet, origin: Option<NodeId>) -> bool {
+                    match self { $(Self::$name(state) => state.leads_to_copy(packet, origin)),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn peering(&self) -> Peering {
+                    match self { $(Self::$name(state) => state.peering()),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+                    match self { $(Self::$name(state) => state.contacts(at)),+ }
                 }
 
                 /// Lets the protocol piggyback news on a packet of `used` bytes that the membership protocol has sent to a peer.

@@ -30,7 +30,7 @@ pub use goals::{Goal, StopCondition};
 use mode::RunMode;
 pub use node_faults::{Forger, Health, NodeFaults};
 pub use reachability::Islands;
-pub(crate) use reachability::Obstacle;
+pub(crate) use reachability::{Barrier, Block, Obstacle, Tellers, Ways};
 pub(crate) use replay::Replayer;
 pub(crate) use resolve::EMPTY_ROOM;
 pub use schedules::{Schedule, Schedules};

@@ -7,6 +7,7 @@ use crate::display::svg::Shape;
 use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
 
+pub(crate) mod rooms;
 pub(crate) mod sessions;
 
 /// Returns the number of cases of a slow property test: `few`, or with `CASES=all` as many as CI tries. `CASES=N` asks for N.

@@ -4,22 +4,23 @@
 
 use std::cmp::Reverse;
 use std::mem::discriminant;
+use std::rc::Rc;
 
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
-use crate::network::LinkSelector;
 use crate::simulation::question::WrongAnswer;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
+pub(crate) use crate::simulation::Barrier;
 pub(crate) use remedy::Remedy;
 pub(crate) use words::Wording;
 
 mod answers;
+mod blocks;
 pub(crate) mod goals;
 mod remedy;
 mod rumors;
-mod ways;
 mod words;
 
 /// The rounds after which silence counts as evidence.
@@ -42,13 +43,23 @@ pub(crate) enum Cause {
     Frozen,
     Dead,
     /// The nodes that would tell it are frozen or dead.
-    TellersDown(Vec<NodeId>),
-    /// Every way leads through one of these frozen or dead nodes.
-    Behind(Vec<NodeId>),
-    /// Every way leads over a link that messages cannot cross.
+    TellersDown(Rc<[NodeId]>),
+    /// The best way leads through one of these frozen or dead nodes.
+    Behind(Rc<[NodeId]>),
+    /// The best way leads over a link that messages cannot cross.
     CutOff(Barrier),
+    /// The protocol needs replies, which cannot cross a link.
+    NoReply(Barrier),
+    /// Only this origin tells it, and only to its peers.
+    NotForwarded(NodeId),
+    /// It waits for a ride on messages that are full.
+    NoRoom,
+    /// The node has another favourite of the origin, whose version is no lower.
+    Outranked,
     /// No chain of peers leads there from this node, which has it.
     NoWay(NodeId),
+    /// The same, although the nodes know of each other: the membership protocol drops the links, and would drop a new one.
+    NoLastingWay(NodeId),
     /// The TTL runs out at this node, among others. `ttl` is the setting, if that is what limits it.
     TtlRanOut {
         at: NodeId,
@@ -75,17 +86,6 @@ pub(crate) enum Cause {
     OnItsWay,
     /// The log does not show it. If it has dropped entries, it begins at this time.
     CannotTell(Option<SimTime>),
-}
-
-/// What keeps messages from crossing a link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Barrier {
-    Cut,
-    Hold(NodeId, NodeId),
-    /// The message with this number is held.
-    HeldMessage(u64),
-    /// These links lose every message.
-    Loss(LinkSelector),
 }
 
 /// A message that did not arrive.
@@ -172,6 +172,16 @@ pub(crate) fn diagnose(run: &Simulation, lack: Lack<'_>) -> Diagnosis {
 }
 
 impl Cause {
+    /// Returns whether two causes differ only in their evidence, so that one remedy serves both.
+    fn is_same(&self, other: &Self) -> bool {
+        match self {
+            Self::TellersDown(_) | Self::Behind(_) | Self::CutOff(_) | Self::NoReply(_) => {
+                self == other
+            }
+            _ => discriminant(self) == discriminant(other),
+        }
+    }
+
     /// Returns whether it names something that is in the way.
     pub(crate) fn is_obstacle(&self) -> bool {
         !matches!(self, Self::OnItsWay | Self::CannotTell(_))
@@ -181,7 +191,7 @@ impl Cause {
 impl Diagnosis {
     fn add(&mut self, node: NodeId, cause: Cause, outlook: Outlook) {
         let mut findings = self.findings.iter_mut();
-        let Some(same) = findings.find(|it| discriminant(&it.cause) == discriminant(&cause)) else {
+        let Some(same) = findings.find(|it| it.cause.is_same(&cause)) else {
             return self.findings.push(Finding {
                 cause,
                 nodes: vec![node],
@@ -231,6 +241,12 @@ pub(crate) fn is_long_ago(run: &Simulation, at: SimTime) -> bool {
     run.now().since(at).as_micros() >= SILENT_ROUNDS * run.round().as_micros()
 }
 
+/// Returns whether they have passed since an instant, and since the last command.
+pub(crate) fn is_quiet(run: &Simulation, since: SimTime) -> bool {
+    let commanded = run.commands().last().map(|given| given.moment.at);
+    is_long_ago(run, since.max(commanded.unwrap_or(since)))
+}
+
 /// Returns the cause that admits that the log lacks events since an instant; `None` if it has them all.
 fn gap_in_log(run: &Simulation, since: SimTime) -> Option<Cause> {
     let journal = run.journal();
@@ -240,5 +256,7 @@ fn gap_in_log(run: &Simulation, since: SimTime) -> Option<Cause> {
     has_gap.then_some(Cause::CannotTell(Some(begins)))
 }
 
+#[cfg(test)]
+mod generated_tests;
 #[cfg(test)]
 mod tests;

@@ -4,10 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::news::{Audience, News};
-use crate::analysis::diagnosis::{Cause, Diagnosis, Lack, Remedy, diagnose, is_long_ago};
-use crate::base::time::SimTime;
+use crate::analysis::diagnosis::{
+    Cause, Diagnosis, Finding, Lack, Outlook, Remedy, diagnose, is_quiet,
+};
 use crate::message::NodeId;
-use crate::simulation::Simulation;
+use crate::simulation::{Goal, Obstacle, Simulation};
 
 /// The most links that are marked.
 const MARKED_MAX: usize = 200;
@@ -54,11 +55,37 @@ struct Occasion {
     half_rounds: u64,
 }
 
-/// Keeps the latest answer, because a diagnosis takes too long for every frame.
+/// The nodes that are cut off from the room, and when that was found.
+#[derive(Debug)]
+struct Separation {
+    commands: usize,
+    half_rounds: u64,
+    finding: Option<Finding>,
+}
+
+/// Keeps the latest answers, because a diagnosis takes too long for every frame.
 #[derive(Debug, Default)]
-pub(crate) struct Prospects(RefCell<Option<(Occasion, Option<Rc<Stop>>)>>);
+pub(crate) struct Prospects {
+    of_news: RefCell<Option<(Occasion, Option<Rc<Stop>>)>>,
+    of_room: RefCell<Option<Separation>>,
+}
 
 impl Prospects {
+    /// Returns the nodes that keep the room from agreeing because they are cut off, even while other news spreads.
+    pub(crate) fn cut_off(&self, run: &Simulation) -> Option<Finding> {
+        let (commands, half_rounds) = (run.commands().len(), half_rounds(run));
+        let mut latest = self.of_room.borrow_mut();
+        latest.take_if(|it| (it.commands, it.half_rounds) != (commands, half_rounds));
+        latest
+            .get_or_insert_with(|| Separation {
+                commands,
+                half_rounds,
+                finding: smaller_side(run),
+            })
+            .finding
+            .clone()
+    }
+
     /// Returns why the news has stopped; `None` while it spreads, if it is outdated, or if everyone has it.
     pub(crate) fn stop(&self, run: &Simulation, audience: &Audience) -> Option<Rc<Stop>> {
         let news = audience.news;
@@ -70,9 +97,9 @@ impl Prospects {
             commands: run.commands().len(),
             heard: audience.heard,
             is_in_flight: news.is_in_flight(run),
-            half_rounds: run.now().as_micros() * 2 / run.round().as_micros().max(1),
+            half_rounds: half_rounds(run),
         };
-        let mut latest = self.0.borrow_mut();
+        let mut latest = self.of_news.borrow_mut();
         let stop = match latest.take() {
             Some((before, stop)) if before == occasion => stop,
             Some((before, stop)) if before.commands == occasion.commands => {
@@ -84,10 +111,34 @@ impl Prospects {
     }
 }
 
-/// Returns whether several rounds have passed since an instant, and since the last command.
-pub(crate) fn is_quiet(run: &Simulation, since: SimTime) -> bool {
-    let commanded = run.commands().last().map(|given| given.moment.at);
-    is_long_ago(run, since.max(commanded.unwrap_or(since)))
+fn half_rounds(run: &Simulation) -> u64 {
+    run.now().as_micros() * 2 / run.round().as_micros().max(1)
+}
+
+/// Returns the finding about the smaller side of an obstacle that divides the room for certain.
+#[inline(never)]
+fn smaller_side(run: &Simulation) -> Option<Finding> {
+    let Obstacle::Unreachable { from, to } = run.obstacle(Goal::Agreement)? else {
+        return None;
+    };
+
+    let divides = |it: &Finding| {
+        it.outlook != Outlook::Open
+            && matches!(
+                it.cause,
+                Cause::CutOff(_) | Cause::NoReply(_) | Cause::Behind(_)
+            )
+    };
+    let side_without = |origin| {
+        diagnose(run, Lack::Rumor(origin))
+            .findings
+            .into_iter()
+            .find(divides)
+    };
+    [from, to]
+        .into_iter()
+        .filter_map(side_without)
+        .min_by_key(|it| it.nodes.len())
 }
 
 #[inline(never)]

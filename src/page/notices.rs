@@ -3,7 +3,6 @@
 use crate::analysis::diagnosis::goals::standstill;
 use crate::base::english::{capital, counted, listed, percent};
 use crate::base::names::SHELF;
-use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::display::snapshot::{NodeView, Snapshot, Status, Summary, seconds};
 use crate::page::action::Action;
@@ -108,19 +107,9 @@ fn with(snapshot: &Snapshot, fits: impl Fn(&NodeView) -> bool) -> Vec<&NodeView>
 
 /// Returns a notice if the room is in groups that cannot hear of each other.
 fn islands(snapshot: &Snapshot) -> Option<Words> {
-    let islands = &snapshot.islands;
-    if islands.count() < 2 {
-        return None;
-    }
-    let mut groups: Vec<Vec<&NodeView>> = vec![Vec::new(); islands.count() as usize];
-    for (place, node) in snapshot.nodes.iter().enumerate() {
-        if let Some(island) = islands.of(place) {
-            groups[island as usize].push(node);
-        }
-    }
-    // The largest group first; of equal ones, the one that was created first.
-    sort::sort_by_key(&mut groups, |group| std::cmp::Reverse(group.len()));
-    let (first, second) = (groups.first()?.first()?, groups.get(1)?.first()?);
+    let groups = snapshot.islands.unlinked()?;
+    let first_of = |group: &[usize]| &*snapshot.nodes[group[0]];
+    let (first, second) = (first_of(&groups[0]), first_of(&groups[1]));
     let are_all_alone = groups[0].len() == 1;
     let text = match (groups.as_slice(), are_all_alone) {
         ([_, _], true) => format!(
@@ -128,7 +117,10 @@ fn islands(snapshot: &Snapshot) -> Option<Words> {
             first.name, second.name
         ),
         (_, true) => {
-            let names: Vec<String> = groups.iter().map(|g| g[0].name.to_string()).collect();
+            let names: Vec<String> = groups
+                .iter()
+                .map(|group| first_of(group).name.to_string())
+                .collect();
             format!(
                 "{} do not know each other, so none can hear of another.",
                 listed(&names)
@@ -342,6 +334,16 @@ mod tests {
             ("new jimmy:81\nnew tod:82\nlink jimmy tod", ""),
             ("new jimmy:81\nnew tod:82 join 81", ""),
             ("new jimmy:81\nnew tod:82\nkill tod", ""),
+            // The hub has dropped some nodes, but keeps them as spares.
+            (
+                "protocol flooding over hyparview\nset topology star\nnew 8\nrun 2s",
+                "",
+            ),
+            // They have forgotten each other, and a link would not help.
+            (
+                "protocol flooding over swim\nnew ada\nnew tod\nlink ada tod\nisolate tod\nrun 30s",
+                "News from tod is stuck: ada is cut off; heal",
+            ),
         ] {
             let told = told(lines);
             assert!(

@@ -27,8 +27,8 @@ use std::rc::Rc;
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
-    Context, DrawKey, KnownBook, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
-    Report,
+    Circumstances, Context, DrawKey, KnownBook, Layer, NodeState, PacketKind, Protocol,
+    ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Retelling, Routes,
 };
 use crate::base::rng::mix;
 use crate::base::time::Span;
@@ -181,6 +181,27 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.dormant)
+    }
+
+    fn routes(&self, config: &ProtocolConfig) -> Routes {
+        let (way, _) = config.option(Layer::Dissemination, WAY);
+        let (what, _) = config.option(Layer::Dissemination, WHAT);
+        Routes {
+            pushes: way != PULL && what != DIGEST,
+            offers: way != PULL,
+            answers: way != PUSH,
+        }
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        let (what, _) = at.config.option(Layer::Dissemination, WHAT);
+        let (_, rounds) = at.config.option(Layer::Dissemination, NEWS);
+        let recent = at.round.as_micros().saturating_mul(rounds.into());
+        let is_recent = |row: KnownBook| at.now.since(row.heard_at).as_micros() <= recent;
+
+        let mut routes = self.routes(at.config);
+        routes.pushes &= what == FULL || at.me.row(origin).is_some_and(is_recent);
+        Retelling::By(routes)
     }
 }
 

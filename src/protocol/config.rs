@@ -361,6 +361,15 @@ impl ProtocolConfig {
         (chosen.words[number].into(), chosen.numbers[number])
     }
 
+    /// Returns the words that keep the membership protocol in a command, after a space; nothing for the default.
+    pub(crate) fn membership_words(&self) -> String {
+        if self.membership == 0 {
+            return String::new();
+        }
+        let options = fmt::from_fn(|f| self.write_options(Layer::Membership, f));
+        format!(" over {}{options}", self.about_membership().name)
+    }
+
     /// Returns the profile of a layer's protocol, if it has any.
     fn profile(&self, layer: Layer) -> Option<&'static Profile> {
         let about = self.about_layer(layer);

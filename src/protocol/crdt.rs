@@ -31,8 +31,8 @@ use std::rc::Rc;
 
 use super::guide::{Guide, Options, Purpose};
 use super::{
-    Answer, Context, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Question,
-    Records, Verdict,
+    Answer, Circumstances, Context, Layer, NodeState, PacketKind, Protocol, ProtocolConfig,
+    ProtocolInfo, ProtocolOption, Question, Records, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
@@ -252,6 +252,19 @@ impl Protocol for State {
             + size_of_val(&*self.log.entries)
             + size_of_val(&*self.others)
             + state.map(|all| size_of_val(&**all)).sum::<usize>()
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        if self.events.latest(origin) < at.version_of(origin) {
+            return Retelling::IfHeardAgain;
+        }
+
+        let (way, _) = at.config.option(Layer::Dissemination, WAY);
+        Retelling::only_if(way != BY_OP, Routes::PUSH)
     }
 }
 

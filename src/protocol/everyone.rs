@@ -1,7 +1,7 @@
 //! Complete membership: every node knows all nodes in the room, without any messages.
 
 use super::guide::{Guide, Purpose};
-use super::{Protocol, ProtocolConfig, ProtocolInfo};
+use super::{Peering, Protocol, ProtocolConfig, ProtocolInfo};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
 #[derive(Clone, Debug, Default)]
@@ -28,5 +28,9 @@ impl Protocol for State {
 
     fn is_idle(&self, _: &ProtocolConfig) -> bool {
         true
+    }
+
+    fn peering(&self) -> Peering {
+        Peering::Fixed
     }
 }

@@ -1,7 +1,7 @@
 //! Fixed membership: a node knows only the peers that it was given.
 
 use super::guide::{Guide, Purpose};
-use super::{Context, Protocol, ProtocolConfig, ProtocolInfo};
+use super::{Context, Peering, Protocol, ProtocolConfig, ProtocolInfo};
 use crate::message::NodeId;
 
 /// The state, which is empty: the node itself stores its peers.
@@ -32,5 +32,9 @@ impl Protocol for State {
 
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         cx.link(introducer);
+    }
+
+    fn peering(&self) -> Peering {
+        Peering::Fixed
     }
 }

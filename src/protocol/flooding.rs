@@ -7,7 +7,10 @@
 use std::rc::Rc;
 
 use super::guide::{Guide, Purpose, TeachingScript};
-use super::{Context, Forwarding, PacketKind, Protocol, ProtocolInfo, Report, Verdict};
+use super::{
+    Circumstances, Context, Forwarding, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Report,
+    Retelling, Routes, Verdict,
+};
 use crate::message::{Message, NodeId, Packet};
 
 /// The state, which is empty: the node's cache of seen messages is enough.
@@ -100,5 +103,17 @@ impl Protocol for State {
         heard(cx, verdict, Forwarding::Forwarded(Rc::clone(&to)), learned);
         let ttl = message.ttl - 1;
         cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        if origin == at.me.id() {
+            Retelling::By(Routes::PUSH)
+        } else {
+            Retelling::IfHeardAgain
+        }
     }
 }

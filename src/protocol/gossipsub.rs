@@ -38,8 +38,8 @@ use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::records::Received;
 use super::records::only_origin;
 use super::{
-    Context, NodeState, PacketKind, Profile, Protocol, ProtocolInfo, ProtocolOption, Records,
-    Report, Verdict,
+    Circumstances, Context, NodeState, PacketKind, Profile, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Records, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -325,6 +325,20 @@ impl Protocol for State {
             + size_of_val(&*self.came)
             + size_of_val(&*self.unwanted)
             + self.cache.heap_bytes()
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        if self.is_unsent && origin == at.me.id() {
+            Retelling::By(Routes::PUSH)
+        } else if self.seen.has(origin, at.version_of(origin)) {
+            Retelling::only_if(!self.cache.of(origin).is_empty(), Routes::OFFER)
+        } else {
+            Retelling::IfHeardAgain
+        }
     }
 }
 

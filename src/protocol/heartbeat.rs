@@ -202,6 +202,15 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         self.members.heap_bytes()
     }
+
+    fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+        let (calls_dead, _) = at.config.option(Layer::Membership, DEAD);
+        let mut contacts = Vec::from_iter(at.me.introducer().filter(|_| self.beat == 0));
+        if calls_dead != NEVER {
+            contacts.extend(self.members.all(Liveness::Dead));
+        }
+        contacts
+    }
 }
 
 fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {

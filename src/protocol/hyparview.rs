@@ -28,7 +28,8 @@
 
 use super::guide::{Guide, Options, Purpose};
 use super::{
-    Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Report,
+    Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
+    Report,
 };
 use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -267,6 +268,11 @@ impl Protocol for State {
             + size_of_val(&*self.asked)
             + size_of_val(&*self.refused)
             + size_of_val(&*self.lost)
+    }
+
+    fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+        let introducer = at.me.introducer().filter(|_| !self.has_begun);
+        [&self.passive, &self.lost, introducer.as_slice()].concat()
     }
 }
 

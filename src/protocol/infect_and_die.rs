@@ -5,7 +5,8 @@
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
-    Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Verdict,
+    Circumstances, Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption,
+    Report, Retelling, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
 
@@ -93,6 +94,14 @@ impl Protocol for State {
 
     fn has_news(&self) -> bool {
         self.is_unsent
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        Retelling::only_if(self.is_unsent && origin == at.me.id(), Routes::PUSH)
     }
 }
 

@@ -7,7 +7,9 @@
 use std::rc::Rc;
 
 use super::guide::{self, Guide};
-use super::{Context, PEERS_MAX, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Report};
+use super::{
+    Context, PEERS_MAX, PacketKind, Peering, Protocol, ProtocolConfig, ProtocolInfo, Report,
+};
 use crate::base::rng::{Purpose, Stream};
 use crate::message::{Kind, Message, NodeId, Packet};
 
@@ -75,6 +77,14 @@ impl Protocol for State {
             Packet::Request(REQUEST, _) => answer(from, cx),
             _ => {}
         }
+    }
+
+    fn peering(&self) -> Peering {
+        Peering::Fixed
+    }
+
+    fn leads_to_copy(&self, packet: &Packet, _: Option<NodeId>) -> bool {
+        packet.kind() == REQUEST
     }
 }
 

@@ -9,7 +9,10 @@
 //!   lost.
 
 use super::guide::{Guide, Purpose};
-use super::{Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Report};
+use super::{
+    Circumstances, Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Report, Retelling,
+    Routes,
+};
 use crate::message::{NodeId, Packet};
 
 /// The state: whether the first favourite is still unsent.
@@ -82,5 +85,17 @@ impl Protocol for State {
             self.is_unsent
                 .then(|| ("has yet to send", "its favourite".to_owned())),
         )
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn forwards(&self) -> bool {
+        false
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        Retelling::only_if(self.is_unsent && origin == at.me.id(), Routes::PUSH)
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{NodeState, ProtocolConfig};
 use crate::base::time::{SimTime, Span};
+use crate::message::NodeId;
 
 /// A node's state with regard to another node, or to that node's news.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +27,7 @@ pub enum Mark {
     },
 }
 
-/// What a [`Mark`] depends on besides the protocol's state.
+/// What a protocol's reports, such as a [`Mark`], depend on besides its state.
 #[derive(Clone, Copy, Debug)]
 pub struct Circumstances<'a> {
     pub(crate) me: &'a NodeState,
@@ -34,4 +35,11 @@ pub struct Circumstances<'a> {
     pub(crate) config: &'a ProtocolConfig,
     /// The length of a round.
     pub(crate) round: Span,
+}
+
+impl Circumstances<'_> {
+    /// Returns the version of an origin's favourite that the node knows; 0 if it knows none.
+    pub(super) fn version_of(self, origin: NodeId) -> u64 {
+        self.me.row(origin).map_or(0, |row| row.version)
+    }
 }

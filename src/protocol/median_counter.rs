@@ -23,7 +23,7 @@
 use super::guide::{Guide, Purpose};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
-    ProtocolOption, Report, Verdict,
+    ProtocolOption, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::time::SimTime;
@@ -176,6 +176,15 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.spreading)
+    }
+
+    fn retelling(&self, origin: NodeId, _: Circumstances<'_>) -> Retelling {
+        Retelling::only_if(
+            self.spreading
+                .iter()
+                .any(|rumor| rumor.message.origin == origin),
+            Routes::ALL,
+        )
     }
 }
 

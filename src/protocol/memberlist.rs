@@ -29,8 +29,8 @@ use super::probing::{
     suspicion_time,
 };
 use super::{
-    Circumstances, Context, DrawKey, Mark, MemberView, NodeState, PacketKind, Profile, Protocol,
-    ProtocolInfo, ProtocolOption, Reason, Report,
+    Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
+    Protocol, ProtocolInfo, ProtocolOption, Reason, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -366,6 +366,21 @@ impl Protocol for State {
             + self.relays.heap_bytes()
             + self.suspicions.heap_bytes()
             + size_of_val(&*self.gone)
+    }
+
+    fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+        let (_, reconnect_every) = at.config.option(Layer::Membership, RECONNECT);
+        let (_, gossip_millis) = at.config.option(Layer::Membership, DEAD_GOSSIP);
+        let is_tried = |gone: &&Gone| {
+            reconnect_every > 0
+                || at.now.since(gone.since) <= Span::from_millis(gossip_millis.into())
+        };
+
+        let failed = self.gone.iter().filter(is_tried).map(|gone| gone.id);
+        failed
+            .chain(self.called)
+            .chain(self.probe.as_ref().map(|probe| probe.target))
+            .collect()
     }
 }
 

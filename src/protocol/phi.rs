@@ -29,7 +29,7 @@ use std::collections::VecDeque;
 use super::guide::{self, Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
-    Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol,
+    Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Peering, Protocol,
     ProtocolConfig, ProtocolInfo, ProtocolOption, Reason, Report, SuspicionHistory,
 };
 use crate::base::time::{SimTime, Span};
@@ -272,6 +272,16 @@ impl Protocol for State {
                 + size_of_val(&*heard.deaths)
         });
         self.members.heap_bytes() + size_of_val(&*self.heard) + of_each.sum::<usize>()
+    }
+
+    fn peering(&self) -> Peering {
+        Peering::Contacts
+    }
+
+    fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+        let mut contacts = self.members.all(Liveness::Dead);
+        contacts.extend(at.me.introducer().filter(|_| self.beat == 0));
+        contacts
     }
 }
 

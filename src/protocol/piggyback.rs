@@ -16,8 +16,8 @@
 
 use super::guide::{Guide, Purpose};
 use super::{
-    Circumstances, Context, Mark, NodeState, Protocol, ProtocolInfo, ProtocolOption, Report,
-    Verdict,
+    Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -32,6 +32,8 @@ const TOLD_MAX: u32 = 4;
 #[derive(Clone, Debug, Default)]
 pub struct State {
     news: Vec<(Message, u32)>,
+    /// News was waiting, and none of it fitted on the latest message.
+    is_crowded_out: bool,
 }
 
 impl Protocol for State {
@@ -93,12 +95,14 @@ impl Protocol for State {
         let mut room = cx.number(BUDGET).saturating_sub(used);
         let most = rides(cx.me);
         sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
+        self.is_crowded_out = self.has_news();
         for (message, sent) in &mut self.news {
             let bytes = cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
             if bytes > room {
                 continue;
             }
             room -= bytes;
+            self.is_crowded_out = false;
             cx.sending_rule(2, "lets {book} ride on a message to {to}")
                 .continues(message.origin);
             if *sent == 0 && message.origin == cx.me.id() {
@@ -136,6 +140,21 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.news)
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, _: Circumstances<'_>) -> Retelling {
+        let is_queued = self
+            .news
+            .iter()
+            .any(|(message, _)| message.origin == origin && message.ttl > 0);
+        if is_queued && self.is_crowded_out {
+            return Retelling::IfThereIsRoom;
+        }
+        Retelling::only_if(is_queued, Routes::PUSH)
     }
 }
 

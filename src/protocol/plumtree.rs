@@ -25,11 +25,12 @@
 use std::rc::Rc;
 
 use super::guide::{Guide, Purpose, TeachingScript};
+use super::reach::mentions;
 use super::records::Received;
 use super::records::only_origin;
 use super::{
-    Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
-    ProtocolOption, Records, Report, Verdict,
+    Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
+    ProtocolInfo, ProtocolOption, Records, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -235,6 +236,33 @@ impl Protocol for State {
             + size_of_val(&*self.unannounced)
             + self.payloads.heap_bytes()
             + self.received.heap_bytes()
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::PUSH
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        if self.is_unsent && origin == at.me.id() {
+            Retelling::By(Routes::PUSH)
+        } else if self.received.has(origin, at.version_of(origin)) {
+            Retelling::only_if(
+                self.unannounced.iter().any(|(_, of, _)| of.0 == origin),
+                Routes::OFFER,
+            )
+        } else {
+            Retelling::IfHeardAgain
+        }
+    }
+
+    fn leads_to_copy(&self, packet: &Packet, origin: Option<NodeId>) -> bool {
+        matches!(packet, Packet::Versions(IHAVE | GRAFT, about) if mentions(about, origin))
+    }
+
+    fn is_fetching(&self, origin: Option<NodeId>) -> bool {
+        self.missing
+            .iter()
+            .any(|missing| mentions(&[missing.of], origin))
     }
 }
 

@@ -25,7 +25,7 @@
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolOption, Report, Verdict,
+    ProtocolInfo, ProtocolOption, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::time::SimTime;
@@ -243,6 +243,30 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.hot)
+    }
+
+    fn routes(&self, config: &ProtocolConfig) -> Routes {
+        let (way, _) = config.option(Layer::Dissemination, WAY);
+        let (_, backed_every) = config.option(Layer::Dissemination, BACKED);
+        Routes {
+            pushes: way != PULL,
+            offers: backed_every > 0,
+            answers: way != PUSH || backed_every > 0,
+        }
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        // A rumor without hops stays hot, but is never sent.
+        if self
+            .hot
+            .iter()
+            .any(|hot| hot.message.origin == origin && hot.message.ttl > 0)
+        {
+            return Retelling::By(self.routes(at.config));
+        }
+
+        let (_, backed_every) = at.config.option(Layer::Dissemination, BACKED);
+        Retelling::only_if(backed_every > 0, Routes::COMPARE)
     }
 }
 

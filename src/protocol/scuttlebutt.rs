@@ -21,7 +21,8 @@
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
-    Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption, Records,
+    Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolOption, Records, Retelling, Routes,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -162,6 +163,17 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         self.slots.heap_bytes()
+    }
+
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::COMPARE
+    }
+
+    fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        if self.slots.latest(origin) < at.version_of(origin) {
+            return Retelling::IfHeardAgain;
+        }
+        Retelling::By(Routes::COMPARE)
     }
 }
 

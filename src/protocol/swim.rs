@@ -43,7 +43,7 @@ use super::probing::{
     suspicion_time,
 };
 use super::{
-    Circumstances, Context, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
+    Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
     ProtocolOption, Reason, Report,
 };
 use crate::base::time::Span;
@@ -318,6 +318,15 @@ impl Protocol for State {
             + self.targets.heap_bytes()
             + self.relays.heap_bytes()
             + self.suspicions.heap_bytes()
+    }
+
+    fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
+        let (_, retry_every) = at.config.option(Layer::Membership, RETRY);
+        let mut contacts = Vec::from_iter(self.probe.as_ref().map(|probe| probe.target));
+        if retry_every > 0 {
+            contacts.extend(self.members.all(Liveness::Dead));
+        }
+        contacts
     }
 }
 

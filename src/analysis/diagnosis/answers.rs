@@ -1,14 +1,13 @@
 //! Why a node lacks the right answer to the question of its script. The log cannot look into a script's packets, so it shows only whether
 //! they arrive.
 
-use super::ways::Ways;
-use super::{Cause, Forgetting, LostCopy, Outlook, Silence, gap_in_log, is_long_ago};
+use super::{Cause, Forgetting, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago};
 use crate::base::time::SimTime;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Answer;
 use crate::simulation::question::{Flaw, WrongAnswer};
-use crate::simulation::{Simulation, Status};
+use crate::simulation::{Simulation, Status, Tellers};
 
 /// Returns the cause of an answer that could have been right `since` then.
 pub(super) fn examine(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> (Cause, Outlook) {
@@ -53,15 +52,21 @@ fn block(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> Option<(Cause
                 .collect()
         }
     };
-    let ways = Ways::of(run, true);
-    let others = sources.into_iter().filter(|id| *id != wrong.node);
-    let places = others.filter_map(|id| run.members().place(id));
-    let running: Vec<usize> = places.filter(|at| ways.is_up[*at]).collect();
+    let is_up = |id| {
+        run.members()
+            .get(id)
+            .is_some_and(|member| member.status == Status::Up)
+    };
+    let others = sources
+        .into_iter()
+        .filter(|id| *id != wrong.node && is_up(*id));
+    let running: Vec<usize> = others.filter_map(|id| run.members().place(id)).collect();
     let at = run
         .members()
         .place(wrong.node)
         .filter(|_| !running.is_empty())?;
-    ways.blocks(&running).swap_remove(at)
+    let cause = blocks::causes(run, &Tellers::these(run, running), &[at]).swap_remove(at)?;
+    Some((cause, Outlook::Stopped))
 }
 
 fn by_log(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> Cause {

@@ -1,13 +1,15 @@
 //! Why a run does not reach its goal: the diagnosis of the rumor that it waits for, in one sentence with a remedy.
 
-use super::ways::Ways;
-use super::{Cause, Diagnosis, Finding, Lack, Outlook, Wording, diagnose, is_long_ago};
+use super::{Cause, Diagnosis, Finding, Lack, Outlook, Wording, blocks, diagnose, is_long_ago};
+use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
-use crate::simulation::{EMPTY_ROOM, Goal, Obstacle, Simulation, Status};
+use crate::simulation::{EMPTY_ROOM, Goal, Obstacle, Simulation, Status, Tellers};
 
 /// The most causes in a sentence.
 const CAUSES_MAX: usize = 3;
+/// The most rumors that are examined for the cause of a disagreement.
+const RUMORS_MAX: usize = 4;
 
 /// What keeps a run from a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,23 +48,32 @@ pub(crate) fn standstill(run: &Simulation) -> Option<Explanation> {
 
 /// Returns the causes that keep a run from a goal now, certain or not.
 pub(crate) fn likely(run: &Simulation, goal: Goal) -> Option<Explanation> {
-    let (origin, diagnosis) = awaited(run, goal, None)?;
-    explain(run, origin, &diagnosis)
+    awaited(run, goal, None).find_map(|(origin, diagnosis)| explain(run, origin, &diagnosis))
 }
 
-/// Returns the reason why a goal can never be met, including a TTL that is certainly too low. That is told once the rumor has gone as
-/// far as it can, or the wait, which began `since` then, has been long.
+/// Returns the reason why a goal can never be met, including a TTL that is too low and tellers that have stopped. These are told once the
+/// news has gone as far as it will in the wait, which began `since` then.
 pub(crate) fn certain(run: &Simulation, goal: Goal, since: SimTime) -> Option<Explanation> {
-    unreachable(run, goal).or_else(|| {
-        let (origin, diagnosis) = run
-            .choice()
-            .about()
-            .floods
-            .then(|| awaited(run, goal, None))??;
-        let is_certain = diagnosis.obstacles().any(|it| it.outlook == Outlook::Never);
-        let is_over = diagnosis.has_stopped() || is_long_ago(run, since);
-        (is_certain && is_over).then(|| explain(run, origin, &diagnosis))?
-    })
+    if let Some(explanation) = unreachable(run, goal) {
+        return Some(explanation);
+    }
+
+    // A flood goes as far as it can in every round. Other news may pause, so half of the wait has to pass without any.
+    let progressed = run.coverage().progressed_at();
+    let is_still = is_long_ago(run, progressed)
+        && run.now().since(progressed) >= progressed.max(since).since(since);
+    if !is_still && !run.choice().about().floods {
+        return None;
+    }
+
+    let rumors = if is_still { RUMORS_MAX } else { 1 };
+    awaited(run, goal, None)
+        .take(rumors)
+        .find_map(|(origin, diagnosis)| {
+            let is_certain = diagnosis.obstacles().any(|it| it.outlook == Outlook::Never);
+            let is_over = diagnosis.has_stopped() || is_long_ago(run, since);
+            (is_certain && is_over).then(|| explain(run, origin, &diagnosis))?
+        })
 }
 
 fn unreachable(run: &Simulation, goal: Goal) -> Option<Explanation> {
@@ -92,10 +103,10 @@ fn unreachable(run: &Simulation, goal: Goal) -> Option<Explanation> {
             return blocked(run, from, to);
         }
         Obstacle::Unreachable { from, .. } => {
-            let (origin, diagnosis) = awaited(run, goal, Some(from))?;
+            let (origin, diagnosis) = awaited(run, goal, Some(from)).next()?;
             return explain(run, origin, &diagnosis);
         }
-        Obstacle::Silent if let Some((origin, diagnosis)) = awaited(run, goal, None) => {
+        Obstacle::Silent if let Some((origin, diagnosis)) = awaited(run, goal, None).next() => {
             return diagnosis
                 .has_stopped()
                 .then(|| explain(run, origin, &diagnosis))?;
@@ -124,44 +135,57 @@ fn unreachable(run: &Simulation, goal: Goal) -> Option<Explanation> {
     })
 }
 
-/// Returns the origin of the rumor that a goal waits for, and its diagnosis for the nodes that have to hear it. For agreement that is the
-/// `suspect`, or else the rumor that the fewest have heard.
-fn awaited(run: &Simulation, goal: Goal, suspect: Option<NodeId>) -> Option<(NodeId, Diagnosis)> {
-    match goal {
-        Goal::Favourite { node, origin } => {
-            Some((origin, diagnose(run, Lack::RumorAt { node, origin })))
-        }
+/// Returns the origins of the rumors that a goal waits for, each with its diagnosis for the nodes that have to hear it. For agreement they
+/// are the `suspect`, or else the rumors that the fewest have heard.
+fn awaited(
+    run: &Simulation,
+    goal: Goal,
+    suspect: Option<NodeId>,
+) -> impl Iterator<Item = (NodeId, Diagnosis)> {
+    let origins = match goal {
+        Goal::Favourite { origin, .. } => vec![origin],
         Goal::Agreement if run.tells_favourites() => {
-            let alive = run.ids_where(|member| member.status != Status::Dead);
-            let origin = suspect.or_else(|| {
-                alive
-                    .into_iter()
-                    .min_by_key(|id| run.coverage().holders(*id))
-            })?;
-            let mut diagnosis = diagnose(run, Lack::Rumor(origin));
-            diagnosis
-                .findings
-                .retain(|finding| finding.cause != Cause::Dead);
-            Some((origin, diagnosis))
+            suspect.map_or_else(|| least_known(run), |origin| vec![origin])
         }
-        _ => None,
-    }
+        _ => Vec::new(),
+    };
+
+    origins.into_iter().map(move |origin| {
+        if let Goal::Favourite { node, .. } = goal {
+            return (origin, diagnose(run, Lack::RumorAt { node, origin }));
+        }
+        let mut diagnosis = diagnose(run, Lack::Rumor(origin));
+        diagnosis
+            .findings
+            .retain(|finding| finding.cause != Cause::Dead);
+        (origin, diagnosis)
+    })
+}
+
+fn least_known(run: &Simulation) -> Vec<NodeId> {
+    let coverage = run.coverage();
+    let mut origins = run.ids_where(|member| member.status != Status::Dead);
+    origins.retain(|id| coverage.holders(*id) < coverage.up());
+    sort::sort_by_key(&mut origins, |id| coverage.holders(*id));
+    origins.truncate(RUMORS_MAX);
+    origins
 }
 
 /// Explains why no news at all gets from one node to another.
 fn blocked(run: &Simulation, from: NodeId, to: NodeId) -> Option<Explanation> {
     let members = run.members();
-    let (cause, outlook) = match members.get(to)?.status {
-        Status::Frozen => (Cause::Frozen, Outlook::Never),
-        Status::Dead => (Cause::Dead, Outlook::Never),
-        Status::Up => Ways::of(run, true)
-            .blocks(&[members.place(from)?])
-            .swap_remove(members.place(to)?)?,
+    let (teller, at) = (members.place(from)?, members.place(to)?);
+    let cause = match members.get(to)?.status {
+        Status::Frozen => Cause::Frozen,
+        Status::Dead => Cause::Dead,
+        Status::Up => {
+            blocks::causes(run, &Tellers::these(run, vec![teller]), &[at]).swap_remove(at)?
+        }
     };
     let findings = vec![Finding {
         cause,
         nodes: vec![to],
-        outlook,
+        outlook: Outlook::Never,
     }];
     explain(run, from, &Diagnosis { findings })
 }

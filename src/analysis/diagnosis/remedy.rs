@@ -1,11 +1,10 @@
 //! The remedy of a cause: one command.
 
-use super::ways::{Ways, lossy_links};
 use super::{Barrier, Cause, Finding, Outlook};
 use crate::message::NodeId;
 use crate::network::{LinkSelector, Loss};
-use crate::protocol::REPAIRING;
-use crate::simulation::{Simulation, Status};
+use crate::protocol::{ALL_KNOWING, REPAIRING};
+use crate::simulation::{Simulation, Status, Ways};
 
 /// The most nodes for which it is harmless if all begin to gossip.
 const GOSSIPING_MAX: usize = 200;
@@ -23,6 +22,8 @@ pub(crate) enum Remedy {
     StartGossip,
     /// Switches to a protocol that keeps comparing.
     Repair,
+    /// The same, and lets every node know all others.
+    RepairAmongAll,
 }
 
 impl Finding {
@@ -32,10 +33,11 @@ impl Finding {
         match &self.cause {
             Cause::Frozen | Cause::Dead => wake(run, &self.nodes),
             Cause::TellersDown(down) | Cause::Behind(down) => wake(run, down),
-            Cause::CutOff(barrier) => Some(Remedy::Remove(*barrier)),
+            Cause::CutOff(barrier) | Cause::NoReply(barrier) => Some(Remedy::Remove(*barrier)),
             Cause::NoWay(from) => Some(Remedy::Link(*from, self.nodes[0])),
+            Cause::NoLastingWay(_) => Some(Remedy::RepairAmongAll),
             Cause::TtlRanOut { ttl: Some(ttl), .. } => {
-                let links = Ways::of(run, false).diameter(run.members().place(self.nodes[0])?);
+                let links = Ways::present(run).diameter(run.members().place(self.nodes[0])?);
                 u8::try_from(links)
                     .ok()
                     .filter(|enough| enough > ttl)
@@ -44,9 +46,10 @@ impl Finding {
             Cause::Lost(copies) if self.outlook == Outlook::Open => {
                 let (from, to) = (copies.first()?.from?, copies.first()?.to);
                 let is_lossy = run.network().links.ways(from, to).0 != Loss::NONE;
-                is_lossy.then(|| Remedy::Remove(Barrier::Loss(lossy_links(run, from, to))))
+                is_lossy.then(|| Remedy::Remove(Barrier::Loss(run.lossy_links(from, to))))
             }
-            Cause::OnItsWay | Cause::Refused { .. } | Cause::SameId => None,
+            Cause::OnItsWay | Cause::Refused { .. } | Cause::SameId | Cause::Outranked => None,
+            Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.
             _ if is_off
                 && !run.choice().about().floods
@@ -55,8 +58,8 @@ impl Finding {
                 None
             }
             _ if is_off => (run.members().len() <= GOSSIPING_MAX).then_some(Remedy::StartGossip),
-            _ => (self.outlook != Outlook::Open && !run.choice().about().is_custom)
-                .then_some(Remedy::Repair),
+            _ if run.choice().about().is_custom || run.choice().about().name == REPAIRING => None,
+            _ => (self.outlook != Outlook::Open).then_some(Remedy::Repair),
         }
     }
 }
@@ -107,7 +110,8 @@ impl Remedy {
             Self::Link(from, to) => format!("link {} {}", name(from), name(to)),
             Self::RaiseTtl(ttl) => format!("set ttl {ttl}"),
             Self::StartGossip => "set gossip 1s".to_owned(),
-            Self::Repair => format!("protocol {REPAIRING}"),
+            Self::RepairAmongAll => format!("protocol {REPAIRING} over {ALL_KNOWING}"),
+            Self::Repair => format!("protocol {REPAIRING}{}", run.choice().membership_words()),
         }
     }
 
@@ -123,6 +127,7 @@ impl Remedy {
             Self::Link(..) => "makes them peers",
             Self::RaiseTtl(_) => "is enough for everyone",
             Self::StartGossip => "makes the nodes talk",
+            Self::RepairAmongAll => "lets all nodes compare what they know",
             Self::Repair => "makes up for what was missed",
         };
         format!("{} {effect}", self.line(run))

@@ -2,17 +2,15 @@
 
 use uuid::Uuid;
 
-use super::ways::Ways;
 use super::{
-    Barrier, Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, gap_in_log, is_long_ago,
+    Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago,
 };
-use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::journal::EventKind;
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
-use crate::protocol::{Forwarding, Layer, Verdict};
-use crate::simulation::{Simulation, Status};
+use crate::protocol::{Forwarding, Retelling, Verdict};
+use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// Adds the cause for each node that lacks the newest favourite of `origin`, or for `only` one of them.
 pub(super) fn examine(
@@ -21,7 +19,7 @@ pub(super) fn examine(
     only: Option<NodeId>,
     diagnosis: &mut Diagnosis,
 ) {
-    let Some(rumor) = Rumor::of(run, origin) else {
+    let Some(rumor) = Rumor::of(run, origin, only) else {
         return;
     };
     let mut log = None;
@@ -51,9 +49,14 @@ struct Rumor<'a> {
     version: u64,
     born_at: SimTime,
     has: Vec<bool>,
-    /// The copies in flight to running nodes, held ones included.
+    /// The copies that may arrive at running nodes.
     copies: Vec<&'a Flight>,
-    blocks: Vec<Option<(Cause, Outlook)>>,
+    /// What keeps it from each node, if peers and faults show that.
+    blocks: Vec<Option<Cause>>,
+    /// Whether a node that still tells it, or a copy, may find a way to each node.
+    may_reach: Vec<bool>,
+    /// All running nodes that still tell it lack the room for it.
+    is_crowded_out: bool,
     flood: Option<Flood>,
     /// A node has heard it within the last round, and copies are in flight.
     is_spreading: bool,
@@ -62,7 +65,6 @@ struct Rumor<'a> {
 /// The reach of a rumor that its origin floods in every round.
 struct Flood {
     distances: Vec<Option<u32>>,
-    blocks: Vec<Option<(Cause, Outlook)>>,
     /// A node at which the TTL runs out.
     last: Option<NodeId>,
     /// The outlook of the nodes beyond it.
@@ -70,7 +72,7 @@ struct Flood {
 }
 
 impl<'a> Rumor<'a> {
-    fn of(run: &'a Simulation, origin: NodeId) -> Option<Self> {
+    fn of(run: &'a Simulation, origin: NodeId, only: Option<NodeId>) -> Option<Self> {
         let members = run.members();
         let mut rumor = Self {
             run,
@@ -85,36 +87,43 @@ impl<'a> Rumor<'a> {
                 .map(|id| run.holds_newest(*id, origin))
                 .collect(),
             copies: Vec::new(),
-            blocks: Vec::new(),
+            blocks: vec![None; members.len()],
+            may_reach: vec![true; members.len()],
+            is_crowded_out: false,
             flood: None,
             is_spreading: false,
         };
-        let ways = Ways::of(run, true);
-        let is_for_running =
-            |flight: &&Flight| members.place(flight.to).is_some_and(|at| ways.is_up[at]);
-        let flights = run.network().flights_unsorted();
-        rumor.copies = flights
+        rumor.copies = run
+            .arriving()
             .filter(|flight| rumor.is_in(&flight.packet))
-            .filter(is_for_running)
             .collect();
-        let holders = (0..members.len()).filter(|at| rumor.has[*at]);
-        let mut sources: Vec<usize> = holders
-            .chain(rumor.arriving().filter_map(|it| members.place(it.to)))
-            .collect();
-        // The origin is the first, so that a remedy names it.
-        sort::sort_by_key(&mut sources, |at| (members.ids()[*at] != origin, *at));
-        sources.dedup();
-        rumor.blocks = if sources.is_empty() {
-            vec![Some((Cause::TellersDown(vec![origin]), Outlook::Never)); members.len()]
-        } else {
-            ways.blocks(&sources)
+
+        let running = || {
+            members
+                .iter()
+                .enumerate()
+                .filter(|(_, (_, member))| member.status == Status::Up)
         };
-        rumor.flood = rumor.flood();
+        let lacking = running()
+            .filter(|(at, (id, _))| !rumor.has[*at] && only.is_none_or(|only| only == *id));
+        let lacking = lacking.map(|(at, _)| at).collect();
+        let ways = Ways::present(run);
+        rumor.find_blocks(&ways, lacking);
+        rumor.flood = rumor.flood(&ways);
+
+        let holders = running().filter(|(at, _)| rumor.has[*at]);
+        let mut telling = holders
+            .map(|(_, (_, member))| run.retelling(member, origin))
+            .filter(|it| *it != Retelling::Never)
+            .peekable();
+        rumor.is_crowded_out =
+            telling.peek().is_some() && telling.all(|it| it == Retelling::IfThereIsRoom);
+
         let rows = members
             .values()
             .filter_map(|it| it.node.books().get(origin));
         let mut heard = rows.filter(|row| row.version == rumor.version);
-        rumor.is_spreading = rumor.arriving().next().is_some()
+        rumor.is_spreading = !rumor.copies.is_empty()
             && heard.any(|row| run.now().since(row.heard_at) < run.round());
         Some(rumor)
     }
@@ -128,19 +137,75 @@ impl<'a> Rumor<'a> {
         packet.rumors().iter().any(|message| self.is(message))
     }
 
-    /// Returns the copies that will arrive as things are.
-    fn arriving(&self) -> impl Iterator<Item = &&'a Flight> {
-        self.copies.iter().filter(|flight| self.run.arrives(flight))
+    /// Finds what keeps it from some running nodes.
+    fn find_blocks(&mut self, ways: &Ways<'_>, mut nodes: Vec<usize>) {
+        let (run, origin) = (self.run, self.origin);
+        let active = Tellers::active(run, origin);
+        let mut blocks = ways.blocks(&active, &nodes);
+        nodes.retain(|at| blocks[*at].is_some());
+        if nodes.is_empty() {
+            return;
+        }
+        self.may_reach = Ways::possible(run)
+            .distances(&active)
+            .iter()
+            .map(Option::is_some)
+            .collect();
+
+        // An obstacle before a node that still tells it comes first: removing that is enough.
+        let is_direct = !run.forwards_news() && run.members().get(origin).is_some();
+        let is_unknown = !self.has.contains(&true);
+        for &at in &nodes {
+            self.blocks[at] = match blocks[at].take().and_then(Cause::of) {
+                None if is_unknown => Some(Cause::TellersDown([origin].into())),
+                None if is_direct && !run.can_tell(origin, run.members().ids()[at]) => {
+                    Some(Cause::NotForwarded(origin))
+                }
+                cause => cause,
+            };
+        }
+        nodes.retain(|at| self.blocks[*at].is_none());
+        if nodes.is_empty() {
+            return;
+        }
+
+        // Only its origin repeats a flood, so a new link has to start there.
+        let tellers = if run.choice().about().floods {
+            active
+        } else {
+            Tellers::knowing(run, origin)
+        };
+        let mut causes = blocks::causes(run, &tellers, &nodes);
+        for at in nodes {
+            self.blocks[at] = causes[at].take();
+        }
     }
 
-    fn flood(&self) -> Option<Flood> {
+    /// Returns whether a node may still get it.
+    fn outlook(&self, at: usize) -> Outlook {
+        let run = self.run;
+        if !self.may_reach[at] {
+            return if run.may_renew_news() {
+                Outlook::Stopped
+            } else {
+                Outlook::Never
+            };
+        }
+
+        let has_timers = !run.choice().about().floods && run.next_at().is_some();
+        if run.settings().gossip().is_some() || has_timers || !self.copies.is_empty() {
+            Outlook::Open
+        } else {
+            Outlook::Stopped
+        }
+    }
+
+    fn flood(&self, ways: &Ways<'_>) -> Option<Flood> {
         let (run, members) = (self.run, self.run.members());
         run.settings()
             .gossip()
             .filter(|_| run.choice().about().floods)?;
-        let ways = Ways::of(run, false);
-        let origin = [members.place(self.origin).filter(|at| ways.is_up[*at])?];
-        let distances = ways.distances(&origin);
+        let distances = ways.distances(&Tellers::these(run, vec![members.place(self.origin)?]));
         let ttl = u32::from(run.settings().ttl());
         // A copy that was sent by hand, or under other settings, may go farther.
         let goes_farther = |flight: &&Flight| {
@@ -149,7 +214,7 @@ impl<'a> Rumor<'a> {
                 .zip(flight.packet.rumor())
                 .is_none_or(|(links, copy)| links + u32::from(copy.ttl) > ttl + 1)
         };
-        let is_open = ways.may_change() || self.arriving().any(goes_farther);
+        let is_open = run.may_gain_peers() || self.copies.iter().any(goes_farther);
         let is_next = |id: &NodeId| {
             members
                 .place(*id)
@@ -166,7 +231,6 @@ impl<'a> Rumor<'a> {
             } else {
                 Outlook::Never
             },
-            blocks: ways.blocks(&origin),
             distances,
         })
     }
@@ -174,19 +238,17 @@ impl<'a> Rumor<'a> {
     /// Returns the cause for a running node, if the state of the room shows it.
     fn by_state(&self, at: usize) -> Option<(Cause, Outlook)> {
         if let Some(block) = &self.blocks[at] {
-            return Some(block.clone());
+            return Some((block.clone(), self.outlook(at)));
         }
         let ttl = self.run.settings().ttl();
-        if let Some(flood) = &self.flood {
-            match flood.distances[at] {
-                Some(links) if links > ttl.into() => {
-                    let at = flood.last.unwrap_or(self.origin);
-                    return Some((Cause::TtlRanOut { at, ttl: Some(ttl) }, flood.beyond));
-                }
-                // Its links lead only the other way, or only through nodes that are down.
-                None if flood.beyond == Outlook::Never => return flood.blocks[at].clone(),
-                _ => {}
-            }
+        if let Some(flood) = &self.flood
+            && flood.distances[at] > Some(ttl.into())
+        {
+            let at = flood.last.unwrap_or(self.origin);
+            return Some((Cause::TtlRanOut { at, ttl: Some(ttl) }, flood.beyond));
+        }
+        if self.is_crowded_out && self.copies.is_empty() {
+            return Some((Cause::NoRoom, self.outlook(at)));
         }
         // Scripts refuse what built-in protocols would store, so their log is always read.
         (self.is_spreading && !self.run.choice().about().is_custom)
@@ -197,32 +259,38 @@ impl<'a> Rumor<'a> {
     fn by_log(&self, at: usize, log: &Log) -> (Cause, Outlook) {
         let (run, id) = (self.run, self.run.members().ids()[at]);
         let is_custom = run.choice().about().is_custom;
-        let outlook = if log.is_told {
-            Outlook::Open
-        } else {
-            Outlook::Stopped
-        };
+        let outlook = self.outlook(at);
+        let is_told = outlook == Outlook::Open;
+        let known = run
+            .members()
+            .get(id)
+            .and_then(|member| member.node.books().get(self.origin));
         let gap = || gap_in_log(run, self.born_at);
-        let held = || self.copies.iter().find(|flight| flight.is_held());
         let lost = || Cause::Lost(log.lost[at].clone());
         let cause = match &log.arrivals[at] {
             // A protocol that repeats makes up for a restart.
-            Some(Cause::Forgotten(_)) if log.is_told && log.has_restarted[at] && !is_custom => {
+            Some(Cause::Forgotten(_)) if is_told && log.has_restarted[at] && !is_custom => {
                 Cause::OnItsWay
             }
             Some(arrival) => arrival.clone(),
-            None if self.arriving().any(|flight| flight.to == id) => Cause::OnItsWay,
+            None if !is_custom && known.is_some_and(|row| row.version >= self.version) => {
+                Cause::Outranked
+            }
+            None if self.copies.iter().any(|flight| flight.to == id) => Cause::OnItsWay,
             None if is_custom => self.by_sending(log, gap()).unwrap_or(Cause::OnItsWay),
-            None if log.is_told && log.lost[at].is_empty() => Cause::OnItsWay,
+            None if is_told && log.lost[at].is_empty() => Cause::OnItsWay,
             None if !log.lost[at].is_empty() => lost(),
-            None if let Some(flight) = held() => Cause::CutOff(Barrier::HeldMessage(flight.number)),
+            // Its tellers wait for a round.
+            None if self.may_reach[at] && !run.choice().about().floods => {
+                Cause::NeverSent(Silence::Origin)
+            }
             None if let Some((teller, at)) = log.last_stop => Cause::LostInterest { teller, at },
             None if let Some(at) = log.expired_at => Cause::TtlRanOut { at, ttl: None },
-            None if let Some(down) = self.stopped_tellers() => Cause::TellersDown(down),
             None if let Some(gap) = gap() => gap,
             None if !log.was_sent => Cause::NeverSent(log.silence(run)),
             // Where all know all, no node depends on the copy for another.
-            None if !run.choice().knows_everybody()
+            None if run.forwards_news()
+                && !run.choice().knows_everybody()
                 && log.lost.iter().any(|lost| !lost.is_empty()) =>
             {
                 lost()
@@ -231,28 +299,13 @@ impl<'a> Rumor<'a> {
         };
         match cause {
             Cause::OnItsWay | Cause::LostInterest { .. }
-                if is_custom && !log.lost[at].is_empty() && self.arriving().next().is_none() =>
+                if is_custom && !log.lost[at].is_empty() && self.copies.is_empty() =>
             {
                 (lost(), outlook)
             }
             Cause::OnItsWay => (cause, Outlook::Open),
             _ => (cause, outlook),
         }
-    }
-
-    /// Returns the frozen or dead nodes that would still tell it.
-    fn stopped_tellers(&self) -> Option<Vec<NodeId>> {
-        let holders = self
-            .run
-            .members()
-            .iter()
-            .zip(&self.has)
-            .filter(|(_, has)| **has);
-        let would_tell = |id| id == self.origin || !self.run.choice().about().floods;
-        let stopped = holders.filter(|((id, it), _)| {
-            it.status != Status::Up && would_tell(*id) && it.node.dissemination().has_news()
-        });
-        Some(stopped.map(|((id, _), _)| id).collect()).filter(|down: &Vec<NodeId>| !down.is_empty())
     }
 
     /// Returns what is wrong with the way in which a user's protocol has sent it, if the log shows that.
@@ -296,8 +349,6 @@ struct Log {
     /// Its origin has sent other rumors.
     has_other_rumors: bool,
     has_own_packets: bool,
-    /// A node may still send it.
-    is_told: bool,
 }
 
 impl Log {
@@ -311,7 +362,6 @@ impl Log {
             was_sent: !rumor.copies.is_empty() || rumor.has.iter().filter(|has| **has).count() > 1,
             ..Self::default()
         };
-        let mut has_stopped = vec![false; members.len()];
         let lacks = |peer: &NodeId| members.place(*peer).is_some_and(|at| !rumor.has[at]);
         let entries = run.journal().latest_first().map(|(_, entry)| entry);
         for entry in entries.take_while(|entry| entry.at >= rumor.born_at) {
@@ -354,7 +404,6 @@ impl Log {
                 }
                 EventKind::Gossiped { .. } => log.has_other_rumors |= entry.node == rumor.origin,
                 EventKind::Stopped(message) if rumor.is(message) => {
-                    has_stopped[at] = true;
                     log.last_stop.get_or_insert((entry.node, entry.at));
                 }
                 EventKind::Restarted { .. } => log.has_restarted[at] = true,
@@ -373,7 +422,6 @@ impl Log {
                 }
             }
         }
-        log.is_told = rumor.arriving().next().is_some() || is_repeated(rumor, &has_stopped);
         log
     }
 
@@ -384,45 +432,4 @@ impl Log {
             _ => Silence::Origin,
         }
     }
-}
-
-/// Returns whether a node may send a rumor of which no copy is in flight.
-fn is_repeated(rumor: &Rumor<'_>, has_stopped: &[bool]) -> bool {
-    let run = rumor.run;
-    if run.choice().about().floods {
-        return rumor.flood.is_some();
-    }
-    if run.choice().about().rides_along && run.choice().about_membership().kinds.is_empty() {
-        return false;
-    }
-    let running = || {
-        run.members()
-            .values()
-            .enumerate()
-            .filter(|(_, it)| it.status == Status::Up)
-    };
-    let have_all_stopped = running().all(|(at, _)| !rumor.has[at] || has_stopped[at]);
-    // An announcement leads to a request, and a newcomer's request to the introducer's books.
-    let changed_at = run
-        .commands()
-        .last()
-        .map_or(SimTime::ZERO, |given| given.moment.at);
-    let leads_to_copy = |flight: &Flight| match &flight.packet {
-        _ if !run.arrives(flight) || flight.waits() => false,
-        Packet::Versions(_, all) => {
-            !have_all_stopped && all.iter().any(|(origin, _)| *origin == rumor.origin)
-        }
-        Packet::Request(..) => flight.sent_at == changed_at,
-        _ => false,
-    };
-    is_backed(run)
-        || !have_all_stopped && running().any(|(_, it)| it.node.dissemination().has_news())
-        || run.network().flights_unsorted().any(leads_to_copy)
-}
-
-/// Returns whether anti-entropy backs the protocol up, although no node has news to tell.
-fn is_backed(run: &Simulation) -> bool {
-    let mut options = run.choice().about().options.iter();
-    let backed = options.position(|option| option.words == ["backed"]);
-    backed.is_some_and(|at| run.choice().option(Layer::Dissemination, at).1 > 0)
 }

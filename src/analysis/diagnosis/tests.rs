@@ -168,3 +168,125 @@ fn the_standstill_is_named_once_nothing_has_arrived_for_three_rounds() {
         );
     }
 }
+
+/// Runs a file. Returns its run, and why it was given up.
+fn finished(lines: &str) -> (Simulation, String) {
+    let file = crate::scenario::file::ScenarioFile::parse(lines).expect(lines);
+    let mut run = file.begin(None, &[]).expect(lines);
+    let why = run.finish().err().map(|error| error.sentence);
+    (run.simulation, why.unwrap_or_default())
+}
+
+#[test]
+fn a_room_whose_protocols_find_another_way_is_not_given_up() {
+    for room in [
+        "protocol anti-entropy over swim; set topology line; new 3; cut 8001 -> 8002",
+        "protocol flooding over hyparview; set topology star; new 8",
+        "protocol rumor blind counter 1 backed 20 over everyone; new 9",
+        "seed 8; protocol rumor over everyone; new 3; new zed join 8001; run 16s; protocol anti-entropy over everyone",
+        "protocol mail over everyone; loss 100%; new 3; run 9s; loss 0%; protocol plumtree over everyone",
+    ] {
+        assert_eq!(
+            finished(&format!("{room}; run until converged")).1,
+            "",
+            "{room}"
+        );
+    }
+}
+
+#[test]
+fn a_stuck_wait_soon_names_the_obstacle_and_a_remedy_that_works() {
+    let line = "set peers 0; set topology line";
+    for (room, until, says, remedy) in [
+        (
+            &*format!("{line}; new 5; run 9s; freeze 8002; kill 8004; book 8003 Kim"),
+            "8005 knows 8003",
+            "behind daphne;",
+            "restart daphne",
+        ),
+        (
+            &format!("{line}; protocol mail; loss 20%; new 6; run 5s"),
+            "8006 knows 8001",
+            "direct mail reaches only the peers",
+            "protocol anti-entropy",
+        ),
+        (
+            "new 24; run 10s; book 8001 Emma; freeze 8001",
+            "converged",
+            "who is frozen, could tell it",
+            "thaw kiran",
+        ),
+        (
+            "protocol rumor; new 2; new zed join 8002",
+            "converged",
+            "lost interest",
+            "protocol anti-entropy",
+        ),
+        (
+            "protocol scuttlebutt; new 2; run 10s; book 8001 Emma; cut 8002 -> 8001",
+            "converged",
+            "needs replies",
+            "heal",
+        ),
+        (
+            "seed 62; protocol piggyback over memberlist; new 6; hold 8002 <-> 8003",
+            "converged",
+            "nobody told dora",
+            "protocol anti-entropy over memberlist",
+        ),
+        (
+            "protocol rumor over everyone; new 3; run 60s; new zed",
+            "converged",
+            "lost interest",
+            "protocol anti-entropy over everyone",
+        ),
+        (
+            "seed 8; protocol rumor over everyone; new 3; new zed join 8001; run 16s; protocol anti-entropy",
+            "converged",
+            "no chain of peers",
+            "link theodore zed",
+        ),
+    ] {
+        let (run, why) = finished(&format!("{room}; run until {until}"));
+        assert!(
+            why.contains(says) && run.now() < crate::test_support::at(90_000),
+            "{room}: at {}, {why}",
+            run.now()
+        );
+
+        let (_, advice) = why.rsplit_once("; ").expect(&why);
+        assert!(advice.starts_with(remedy), "{room}: {why}");
+        let mended = format!("{room}; run to {}; {remedy}; run until {until}", run.now());
+        assert_eq!(finished(&mended).1, "", "{mended}");
+    }
+}
+
+#[test]
+fn the_last_of_many_tellers_is_enough() {
+    let cuts = |last| String::from_iter((8001..=last).map(|port| format!("cut {port} -> 8080\n")));
+    let room = |last| {
+        format!(
+            "protocol anti-entropy over everyone\nnew 80\n{}",
+            cuts(last)
+        )
+    };
+    assert_eq!(
+        found(&room(8078)),
+        [("it is still on its way", 79, Outlook::Open)]
+    );
+    assert_eq!(found(&room(8079))[1], ("cut off", 1, Outlook::Never));
+}
+
+#[test]
+fn nodes_behind_different_barriers_get_different_remedies() {
+    let run = played(&format!("{LINE}new 3\ncut 8002 -> 8001\nloss 100% to 8003"));
+    let findings = diagnose(&run, Lack::Rumor(NodeId(8002))).findings;
+    let loss = Barrier::Loss(crate::network::LinkSelector::To(NodeId(8003)));
+    assert_eq!(
+        Vec::from_iter(findings.iter().map(|it| (it.nodes[0].0, it.remedy(&run)))),
+        [
+            (8001, Some(Remedy::Remove(Barrier::Cut))),
+            (8003, Some(Remedy::Remove(loss)))
+        ]
+    );
+}

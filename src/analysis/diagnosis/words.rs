@@ -24,7 +24,11 @@ impl Cause {
             Self::Frozen => "frozen",
             Self::Dead => "dead",
             Self::TellersDown(_) => "could tell it",
-            Self::Behind(_) | Self::CutOff(_) => "cut off",
+            Self::Behind(_) | Self::CutOff(_) | Self::NoReply(_) => "cut off",
+            Self::NotForwarded(_) => "reaches only the peers",
+            Self::NoRoom => "no room",
+            Self::Outranked => "does not look newer",
+            Self::NoLastingWay(_) => "the membership protocol keeps no chain of peers",
             Self::NoWay(_) => "no chain of peers leads",
             Self::TtlRanOut { .. } => "the TTL ran out",
             Self::Lost(_) => "lost",
@@ -98,7 +102,27 @@ impl<'a> Wording<'a> {
             Cause::CutOff(Barrier::Loss(_)) => {
                 format!("{who_are} {cause}: all messages there are lost")
             }
-            Cause::NoWay(from) => format!("{cause} from {} to {who}", self.name(*from)),
+            Cause::NoReply(barrier) => {
+                let fate = match barrier {
+                    Barrier::Cut => "the way back is cut",
+                    Barrier::Hold(..) | Barrier::HeldMessage(_) => "they are held",
+                    Barrier::Loss(_) => "they are all lost",
+                };
+                format!("{who_are} {cause}: this protocol needs replies, and {fate}")
+            }
+            Cause::NotForwarded(origin) => format!(
+                "direct mail {cause} of {}, and {who_are} not among them",
+                self.name(*origin)
+            ),
+            Cause::NoRoom => {
+                format!("the messages that could carry it to {who} have {cause} for it")
+            }
+            Cause::Outranked => {
+                format!("it {cause} to {who}, who heard the same or a higher version before")
+            }
+            Cause::NoWay(from) | Cause::NoLastingWay(from) => {
+                format!("{cause} from {} to {who}", self.name(*from))
+            }
             Cause::TtlRanOut { ttl: Some(ttl), .. } => {
                 format!(
                     "{cause} after {}, and {who_are} farther away",
@@ -168,6 +192,10 @@ impl<'a> Wording<'a> {
             }
             Cause::OnItsWay => format!("{cause} to {who}"),
             Cause::CannotTell(None) => format!("{cause} why it has not reached {who}"),
+            Cause::CannotTell(Some(at)) if finding.outlook == Outlook::Never => format!(
+                "nobody passes it on to {who} any more, and {cause} why it did not arrive: it has no messages from before {}",
+                tenths(*at)
+            ),
             Cause::CannotTell(Some(at)) => format!(
                 "{cause} why it has not reached {who}: it has no messages from before {}",
                 tenths(*at)

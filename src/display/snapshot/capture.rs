@@ -167,11 +167,15 @@ impl Snapshotter {
         keep_if_equal(&mut self.marks, links::marks(simulation, &self.links));
         keep_if_equal(&mut self.sides, links::sides(simulation));
         keep_if_equal(&mut self.doubts, doubts(simulation));
+        let faults = Rc::clone(&self.faults);
         keep_if_equal(&mut self.faults, faults::faults(simulation));
         let schedules = Rc::clone(&self.schedules);
         keep_if_equal(&mut self.schedules, nemesis::schedules(simulation));
         // While there are schedules, dead nodes may be restarted.
-        if has_changed || schedules.is_empty() != self.schedules.is_empty() {
+        if has_changed
+            || !Rc::ptr_eq(&faults, &self.faults)
+            || schedules.is_empty() != self.schedules.is_empty()
+        {
             keep_if_equal(&mut self.islands, simulation.islands());
         }
         keep_if_equal(&mut self.settings, settings(simulation));

@@ -311,3 +311,11 @@ fn a_finished_sweep_concludes_what_agreement_costs_and_where_it_fails() {
     ];
     assert_eq!(all, expected);
 }
+
+#[test]
+fn a_run_goes_on_while_its_nodes_may_find_new_peers() {
+    let text = "protocol flooding over hyparview\nset topology star\nnew 8\nsweep loss 0%, seeds 20\nrun until converged";
+    let grid = grid(text).expect(text);
+    let agreeing = (0..20).filter(|run| in_slices(&grid, *run, u64::MAX).0.agreed_at.is_some());
+    assert_eq!(agreeing.count(), 20);
+}

@@ -2,13 +2,13 @@
 
 use super::offers::{dare, new_favourite};
 use super::{Figures, Offer, Situation, Story, growth, left_out};
-use crate::analysis::diagnosis::{Remedy, missing};
-use crate::base::english::{counted, grouped, percent};
+use crate::analysis::diagnosis::{Remedy, Wording, is_quiet, missing};
+use crate::base::english::{counted, grouped, percent, whole};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
 use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::news::{Audience, News};
-use crate::display::prospect::{Stop, is_quiet};
+use crate::display::prospect::Stop;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
 use crate::simulation::Status;
@@ -112,6 +112,18 @@ fn of_everything(situation: Situation<'_>) -> Story {
         && situation.stop(&audience).is_some()
     {
         return of_news(situation, &audience);
+    } else if let Some(finding) = situation.prospects.and_then(|it| it.cut_off(run)) {
+        story.left_out = whole(
+            &Wording {
+                run,
+                as_people: true,
+            }
+            .sentence(&finding, &finding.nodes),
+        );
+        story.offer = finding
+            .remedy(run)
+            .map(|remedy| left_out::offer(situation, remedy));
+        story.named.push(finding.nodes[0]);
     }
     story
 }

@@ -56,6 +56,7 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
         }
         Remedy::RaiseTtl(ttl) => format!("Raise the TTL to {ttl}"),
         Remedy::StartGossip => "Turn gossip on".to_owned(),
+        Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
         Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
     };
     let action = Action::Room(RoomAction::Try(remedy.line(situation.run)));

@@ -441,6 +441,23 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
 }
 
 #[test]
+fn the_caption_of_the_whole_room_names_who_is_cut_off() {
+    let mut visit = Visit::first_rumor();
+    for caption in [
+        visit.give("cut grace <-> edsger; cut edsger <-> barbara"),
+        visit.wait(12),
+    ] {
+        assert!(
+            caption.ends_with("of all favourites. Edsger is cut off. [Heal the network]"),
+            "{caption}"
+        );
+    }
+
+    visit.accept_offer();
+    assert!(visit.wait(20).contains("Everyone knows everything."));
+}
+
+#[test]
 fn a_caption_is_about_one_thing() {
     let room = "set gossip 1s\nlatency 100ms\nnew 12\nrun 5s\nbook 8001 Solaris";
     for (lines, says) in [

@@ -1,11 +1,15 @@
-//! Groups of nodes that can reach each other.
+//! Groups of nodes that know of each other.
 
+use std::cmp::Reverse;
+
+use crate::base::sort;
 use crate::message::NodeId;
-use crate::network::{Flight, Loss, Ratio};
+use crate::network::Flight;
+use crate::protocol::Circumstances;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// The most nodes for which possible acquaintances are computed.
-pub(super) const ACQUAINTED_MAX: usize = 1_000;
+const ACQUAINTED_MAX: usize = 1_000;
 
 /// The groups of nodes that can hear of each other, directly or through others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +18,8 @@ pub struct Islands {
     on: Vec<Option<u32>>,
     /// The number of groups.
     count: u32,
+    /// The link between the first nodes of the two largest groups is closed.
+    are_cut_off: bool,
 }
 
 impl Islands {
@@ -28,20 +34,49 @@ impl Islands {
     pub fn of(&self, place: usize) -> Option<u32> {
         self.on.get(place).copied().flatten()
     }
+
+    /// Returns the nodes of each group by index, the largest group first, if a new link would join the first nodes of the first two.
+    pub(crate) fn unlinked(&self) -> Option<Vec<Vec<usize>>> {
+        if self.count < 2 || self.are_cut_off {
+            return None;
+        }
+
+        let mut groups = vec![Vec::new(); self.count as usize];
+        for (at, island) in self.on.iter().enumerate() {
+            if let Some(island) = island {
+                groups[*island as usize].push(at);
+            }
+        }
+        sort::sort_by_key(&mut groups, |group| Reverse(group.len()));
+        Some(groups)
+    }
 }
 
 impl Simulation {
     /// Returns the groups of up nodes that can hear of each other, ignoring cuts and other obstacles. Two nodes are in
-    /// one group if they know each other, or if an introduction is in flight. If there are schedules, dead nodes are
+    /// one group if one may write to the other, or if an introduction is in flight. If there are schedules, dead nodes are
     /// included, because a schedule may restart them.
     #[must_use]
     pub fn islands(&self) -> Islands {
         if self.everybody.is_some() {
             let on: Vec<_> = self.present().map(|is| is.then_some(0)).collect();
             let count = u32::from(on.iter().any(Option::is_some));
-            return Islands { on, count };
+            return Islands {
+                on,
+                count,
+                are_cut_off: false,
+            };
         }
-        self.islands_by(&|_, _| true, &|_| true)
+
+        let mut islands = self.islands_among(
+            self.present().collect(),
+            &mut self.network.flights_unsorted(),
+        );
+        if let Some(groups) = islands.unlinked() {
+            let [a, b] = [0, 1].map(|nth| self.members.ids()[groups[nth][0]]);
+            islands.are_cut_off = !(self.can_cross(a, b) && self.can_cross(b, a));
+        }
+        islands
     }
 
     /// Returns for each node whether it is not dead, or a schedule may restart it.
@@ -71,71 +106,70 @@ impl Simulation {
         sizes.into_iter().max().unwrap_or(0)
     }
 
-    /// Returns the same groups as [`islands`](Self::islands), but only over links that messages can cross now.
-    pub(super) fn reachable_islands(&self) -> Islands {
-        if self.everybody.is_some() && self.members.len() > ACQUAINTED_MAX {
-            return self.islands();
-        }
-        let arrives = |flight: &Flight| self.arrives(flight);
-        self.islands_by(&|from, to| self.can_cross(from, to), &arrives)
-    }
-
-    pub(super) fn islands_by(
+    /// Returns the groups among some nodes, by their peers, their contacts and these messages.
+    pub(super) fn islands_among(
         &self,
-        leads: &dyn Fn(NodeId, NodeId) -> bool,
-        arrives: &dyn Fn(&Flight) -> bool,
+        is_present: Vec<bool>,
+        flights: &mut dyn Iterator<Item = &Flight>,
     ) -> Islands {
         let members = &self.members;
-        let mut groups = UnionFind::new(self.present().collect());
-        let place = |id: NodeId| members.place(id);
-        for (at, (id, member)) in members.iter().enumerate() {
+        let peers = members
+            .iter()
+            .flat_map(|(id, member)| member.node.peers().iter().map(move |peer| (id, *peer)));
+        let contacts = members.iter().flat_map(|(id, member)| {
+            self.contacts(member)
+                .into_iter()
+                .map(move |contact| (id, contact))
+        });
+        let introduced = flights.flat_map(|flight| {
+            flight
+                .packet
+                .names()
+                .chain(flight.from)
+                .map(|named| (flight.to, named))
+        });
+
+        let mut groups = UnionFind::new(is_present);
+        for (a, b) in peers.chain(contacts).chain(introduced) {
             // If every node knows all others, the first node merges all groups.
-            if groups.is_one() {
-                return groups.islands();
-            }
-            for &peer in self.acquaintances(member) {
-                // A node makes peers of the nodes it hears of, so one direction is enough.
-                if let Some(other) = place(peer).filter(|_| leads(id, peer) || leads(peer, id)) {
-                    groups.join(at, other);
-                }
-            }
-        }
-        let flights = self.network.flights_unsorted();
-        for flight in flights.filter(|flight| arrives(flight)) {
             if groups.is_one() {
                 break;
             }
-            let Some(to) = place(flight.to) else { continue };
-            let named = flight.from.into_iter().chain(flight.packet.names());
-            for other in named.filter_map(place) {
-                groups.join(to, other);
+            if let (Some(a), Some(b)) = (members.place(a), members.place(b)) {
+                groups.join(a, b);
             }
         }
         groups.islands()
     }
 
+    /// Returns the nodes besides its peers that a node may still write to. A dead node has lost them.
+    pub(super) fn contacts(&self, member: &NodeEntry) -> Vec<NodeId> {
+        if member.status == Status::Dead {
+            return Vec::new();
+        }
+        member
+            .node
+            .membership()
+            .contacts(self.circumstances(member))
+    }
+
+    pub(super) fn circumstances<'a>(&'a self, member: &'a NodeEntry) -> Circumstances<'a> {
+        Circumstances {
+            me: &member.node,
+            now: self.now(),
+            config: &self.choice,
+            round: self.round(),
+        }
+    }
+
     /// Returns the nodes that a node knows, possibly including itself. Empty if more than [`ACQUAINTED_MAX`] nodes all
     /// know each other.
-    pub(super) fn acquaintances<'a>(&'a self, member: &'a NodeEntry) -> &'a [NodeId] {
+    fn acquaintances<'a>(&'a self, member: &'a NodeEntry) -> &'a [NodeId] {
         match self.everybody.as_deref() {
             Some(all) if all.len() > ACQUAINTED_MAX => &[],
             Some(all) => all,
             None => member.node.peers(),
         }
-    }
-
-    /// Returns whether messages on a link can arrive at all.
-    pub(crate) fn can_cross(&self, from: NodeId, to: NodeId) -> bool {
-        let links = &self.network.links;
-        !links.is_cut(from, to)
-            && !self.network.is_holding(from, to)
-            && links.ways(from, to).0 != Loss::Each(Ratio::ALL)
-    }
-
-    /// Returns whether a message in flight will arrive as things are.
-    pub(crate) fn arrives(&self, flight: &Flight) -> bool {
-        let is_cut = |from| self.network.links.is_cut(from, flight.to);
-        flight.waits() || !(flight.is_held() || flight.from.is_some_and(is_cut))
     }
 }
 
@@ -198,6 +232,10 @@ impl UnionFind {
                 on[at] = on[first];
             }
         }
-        Islands { on, count }
+        Islands {
+            on,
+            count,
+            are_cut_off: false,
+        }
     }
 }

@@ -26,12 +26,7 @@ fn an_island_is_a_group_of_nodes_that_can_hear_of_each_other() {
 #[test]
 fn islands_are_fast_to_compute_if_all_nodes_know_each_other() {
     let run = room("set topology complete\nnew 200");
-    let asked = std::cell::Cell::new(0);
-    let leads = |_, _| {
-        asked.set(asked.get() + 1);
-        true
-    };
-    let islands = run.islands_by(&leads, &|_| true);
+    let mut flights = std::iter::from_fn(|| panic!("the peers of the first node are enough"));
+    let islands = run.islands_among(vec![true; 200], &mut flights);
     assert_eq!((islands.count(), islands.of(199)), (1, Some(0)));
-    assert!(asked.get() < 2 * 200, "{} ways", asked.get());
 }

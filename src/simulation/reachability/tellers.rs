@@ -1,0 +1,165 @@
+//! The nodes from which a piece of news can start, and how each node passes it on. Nodes are given by index, in order of creation.
+
+use super::barriers::Barrier;
+use crate::message::{Message, NodeId};
+use crate::network::Flight;
+use crate::protocol::{Dissemination, Retelling, Routes};
+use crate::simulation::{NodeEntry, Simulation, Status};
+
+/// The sources of a piece of news.
+pub(crate) struct Tellers {
+    /// The nodes that tell it, running or not. Its origin comes first, so that a remedy names it.
+    pub(super) nodes: Vec<usize>,
+    /// The nodes for which a copy is under way, each with what holds that copy.
+    pub(super) copies: Vec<(usize, Option<Barrier>)>,
+    /// How each node passes it on.
+    pub(super) routes: Vec<Routes>,
+}
+
+impl Tellers {
+    /// Returns these nodes as the tellers of news that everyone passes on.
+    pub(crate) fn these(run: &Simulation, nodes: Vec<usize>) -> Self {
+        let routes = run.fresh_dissemination().routes(&run.choice);
+        Self {
+            nodes,
+            copies: Vec::new(),
+            routes: vec![routes; run.members.len()],
+        }
+    }
+
+    /// Returns all nodes that know an origin's newest favourite, as if none ever stopped telling it.
+    pub(crate) fn knowing(run: &Simulation, origin: NodeId) -> Self {
+        let ids = run.members.ids();
+        let others =
+            (0..ids.len()).filter(|at| ids[*at] != origin && run.holds_newest(ids[*at], origin));
+        let nodes = run
+            .members
+            .place(origin)
+            .into_iter()
+            .chain(others)
+            .collect();
+
+        let newest = run.favourite_of(origin);
+        let is_it = |message: &Message| {
+            message.origin == origin && Some((message.book, message.version)) == newest
+        };
+        Self::these(run, nodes).with_copies(run, Some(origin), &is_it)
+    }
+
+    /// Returns the nodes that still tell an origin's newest favourite, by the word of their protocol.
+    pub(crate) fn active(run: &Simulation, origin: NodeId) -> Self {
+        let mut tellers = Self::knowing(run, origin);
+        let routes = &mut tellers.routes;
+        if !run.forwards_news() {
+            let others = routes
+                .iter_mut()
+                .zip(run.members.ids())
+                .filter(|(_, id)| **id != origin);
+            others.for_each(|(routes, _)| *routes = Routes::NONE);
+        }
+
+        tellers.nodes.retain(|&at| {
+            match run.retelling(run.member(run.members.ids()[at]), origin) {
+                Retelling::By(own) => {
+                    routes[at] = own;
+                    true
+                }
+                Retelling::IfThereIsRoom => true,
+                Retelling::IfHeardAgain => false,
+                Retelling::Never => {
+                    routes[at] = Routes::NONE;
+                    false
+                }
+            }
+        });
+        tellers
+    }
+
+    /// Adds the copies in flight, and those that an exchange under way may bring.
+    pub(super) fn with_copies(
+        mut self,
+        run: &Simulation,
+        origin: Option<NodeId>,
+        is_it: &dyn Fn(&Message) -> bool,
+    ) -> Self {
+        let members = &run.members;
+        for flight in run
+            .network
+            .flights_unsorted()
+            .filter(|flight| flight.packet.rumors().iter().any(is_it))
+        {
+            let Some(to) = members
+                .place(flight.to)
+                .filter(|_| run.member(flight.to).status != Status::Dead)
+            else {
+                continue;
+            };
+            if run.arrives(flight) {
+                self.copies.push((to, None));
+            } else if flight.is_held() {
+                let of_link = flight.from.and_then(|from| run.barrier(from, flight.to));
+                self.copies
+                    .push((to, of_link.or(Some(Barrier::HeldMessage(flight.number)))));
+            }
+        }
+
+        let requests = run
+            .arriving()
+            .filter(|flight| run.leads_to_copy(flight, origin));
+        let ends = requests.flat_map(|flight| flight.from.into_iter().chain([flight.to]));
+        let fetching = run.ids_where(|member| {
+            member.status == Status::Up && member.node.dissemination().is_fetching(origin)
+        });
+        self.copies.extend(
+            ends.chain(fetching)
+                .filter_map(|id| Some((members.place(id)?, None))),
+        );
+        self
+    }
+}
+
+impl Simulation {
+    /// Returns the state with which a node begins. That of a dead node may belong to an earlier protocol.
+    fn fresh_dissemination(&self) -> Dissemination {
+        Dissemination::new(self.choice.numbers().0)
+    }
+
+    /// Returns whether nodes pass on the news of others.
+    pub(crate) fn forwards_news(&self) -> bool {
+        self.fresh_dissemination().forwards()
+    }
+
+    /// Returns what a node will still do with a favourite that it knows; a dead one, after a restart.
+    pub(crate) fn retelling(&self, member: &NodeEntry, origin: NodeId) -> Retelling {
+        let node = &member.node;
+        if self.choice.about().rides_along && node.membership().is_idle(&self.choice) {
+            return Retelling::Never;
+        }
+
+        let is_dead = member.status == Status::Dead;
+        if node.id() == origin
+            && (is_dead || node.is_about_to_start())
+            && self.choice.about().tells_favourites
+        {
+            return Retelling::By(self.fresh_dissemination().routes(&self.choice));
+        }
+
+        let fresh = is_dead.then(|| self.fresh_dissemination());
+        fresh
+            .as_ref()
+            .unwrap_or(node.dissemination())
+            .retelling(origin, self.circumstances(member))
+    }
+
+    /// Returns whether a message may make one of its ends send the other a favourite of this origin, or of any if none is given.
+    pub(super) fn leads_to_copy(&self, flight: &Flight, origin: Option<NodeId>) -> bool {
+        let node = &self.member(flight.to).node;
+        node.dissemination().leads_to_copy(&flight.packet, origin)
+            || node.membership().leads_to_copy(&flight.packet, origin)
+    }
+
+    /// Returns whether an origin may get a newer version to tell without a command: by picking a book, or by refuting a false one.
+    pub(crate) fn may_renew_news(&self) -> bool {
+        self.settings().repick().is_some() || self.forger.is_some()
+    }
+}
