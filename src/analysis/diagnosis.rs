@@ -58,7 +58,7 @@ pub(crate) enum Cause {
     Outranked,
     /// No chain of peers leads there from this node, which has it.
     NoWay(NodeId),
-    /// The same, although the nodes know of each other: the membership protocol drops the links, and would drop a new one.
+    /// The same, because the membership protocol drops links. It would drop a new one too.
     NoLastingWay(NodeId),
     /// The TTL runs out at this node, among others. `ttl` is the setting, if that is what limits it.
     TtlRanOut {

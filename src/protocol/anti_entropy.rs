@@ -190,6 +190,7 @@ impl Protocol for State {
             pushes: way != PULL && what != DIGEST,
             offers: way != PULL,
             answers: way != PUSH,
+            welcomes: false,
         }
     }
 

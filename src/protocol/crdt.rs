@@ -254,8 +254,12 @@ impl Protocol for State {
             + state.map(|all| size_of_val(&**all)).sum::<usize>()
     }
 
-    fn routes(&self, _: &ProtocolConfig) -> Routes {
-        Routes::PUSH
+    fn routes(&self, config: &ProtocolConfig) -> Routes {
+        let (way, _) = config.option(Layer::Dissemination, WAY);
+        Routes {
+            welcomes: way == BY_DELTA,
+            ..Routes::PUSH
+        }
     }
 
     fn retelling(&self, origin: NodeId, at: Circumstances<'_>) -> Retelling {
@@ -264,7 +268,7 @@ impl Protocol for State {
         }
 
         let (way, _) = at.config.option(Layer::Dissemination, WAY);
-        Retelling::only_if(way != BY_OP, Routes::PUSH)
+        Retelling::only_if(way != BY_OP, self.routes(at.config))
     }
 }
 

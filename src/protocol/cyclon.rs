@@ -20,8 +20,8 @@
 use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
-    Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Protocol, ProtocolInfo,
-    ProtocolOption, Report,
+    Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
+    ProtocolInfo, ProtocolOption, Report,
 };
 use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -143,6 +143,10 @@ impl Protocol for State {
 
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.view) + size_of_val(&*self.sent)
+    }
+
+    fn peering(&self) -> Peering {
+        Peering::Swapping
     }
 
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {

@@ -11,6 +11,8 @@ pub struct Routes {
     pub(crate) offers: bool,
     /// It sends news to the nodes that have it as a peer, when they ask.
     pub(crate) answers: bool,
+    /// It does that only once, when such a node says that it has restarted.
+    pub(crate) welcomes: bool,
 }
 
 impl Routes {
@@ -18,6 +20,7 @@ impl Routes {
         pushes: false,
         offers: false,
         answers: false,
+        welcomes: false,
     };
     pub(crate) const PUSH: Self = Self {
         pushes: true,
@@ -70,6 +73,8 @@ pub enum Peering {
     Contacts,
     /// Any node that some acquaintance knows of.
     Hearsay,
+    /// The same, but a node gives up a peer before it talks in a round, and only a reply makes up for that.
+    Swapping,
 }
 
 /// Returns whether a list of versions has one of this origin, or of any if none is given.

@@ -252,6 +252,7 @@ impl Protocol for State {
             pushes: way != PULL,
             offers: backed_every > 0,
             answers: way != PUSH || backed_every > 0,
+            welcomes: false,
         }
     }
 

@@ -36,16 +36,12 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         }
     }
 
-    // A membership protocol that chooses the peers has had its time to link them.
-    let has_chosen = run.choice().about_membership().writes_to_strangers
-        && !run.choice().about().is_custom
-        && run.settings().gossip().is_some()
-        && is_quiet(run, run.coverage().progressed_at());
     let without_way = |at: usize| {
         let (teller, block) = ways.new_link(tellers, at)?;
+        let would_drop = is_acquainted[at] || run.would_lose_link(teller, run.members().ids()[at]);
         match block {
             Some(block) => Cause::of(block),
-            None if has_chosen && is_acquainted[at] => Some(Cause::NoLastingWay(teller)),
+            None if would_drop && has_membership_settled(run) => Some(Cause::NoLastingWay(teller)),
             None => Some(Cause::NoWay(teller)),
         }
     };
@@ -54,4 +50,12 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         .enumerate()
         .map(|(at, block)| Cause::of(block?).or_else(|| without_way(at)))
         .collect()
+}
+
+/// Returns whether a membership protocol chooses the links that news takes, and has had time to find better ones.
+pub(super) fn has_membership_settled(run: &Simulation) -> bool {
+    run.choice().about_membership().writes_to_strangers
+        && !run.choice().about().is_custom
+        && run.settings().gossip().is_some()
+        && is_quiet(run, run.coverage().progressed_at())
 }

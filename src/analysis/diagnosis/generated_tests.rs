@@ -18,7 +18,7 @@ const REMEDIES_MAX: usize = 8;
 
 /// Tests rooms, and counts their outcomes. At least a tenth must have the one that is `expected`, so that the test means something.
 fn for_rooms(expected: &str, test: fn(&mut Room) -> Result<&'static str, String>) {
-    let rooms = cases(117, 1_170);
+    let rooms = cases(234, 2_340);
     let mut counts = BTreeMap::from([(expected, 0)]);
     let mut failures = Vec::new();
     for seed in 0..rooms {
@@ -101,7 +101,7 @@ fn stands_still(room: &mut Room, rounds: u64) -> Option<bool> {
 
 /// Returns whether nodes refuse the favourite of an origin that has forgotten its version. No remedy is offered for that.
 fn has_version_conflict(run: &Simulation) -> bool {
-    missing(run).take(1).any(|(node, origin)| {
+    missing(run).any(|(node, origin)| {
         let diagnosis = diagnose(run, Lack::RumorAt { node, origin });
         matches!(
             diagnosis.findings[0].cause,

@@ -192,16 +192,17 @@ fn blocked(run: &Simulation, from: NodeId, to: NodeId) -> Option<Explanation> {
 
 fn explain(run: &Simulation, origin: NodeId, diagnosis: &Diagnosis) -> Option<Explanation> {
     let wording = Wording::of(run);
-    let first = diagnosis.obstacles().next()?;
+    diagnosis.obstacles().next()?;
     let causes = diagnosis.obstacles().take(CAUSES_MAX);
     let causes: Vec<String> = causes.map(|it| wording.sentence(it, &it.nodes)).collect();
-    let remedy = first.remedy(run);
-    let remedies = diagnosis
-        .obstacles()
-        .take(CAUSES_MAX)
-        .filter_map(|it| it.remedy(run));
+    let remedies = Vec::from_iter(
+        diagnosis
+            .obstacles()
+            .take(CAUSES_MAX)
+            .filter_map(|it| it.remedy(run)),
+    );
     let mut advice: Vec<String> = Vec::new();
-    for clause in remedies.map(|it| it.advice(run)) {
+    for clause in remedies.iter().map(|it| it.advice(run)) {
         if !advice.contains(&clause) {
             advice.push(clause);
         }
@@ -217,6 +218,6 @@ fn explain(run: &Simulation, origin: NodeId, diagnosis: &Diagnosis) -> Option<Ex
             wording.name(origin),
             causes.join("; ")
         ),
-        remedy: remedy.map(|remedy| remedy.line(run)),
+        remedy: remedies.first().map(|remedy| remedy.line(run)),
     })
 }

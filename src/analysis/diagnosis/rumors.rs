@@ -109,6 +109,7 @@ impl<'a> Rumor<'a> {
         let lacking = lacking.map(|(at, _)| at).collect();
         let ways = Ways::present(run);
         rumor.find_blocks(&ways, lacking);
+        rumor.find_swapped_links();
         rumor.flood = rumor.flood(&ways);
 
         let holders = running().filter(|(at, _)| rumor.has[*at]);
@@ -178,6 +179,25 @@ impl<'a> Rumor<'a> {
         let mut causes = blocks::causes(run, &tellers, &nodes);
         for at in nodes {
             self.blocks[at] = causes[at].take();
+        }
+    }
+
+    /// Finds the nodes whose ways lead over links that are gone whenever news could use them.
+    fn find_swapped_links(&mut self) {
+        let Some(ways) =
+            Ways::after_swaps(self.run).filter(|_| blocks::has_membership_settled(self.run))
+        else {
+            return;
+        };
+
+        for (at, hops) in ways
+            .distances(&Tellers::active(self.run, self.origin))
+            .into_iter()
+            .enumerate()
+        {
+            if hops.is_none() && self.may_reach[at] {
+                self.blocks[at].get_or_insert(Cause::NoLastingWay(self.origin));
+            }
         }
     }
 

@@ -182,6 +182,7 @@ fn a_room_whose_protocols_find_another_way_is_not_given_up() {
     for room in [
         "protocol anti-entropy over swim; set topology line; new 3; cut 8001 -> 8002",
         "protocol flooding over hyparview; set topology star; new 8",
+        "protocol crdt delta over fixed; new 2; protocol crdt lww delta over fixed; kill 8002; run 9s; restart 8002 blank",
         "protocol rumor blind counter 1 backed 20 over everyone; new 9",
         "seed 8; protocol rumor over everyone; new 3; new zed join 8001; run 16s; protocol anti-entropy over everyone",
         "protocol mail over everyone; loss 100%; new 3; run 9s; loss 0%; protocol plumtree over everyone",

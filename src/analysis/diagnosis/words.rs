@@ -193,7 +193,7 @@ impl<'a> Wording<'a> {
             Cause::OnItsWay => format!("{cause} to {who}"),
             Cause::CannotTell(None) => format!("{cause} why it has not reached {who}"),
             Cause::CannotTell(Some(at)) if finding.outlook == Outlook::Never => format!(
-                "nobody passes it on to {who} any more, and {cause} why it did not arrive: it has no messages from before {}",
+                "{cause} why it has not reached {who}: it has no messages from before {}, and nobody passes the news on any more",
                 tenths(*at)
             ),
             Cause::CannotTell(Some(at)) => format!(

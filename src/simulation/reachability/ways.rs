@@ -10,6 +10,7 @@ use super::barriers::Barrier;
 use super::tellers::Tellers;
 use crate::base::sort;
 use crate::message::NodeId;
+use crate::network::Loss;
 use crate::protocol::{Membership, Peering, Routes};
 use crate::simulation::{NodeEntry, Simulation, Status};
 
@@ -42,6 +43,8 @@ pub(crate) struct Ways<'a> {
     circles: Option<Circles>,
     /// A message is past the barrier of its link, so that barriers prove nothing yet.
     ignores_barriers: bool,
+    /// Routes that a protocol uses only once count too.
+    counts_welcomes: bool,
 }
 
 /// A link, as one of its ends sees it.
@@ -108,6 +111,16 @@ impl Way {
 impl<'a> Ways<'a> {
     /// Returns the links between the nodes that are peers now.
     pub(crate) fn present(run: &'a Simulation) -> Self {
+        Self::of_nodes_with(run, 1)
+    }
+
+    /// Returns those that are left in a round, if the membership protocol takes one from each node before news can use it.
+    pub(crate) fn after_swaps(run: &'a Simulation) -> Option<Self> {
+        (run.peering() == Peering::Swapping && !run.choice.about().rides_along)
+            .then(|| Self::of_nodes_with(run, 2))
+    }
+
+    fn of_nodes_with(run: &'a Simulation, peers_min: usize) -> Self {
         let mut ways = Self {
             run,
             is_up: run
@@ -118,13 +131,18 @@ impl<'a> Ways<'a> {
             links: vec![Vec::new(); run.members.len()],
             circles: None,
             ignores_barriers: false,
+            counts_welcomes: false,
         };
         if run.choice.knows_everybody() {
             ways.link_everyone();
             return ways;
         }
 
-        for (id, member) in run.members.iter() {
+        for (id, member) in run
+            .members
+            .iter()
+            .filter(|(_, member)| member.node.peers().len() >= peers_min)
+        {
             for &peer in member.node.peers() {
                 ways.link(id, peer, false);
             }
@@ -134,7 +152,10 @@ impl<'a> Ways<'a> {
 
     /// Returns every link that the protocols may come to use without a command. A node that these do not reach is never reached.
     pub(crate) fn possible(run: &'a Simulation) -> Self {
-        let mut ways = Self::present(run);
+        let mut ways = Self {
+            counts_welcomes: true,
+            ..Self::present(run)
+        };
         for flight in run.arriving() {
             let Some(from) = flight.from else { continue };
             ways.ignores_barriers |= !run.can_cross(from, flight.to);
@@ -157,7 +178,9 @@ impl<'a> Ways<'a> {
             }
         }
 
-        let learns = |member| peering == Peering::Hearsay || run.meets_origins(member);
+        let learns = |member| {
+            matches!(peering, Peering::Hearsay | Peering::Swapping) || run.meets_origins(member)
+        };
         let knows_all: Vec<bool> = run.members.values().map(learns).collect();
         if knows_all.contains(&true) {
             let islands = run.islands_among(ways.is_up.clone(), &mut run.arriving());
@@ -204,7 +227,8 @@ impl<'a> Ways<'a> {
     /// Continues a way over a link of the node `from`; `None` if the protocol sends no news there.
     fn cross(&self, way: Way, from: usize, link: Link, routes: Routes) -> Option<Way> {
         let is_pushed = routes.pushes && link.knows;
-        if !(is_pushed || routes.offers && link.knows || routes.answers && link.is_known) {
+        let answers = routes.answers || routes.welcomes && self.counts_welcomes;
+        if !(is_pushed || routes.offers && link.knows || answers && link.is_known) {
             return None;
         }
         if self.ignores_barriers {
@@ -451,6 +475,12 @@ impl Simulation {
             Peering::Fixed if is_introducing() => Peering::Hearsay,
             peering => peering,
         }
+    }
+
+    /// Returns whether a lost message would soon end a link.
+    pub(crate) fn would_lose_link(&self, a: NodeId, b: NodeId) -> bool {
+        let is_lossy = |from, to| self.network.links.ways(from, to).0 != Loss::NONE;
+        (is_lossy(a, b) || is_lossy(b, a)) && self.peering() == Peering::Swapping
     }
 
     /// Returns whether a node may still make peers of the origins that it hears of.
