@@ -22,7 +22,8 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
   await button(page, "Try: Kill Edsger").click();
   await button(page, "Pause").click();
   await run(page, "20s");
-  await becomes(() => labels(page), /6 declares Edsger dead/);
+  await becomes(() => page.locator(".rules .applied").last().innerText(), /^6/);
+  assert.doesNotMatch(String(await labels(page)), /declares/, "the words of a deed go with its exchange");
   await page.getByRole("button", { name: /^Next: / }).click();
   await becomes(() => page.locator(".rules h2").innerText(), "memberlist: the rules");
   assert.equal(await isPlaying(page), true);

@@ -56,6 +56,7 @@ const PINNED: &[Pin] = &[
     ("all-know-all", "6d8ad97f8abf91aa", 75, 10000000),
     ("spare-friends", "1f2aa6c1e6a93dc9", 915, 12000000),
     ("swapping-peers", "4208c8e55e3a666f", 465, 12000000),
+    ("friends-in-reserve", "d55f66b07033b8da", 577, 12000000),
     ("stress", "8c1e5360de08b260", 61926, 9000000),
     ("stress, seed 0", "7a17e1b8571bddb6", 71279, 9000000),
     ("stress, seed 1", "f23d30ee34e4957a", 58169, 9000000),

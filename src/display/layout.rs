@@ -191,6 +191,23 @@ pub(crate) fn clear_ring(n: usize, size: Size, text: f64, is_wide: bool) -> Seat
     ring
 }
 
+/// Returns a ring of small discs that takes the whole picture. Names stand beside its sides, and in turn above and below its flat parts.
+pub(crate) fn whole_ring(n: usize, size: Size, text: f64) -> Seating {
+    let mut ring = oval(n, size, (34.0 * text, 20.0 + 19.0 * text), 4.0);
+    for (node, seat) in ring.seats.iter_mut().enumerate() {
+        seat.outward = match seat.outward.abs() {
+            ..50.0 => 180.0,
+            130.0.. => 0.0,
+            _ if node % 2 == 0 => -90.0,
+            _ => 90.0,
+        };
+    }
+    // Its names go by these directions, and not by the rules for rings.
+    (ring.is_ring, ring.has_level_names) = (false, true);
+    ring.set_disc((ring.spacing * 0.24).min(12.0));
+    ring
+}
+
 /// Returns the number of columns of `n` nodes, if that value of the setting `topology` links them as a grid.
 pub(crate) fn grid_columns(topology: &str, n: usize) -> Option<usize> {
     // The square root, rounded up.

@@ -150,13 +150,18 @@ impl SeatPlan {
                     text,
                 );
             }
-            Shape::Ring if self.spots.is_empty() && ids.len() > ALL_CLEAR_MAX => {
+            Shape::Ring if ids.len() > PLANNED_MAX => {
                 return layout::circular(ids.len(), size, text);
             }
             Shape::Ring => {
                 let ring = layout::clear_ring(ids.len(), size, text, is_wide);
-                if self.spots.is_empty() || self.names_fit(&ring, ids, size, text) {
+                if ids.len() <= ALL_CLEAR_MAX || self.names_fit(&ring, ids, size, text) {
                     return ring;
+                }
+                // Names may stand inside a ring that takes the whole picture.
+                let whole = layout::whole_ring(ids.len(), size, text);
+                if self.spots.is_empty() || self.names_fit(&whole, ids, size, text) {
+                    return whole;
                 }
                 self.graph.fitted(&self.spots, size, name_scale(text))
             }

@@ -102,7 +102,7 @@ impl Placer {
         let lines: &[f64] = if words.is_empty() {
             &[0.0]
         } else {
-            &[0.0, 0.6, -0.6, 1.2, -1.2, 2.0, -2.0]
+            &[0.0, 0.6, -0.6, 1.2, -1.2, 2.0, -2.0, 3.0, -3.0, 4.0, -4.0]
         };
         let positions = positions(size);
         let tries = lines.iter().flat_map(|down| {

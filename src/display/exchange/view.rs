@@ -299,7 +299,7 @@ impl ExchangeView {
                 };
                 self.changed_links
                     .retain(|&(x, y, _)| (x, y) != (a, b) && (x, y) != (b, a));
-                if is_gained || act.at >= since || exchange.news.is_none() {
+                if is_gained || act.at >= since && !self.is_over || exchange.news.is_none() {
                     self.changed_links.push((a, b, is_gained));
                 }
                 self.take_part([b]);

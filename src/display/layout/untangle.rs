@@ -6,6 +6,7 @@
 use super::Force;
 use super::rings::Rings;
 use crate::base::rng::mix;
+use crate::base::sort;
 use crate::display::geometry::{
     Area, RIM, Seat, Seating, Size, Spot, away_from_line, cross, nearest_gap, on_circle,
 };
@@ -113,7 +114,7 @@ impl Graph {
         )
     }
 
-    /// Returns seats in rows below a root, if the links form a small tree that branches, and is no star.
+    /// Returns seats below a root, if the links form a small tree that branches, and is no star.
     fn family_tree(&self) -> Option<Vec<Spot>> {
         const LEAVES_MAX: usize = 6;
         let degree = |person: usize| {
@@ -145,10 +146,13 @@ impl Graph {
                 .links
                 .iter()
                 .filter(|&&(a, b)| a == person || b == person);
-            waiting.extend(
-                own.map(|&(a, b)| a + b - person)
-                    .filter(|child| !order.contains(child)),
-            );
+            let mut children: Vec<usize> = own
+                .map(|&(a, b)| a + b - person)
+                .filter(|child| !order.contains(child))
+                .collect();
+            // The circle first leads down, which suits those who have children of their own.
+            sort::sort_by_key(&mut children, |child| degree(*child));
+            waiting.extend(children);
         }
         let mut spots = vec![Spot::default(); self.count()];
         for (nth, person) in order.into_iter().enumerate() {
@@ -205,14 +209,17 @@ impl Graph {
         };
         let drawn = [&self.links[..], &self.minor].concat();
         // Slightly smaller discs may clear the last lines.
-        let clear = [&drawn, &self.possible].map(|lines| clearance(&search.spots, lines) - 2.0);
-        let clear = clear
-            .into_iter()
-            .filter(|disc| *disc >= search.disc * 0.5)
-            .fold(search.disc, f64::min);
+        let mut clear = search.disc;
+        for (lines, least_share) in [(&drawn, 0.5), (&self.possible, 0.7)] {
+            let disc = clearance(&search.spots, lines) - 2.0;
+            if disc >= search.disc * least_share {
+                clear = clear.min(disc);
+            }
+        }
         seating.set_disc(clear.min(nearest_gap(&seating.seats) * 0.3));
 
         let widths: Vec<f64> = self.name_widths.iter().map(|width| width * text).collect();
+        // The links that matter count twice.
         seating.turn_names(
             &widths,
             NAME_HEIGHT * text,

@@ -164,7 +164,15 @@ impl Legend<'_> {
                 entries.push((class, Some(label)));
             }
             entries.extend([
-                ("key-ways", audience.ways().next().map(|_| "who told whom")),
+                // With the stop as well, the legend would need a second row, which covers names.
+                (
+                    "key-ways",
+                    audience
+                        .ways()
+                        .next()
+                        .filter(|_| self.marked_stop.is_none())
+                        .map(|_| "who told whom"),
+                ),
                 ("key-heard", (audience.heard > 0).then_some("has heard")),
                 (
                     "key-unheard",

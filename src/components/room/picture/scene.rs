@@ -9,7 +9,7 @@ use crate::display::following::Followed;
 use crate::display::geometry::{
     Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
 };
-use crate::display::highlight::{Highlights, Pointed};
+use crate::display::highlight::Highlights;
 use crate::display::implied_links::is_implied;
 use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
@@ -230,10 +230,13 @@ impl NodeLayout {
 
     /// Only stretches planned seats if the caption has gained or lost a line: fitted again, people might jump. Returns whether it did.
     fn follow_caption(&mut self, new: &SeatingInputs) -> bool {
+        let seating = &self.unzoomed_seating;
+        let is_steady = seating.has_walls()
+            || seating.is_ring && seating.seats.len() <= layout::LEVEL_NAMES_MAX;
         let Some(old) = self
             .inputs
             .as_ref()
-            .filter(|old| old.plan.is_some() && !self.unzoomed_seating.is_ring)
+            .filter(|old| old.plan.is_some() && !is_steady)
         else {
             return false;
         };
@@ -427,19 +430,6 @@ pub(super) enum Hit {
 }
 
 impl Hit {
-    /// Returns the matching highlight.
-    pub(super) fn to_pointed(self, snapshot: &Snapshot) -> Option<Pointed> {
-        let id_at = |index: usize| snapshot.nodes.get(index).map(|node| node.id);
-        Some(match self {
-            Self::Node(index) => Pointed::Node(id_at(index)?),
-            Self::Message(dot) => Pointed::Message(dot.number),
-            Self::Link(index) => {
-                let (a, b, _) = *snapshot.links.get(index)?;
-                Pointed::Link(id_at(a)?, id_at(b)?)
-            }
-        })
-    }
-
     /// Returns its tooltip.
     pub(super) fn tooltip(self, snapshot: &Snapshot) -> String {
         match self {
