@@ -20,6 +20,9 @@ use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
 use crate::page::things::{Effect, Thing};
 
+/// The narrowest picture with the invitation to click, in CSS pixels at the default text size.
+const WIDTH_FOR_HINT_PX: f64 = 320.0;
+
 /// The user's progress in choosing an action.
 #[derive(Default)]
 pub(super) enum Choosing {
@@ -259,6 +262,8 @@ impl InteractivePicture {
     /// The line above the picture: the invitation to click, the request for a second person, or the command with its Undo.
     pub(super) fn note(&self, ctx: &Context<Self>) -> Html {
         let props = &ctx.props().picture_props;
+        let has_room_for_hint = ctx.props().has_tools && ctx.props().size.0 >= WIDTH_FOR_HINT_PX * props.text;
+
         match &self.choosing {
             Choosing::Picking { .. } => html! {
                 <p key="picking" class="thing-note">
@@ -283,7 +288,7 @@ impl InteractivePicture {
                     </p>
                 }
             }
-            _ if is_playground(ctx) && ctx.props().has_tools && !self.has_acted => html! {
+            _ if is_playground(ctx) && has_room_for_hint && !self.has_acted => html! {
                 <p class="thing-hint">
                     <span class="by-mouse">{ "Click" }</span>
                     <span class="by-finger">{ "Tap" }</span>
