@@ -262,7 +262,8 @@ impl InteractivePicture {
     /// The line above the picture: the invitation to click, the request for a second person, or the command with its Undo.
     pub(super) fn note(&self, ctx: &Context<Self>) -> Html {
         let props = &ctx.props().picture_props;
-        let has_room_for_hint = ctx.props().has_tools && ctx.props().size.0 >= WIDTH_FOR_HINT_PX * props.text;
+        let has_room_for_hint =
+            ctx.props().has_tools && ctx.props().size.0 >= WIDTH_FOR_HINT_PX * props.text;
 
         match &self.choosing {
             Choosing::Picking { .. } => html! {

@@ -70,17 +70,25 @@ impl InteractivePicture {
             let messages = things
                 .messages()
                 .filter_map(|dot| Some((Thing::Message(dot.number), self.message_outline(dot)?)));
-            let links = things
+            let mut links = things
                 .links()
                 .filter_map(|(a, b)| things.link_at(a, b).zip(self.link_outline(a, b)));
-            let outlines = people
-                .chain(messages)
-                .chain(links)
-                .filter(|(thing, _)| is_wanted(thing));
+            let nearest_of = |outlines: &mut dyn Iterator<Item = (Thing, Outline)>| {
+                nearest(
+                    outlines.filter(|(thing, _)| is_wanted(thing)),
+                    position,
+                    reach,
+                )
+            };
 
-            under
-                .filter(is_wanted)
-                .or_else(|| nearest(outlines, position, reach))
+            if let Some(thing) = under.filter(is_wanted) {
+                Some(thing)
+            } else if self.has_nodes_on_canvas(ctx) {
+                // In a crowd some link is always nearer than the person who is meant, and may not even be drawn.
+                nearest_of(&mut people.chain(messages)).or_else(|| nearest_of(&mut links))
+            } else {
+                nearest_of(&mut people.chain(messages).chain(links))
+            }
         })
     }
 
