@@ -48,7 +48,6 @@ pub(crate) enum Icon {
     Delay,
     Duplicate,
     Details,
-    Add,
 }
 
 /// The effect of a button.

@@ -7,10 +7,9 @@ use super::PictureProps;
 use crate::components::widgets::icons::status_word;
 use crate::display::following::Followed;
 use crate::display::geometry::{
-    Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
+    Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, between_discs, distance,
 };
 use crate::display::highlight::Highlights;
-use crate::display::implied_links::is_implied;
 use crate::display::layout::rings::{RingSeating, Rings};
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, Layout, widened};
@@ -26,8 +25,6 @@ pub(super) const SVG_NODES_MAX: usize = 100;
 const MESSAGE_HIT_DISTANCE_PX: f64 = 14.0;
 /// The distance at which a pointer hits even the smallest disc, in CSS pixels.
 const NODE_HIT_RADIUS_MIN_PX: f64 = 6.0;
-/// The distance at which a pointer hits a link, in CSS pixels.
-const LINK_HIT_DISTANCE_PX: f64 = 5.0;
 
 /// Everything that the canvases draw, except the moving messages.
 #[derive(Clone)]
@@ -500,14 +497,9 @@ pub(super) fn link_description(snapshot: &Snapshot, index: usize) -> String {
     description
 }
 
-/// Returns what is at a position: a node's disc, else a message, else a node's halo, else a link. Messages start and end within the halo,
+/// Returns what is at a position: a node's disc, else a message, else a node's halo. Messages start and end within the halo,
 /// so there they take precedence.
-pub(super) fn hit_test(
-    snapshot: &Snapshot,
-    dots: &[Dot],
-    seating: &Seating,
-    position: Spot,
-) -> Option<Hit> {
+pub(super) fn hit_test(dots: &[Dot], seating: &Seating, position: Spot) -> Option<Hit> {
     let radius = seating.disc();
     if let Some(node) = seating.nearest(position, radius.max(NODE_HIT_RADIUS_MIN_PX)) {
         return Some(Hit::Node(node));
@@ -515,30 +507,11 @@ pub(super) fn hit_test(
     if let Some(dot) = message_near(dots, seating, position) {
         return Some(Hit::Message(*dot));
     }
-    if let Some(node) = seating.nearest(position, radius * HALO) {
-        return Some(Hit::Node(node));
-    }
-    let is_implied = is_implied(snapshot.nodes.len(), snapshot.links.len(), &snapshot.marks);
-    let candidates = snapshot
-        .links
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| !is_implied(*index))
-        .filter_map(|(index, &(a, b, _))| {
-            let (from, to) = (seating.seats.get(a)?.place, seating.seats.get(b)?.place);
-            let gap = away_from_line(position, (from, to));
-            (gap <= LINK_HIT_DISTANCE_PX).then_some((gap, index))
-        });
-    let nearest = candidates.min_by(|(a, _), (b, _)| a.total_cmp(b));
-    nearest.map(|(_, index)| Hit::Link(index))
+    seating.nearest(position, radius * HALO).map(Hit::Node)
 }
 
 /// Returns the nearest message in flight, if it is close enough.
-pub(super) fn message_near<'a>(
-    dots: &'a [Dot],
-    seating: &Seating,
-    position: Spot,
-) -> Option<&'a Dot> {
+fn message_near<'a>(dots: &'a [Dot], seating: &Seating, position: Spot) -> Option<&'a Dot> {
     let in_flight = dots.iter().filter(|dot| !dot.is_lost);
     let candidates = in_flight.filter_map(|dot| {
         let gap = distance(Journey::of(seating, dot)?.position(), position);

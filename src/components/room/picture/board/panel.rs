@@ -180,6 +180,5 @@ fn icon_path(icon: Icon) -> &'static str {
         Icon::Delay => lucide::CLOCK,
         Icon::Duplicate => lucide::COPY,
         Icon::Details => lucide::ELLIPSIS,
-        Icon::Add => lucide::PLUS,
     }
 }

@@ -57,8 +57,7 @@ impl InteractivePicture {
             };
             let nodes = &things.snapshot.nodes;
 
-            let under = match hit_test(things.snapshot, things.dots, &self.screen_seating, position)
-            {
+            let under = match hit_test(things.dots, &self.screen_seating, position) {
                 Some(Hit::Node(index)) => nodes.get(index).map(|node| Thing::Person(node.id)),
                 Some(Hit::Message(dot)) => Some(Thing::Message(dot.number)),
                 Some(Hit::Link(_)) | None => self.title_at(ctx, things, position),
