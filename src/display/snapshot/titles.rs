@@ -58,7 +58,15 @@ pub(crate) fn titled(run: &Simulation, about: Option<NodeId>, has_ttl: bool) -> 
 
 /// Returns whether the TTL may end a rumor before it has reached everyone.
 pub(crate) fn ttl_matters(run: &Simulation) -> bool {
-    run.choice().about().floods && usize::from(run.settings().ttl()) + 1 < run.members().len()
+    let (count, reach) = (run.members().len(), usize::from(run.settings().ttl()) + 1);
+    // If everyone has d peers, a shortest way has at most 3n / (d + 1) nodes.
+    let is_thin = |peers: usize| reach < 3 * count / (peers + 1);
+    run.choice().about().floods
+        && reach < count
+        && run
+            .members()
+            .values()
+            .any(|member| is_thin(member.node.peers().len()))
 }
 
 /// Returns the TTL of each rumor of one origin as its title. Empty if there are too many, or the protocol has no use for a TTL.
