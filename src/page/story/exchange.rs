@@ -161,4 +161,6 @@ impl Tracker {
 }
 
 #[cfg(test)]
+mod generated_tests;
+#[cfg(test)]
 mod tests;
