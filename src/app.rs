@@ -587,7 +587,7 @@ impl App {
             // In a puzzle only its moves change the room.
             Action::Menu(Some(_)) if self.lesson.puzzle.is_some() => return false,
             Action::Time(TimeAction::Undo) if self.lesson.puzzle.is_some() => {
-                self.act_on_lesson(&LessonAction::Back)
+                self.act_on_lesson(&LessonAction::Back);
             }
             // The pointer often moves within one thing.
             Action::Point(pointed) if pointed == self.selection.pointed => return false,

@@ -72,10 +72,10 @@ impl App {
             | LessonAction::Puzzle(_)
             | LessonAction::Leave => return false,
             LessonAction::Next if puzzle.is_won() && is_last && !self.mode.is_embedded => {
-                self.go(Place::Learn)
+                self.go(Place::Learn);
             }
             LessonAction::Next if puzzle.is_won() && !is_last => {
-                self.act_on_lesson(&LessonAction::Open(self.lesson.view.at + 1))
+                self.act_on_lesson(&LessonAction::Open(self.lesson.view.at + 1));
             }
             _ => {
                 if puzzle.act(action) {

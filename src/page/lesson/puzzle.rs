@@ -91,7 +91,7 @@ impl OpenPuzzle {
             LessonAction::Back => self.undo(),
             LessonAction::Next | LessonAction::Finish if self.towards.is_some() => self.arrive(),
             LessonAction::Next | LessonAction::Finish if self.review.is_some() => {
-                self.begin_again(None)
+                self.begin_again(None);
             }
             LessonAction::Next => self.play_on(false),
             LessonAction::Finish => self.play_on(true),

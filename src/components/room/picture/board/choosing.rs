@@ -115,7 +115,7 @@ impl InteractivePicture {
                     thing,
                     menu: Rc::new(menu),
                     clicked_at,
-                })
+                });
             }
             None => self.stop_choosing(),
         }
@@ -210,7 +210,7 @@ impl InteractivePicture {
             Choosing::Sent { command_count, .. }
                 if has_other_offers && *command_count != now.commands_given =>
             {
-                self.stop_choosing()
+                self.stop_choosing();
             }
             _ => {}
         }

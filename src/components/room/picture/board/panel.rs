@@ -18,7 +18,7 @@ use crate::page::things::{Effect, Icon, Thing};
 
 /// The user's choice in the panel.
 #[derive(Clone, Copy)]
-pub(in super::super) enum Choice {
+pub(crate) enum Choice {
     /// An action, by its index in the menu.
     Action(usize),
     Nearby(Thing),
