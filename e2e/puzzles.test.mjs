@@ -6,7 +6,7 @@ import { axe, shot, test } from "./harness.mjs";
 import { becomes, button, go, must } from "./page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-const [GRACE, EDSGER, LESLIE, FRANCES, TONY] = [8002, 8003, 8005, 8006, 8007];
+const [GRACE, LESLIE, FRANCES, TONY, DONALD] = [8002, 8005, 8006, 8007, 8008];
 
 const says = (page, words) => becomes(() => page.locator(".puzzle-caption").innerText(), words);
 const action = (page, name) => button(page.locator(".thing-actions"), name);
@@ -34,23 +34,30 @@ test("puzzles: a loss shows why, Undo gives the move back, and a win is kept and
     await button(page, "Play to the end").click();
   };
 
-  await button(page, "Next turn").click();
-  await becomes(() => page.locator(".puzzle-turn").innerText(), "Turn 2 of 2");
+  const nextTurn = async (number) => {
+    await button(page, "Next turn").click();
+    await becomes(() => page.locator(".puzzle-turn").innerText(), `Turn ${number} of 5`);
+  };
+
+  await nextTurn(2);
   await button(page, "Begin again").click();
-  await delay(EDSGER, FRANCES);
-  await says(page, /^Not solved\. Barbara has Solaris\. It came from Ada through Grace and Leslie\./);
+  await nextTurn(2);
+  await nextTurn(3);
+  await delay(TONY, DONALD);
+  await says(page, /^Not solved\. Barbara has Solaris\. It came from Ada through Grace, Leslie, Frances and Radia\./);
   await shot(page, "puzzle-lost");
   assert.deepEqual((await axe(page)).violations, []);
 
   await button(page, "Undo").click();
-  await delay(GRACE, LESLIE);
+  await delay(LESLIE, FRANCES);
   await says(page, /^Solved!/);
 
   await button(page, "Share").click();
   await button(page, "My solution").click();
   await shot(page, "puzzle-share");
   const guest = await puzzle(newPage, new URL(await page.locator(".code-address").innerText()).search);
-  await says(guest, /delay the message from Grace to Leslie/);
+  await button(guest, "Play on").click();
+  await says(guest, /delay the message from Leslie to Frances/);
 
   await page.keyboard.press("Escape");
   await button(page, "Next puzzle").click();
@@ -124,11 +131,15 @@ test("puzzles: a lesson ends with its own", async ({ newPage }) => {
   await becomes(() => page.locator(".lesson-place").innerText(), "Puzzle 4 of 12: One introduction");
 });
 
-test("puzzles: the home page's dare leads to the first", async ({ newPage }) => {
+test("puzzles: the home page's dare leads to the first, lost or won", async ({ newPage }) => {
   const page = await newPage({ path: "" });
   const offer = (name) => page.locator(".caption").getByRole("button", { name }).click();
   await offer(/a new favourite$/);
   await offer(/^Can you keep the next one from Barbara/);
+  await offer(/a new favourite$/);
+  await button(page, "Try the puzzles").waitFor();
+  await shot(page, "puzzle-dare-lost");
+  await offer("Try again");
   await must(page, "isolate barbara");
   await offer(/a new favourite$/);
   await button(page, "Try the puzzles").waitFor();

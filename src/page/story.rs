@@ -52,7 +52,7 @@ pub(crate) struct Story {
     /// Why that is so, in a protocol's own scenario. It stands apart from the [text](Self::text).
     pub aside: String,
     pub offer: Option<Offer>,
-    /// The user has won a dare, and may like more of that kind.
+    /// The user has won or lost a dare, and may like more of that kind.
     pub leads_to_puzzles: bool,
     /// The people that it names, the most important first.
     pub named: Vec<NodeId>,

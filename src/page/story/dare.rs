@@ -45,6 +45,7 @@ impl Dare {
                 "{name} has heard of {title} after all, from {}.",
                 teller.as_deref().unwrap_or("you")
             );
+            story.leads_to_puzzles = true;
             let action = Action::Room(RoomAction::Dare {
                 origin: news.origin,
                 outsider: self.outsider,

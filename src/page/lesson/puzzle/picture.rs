@@ -15,7 +15,9 @@ use crate::page::action::{Action, LessonAction};
 use crate::page::things::{Effect, Icon, Thing, ThingAction};
 use crate::protocol::{PacketMark, Source};
 use crate::simulation::Simulation;
+use crate::teaching::lesson::puzzle::goal::PuzzleGoal;
 use crate::teaching::lesson::puzzle::moves::{MoveKind, Subject};
+use crate::teaching::lesson::puzzle::review::{first_ttls, may_run_out};
 
 /// The most letters of a title beside a person.
 const TITLE_LETTERS_MAX: usize = 16;
@@ -83,6 +85,11 @@ impl OpenPuzzle {
         self.review.as_ref().map_or(&[], |review| &review.way)
     }
 
+    /// Returns whether the news is drawn on a link that it has crossed. After a loss, only the way that decided is.
+    fn is_drawn(&self, link: [NodeId; 2]) -> bool {
+        self.way().is_empty() || self.way().windows(2).any(|pair| pair == link)
+    }
+
     /// Returns who has the book of the goal. It goes by the title, because the book may have been handed in from outside the room.
     pub(crate) fn followed(&self, run: &Simulation) -> Option<Followed> {
         let (goal, members, origin) = (&self.game.puzzle().goal, run.members(), self.origin?);
@@ -92,17 +99,13 @@ impl OpenPuzzle {
             .map(|member| member.node.row(origin).filter(|row| Some(row.book) == book))
             .collect();
 
-        // After a loss, only the way that decided is drawn.
-        let is_drawn = |link: [NodeId; 2]| {
-            self.way().is_empty() || self.way().windows(2).any(|pair| pair == link)
-        };
         let hearings = members.ids().iter().zip(&rows).map(|(id, row)| {
             let row = (*row)?;
             let teller = match row.source {
                 Source::Node(teller)
                     if teller != *id
                         && goal.is_known_by(run, teller)
-                        && is_drawn([teller, *id]) =>
+                        && self.is_drawn([teller, *id]) =>
                 {
                     members.place(teller)
                 }
@@ -182,8 +185,14 @@ impl OpenPuzzle {
         lit
     }
 
-    /// Returns the words beside a person: the row that a restart would keep or lose.
+    /// Returns the words beside a person: a guess that does not fit into the disc, or the row that a restart would keep or lose.
     fn note(&self, run: &Simulation, node: NodeId) -> Option<String> {
+        if matches!(self.game.puzzle().goal, PuzzleGoal::AllGuessAbove(_)) {
+            let poll = run.poll(run.news_question());
+            let reply = poll.replies.iter().find(|reply| reply.node == node)?;
+            let guess = reply.answer.as_ref()?.number()?;
+            return (guess.fract() != 0.0).then(|| format!("{guess:.1}"));
+        }
         if !matches!(self.game.puzzle().allowance.kind, MoveKind::Restart(_)) {
             return None;
         }
@@ -201,22 +210,40 @@ impl OpenPuzzle {
         ))
     }
 
-    /// Makes the messages of a frame stand out alike, and returns their titles. After the outcome only those of the moves are shown.
+    /// Returns the labels that stay after the outcome: the moves, and the TTLs along the way of the news.
+    pub(super) fn final_labels(&self) -> Vec<(Subject, String)> {
+        let done = self.game.puzzle().allowance.kind.past_tense();
+        let mut labels: Vec<_> = self
+            .game
+            .moves()
+            .iter()
+            .map(|it| (it.subject, format!("{done} here")))
+            .collect();
+
+        for (subject, ttl) in first_ttls(&self.game) {
+            if let Some((_, label)) = labels.iter_mut().find(|(moved, _)| *moved == subject) {
+                *label = format!("{done}, TTL {ttl}");
+            } else if self.is_drawn(subject.ends()) {
+                labels.push((subject, format!("TTL {ttl}")));
+            }
+        }
+        labels
+    }
+
+    /// Makes the messages of a frame stand out alike, and returns their titles. After the outcome only the final labels are shown.
     #[inline(never)]
     pub(crate) fn label_messages(&self, run: &Simulation, frame: &mut Frame) -> Titles {
         if self.review.is_some() {
-            frame.dots = self
-                .game
-                .moves()
-                .iter()
-                .filter_map(|it| marker(run, it.subject))
-                .collect();
-            let title = self.game.puzzle().allowance.kind.past_tense();
-            return frame
-                .dots
-                .iter()
-                .map(|dot| (dot.number, format!("{title} here")))
-                .collect();
+            let mut titles = Titles::new();
+            frame.dots.clear();
+            for (subject, label) in self.final_labels() {
+                if let Some(dot) = marker(run, subject) {
+                    titles.push((dot.number, label));
+                    frame.dots.push(dot);
+                }
+            }
+            sort::sort_by_key(&mut titles, |(number, _)| *number);
+            return titles;
         }
 
         for dot in &mut frame.dots {
@@ -228,14 +255,11 @@ impl OpenPuzzle {
             let Some((_, flight)) = run.network().find(*number) else {
                 continue;
             };
-            let may_run_out =
-                |ttl: u8| usize::from(ttl) + flight.hops as usize <= run.members().len();
 
             match &flight.packet {
                 Packet::Rumor(_, rumor)
-                    if run.choice().about().floods
-                        && Some(rumor.origin) == self.origin
-                        && may_run_out(rumor.ttl) =>
+                    if Some(rumor.origin) == self.origin
+                        && may_run_out(run, rumor.ttl, flight.hops) =>
                 {
                     *title = format!("TTL {}", rumor.ttl);
                 }
@@ -261,7 +285,7 @@ fn thing(subject: Subject) -> Thing {
     }
 }
 
-/// Returns a dot in the middle of the way of a message that a move was made on.
+/// Returns a dot in the middle of the way of a message.
 fn marker(run: &Simulation, subject: Subject) -> Option<Dot> {
     let Subject::Message { number, from, to } = subject else {
         return None;

@@ -105,8 +105,8 @@ fn a_loss_names_the_way_or_the_rule() {
         ),
         (
             "late",
-            "Edsger to Frances",
-            "It came from Ada through Grace and Leslie. Its TTL was just enough.",
+            "Ada to Edsger",
+            "It came from Ada through Grace, Leslie, Frances and Radia. Its TTL was just enough.",
             &[],
         ),
         (
@@ -123,7 +123,7 @@ fn a_loss_names_the_way_or_the_rule() {
         ),
         (
             "echo",
-            "Ada to Grace",
+            "Donald to Grace",
             "at Leslie, who got a repeat 2.0 s after the first copy",
             &[3],
         ),
@@ -161,15 +161,67 @@ fn a_loss_names_the_way_or_the_rule() {
 }
 
 #[test]
+fn a_loss_shows_the_ttls_only_where_they_matter() {
+    let labels = |slug, words| {
+        let mut puzzle = open(slug);
+        puzzle.choose(words);
+        puzzle.press(Finish);
+        puzzle
+            .final_labels()
+            .into_iter()
+            .map(|(_, label)| label)
+            .collect::<Vec<_>>()
+    };
+
+    assert_eq!(
+        labels("late", "Radia to Barbara"),
+        ["delayed, TTL 1", "TTL 5", "TTL 4", "TTL 3", "TTL 2"]
+    );
+    assert_eq!(labels("echo", "Donald to Grace"), ["delayed here"]);
+}
+
+#[test]
+fn the_news_of_every_puzzle_is_adas_own() {
+    for built_in in PUZZLES {
+        let puzzle = open(built_in.slug);
+        let ada = puzzle.game.run().members().ids()[0];
+        assert_eq!(
+            puzzle.origin,
+            puzzle.game.puzzle().goal.title().map(|_| ada),
+            "{}",
+            built_in.slug
+        );
+    }
+}
+
+#[test]
+fn the_result_tells_of_a_missing_move_and_of_an_ignored_book() {
+    let mut puzzle = open("amnesia");
+    puzzle.press(Finish);
+    assert_eq!(
+        puzzle.shown().lead,
+        "Not solved: you made no move. Barbara has Solaris."
+    );
+
+    puzzle.press(LessonAction::Again);
+    while puzzle.game.has_next_turn() {
+        puzzle.press(Next);
+    }
+    puzzle.choose("Ada");
+    puzzle.press(Finish);
+    assert_eq!(puzzle.shown().lead, "Solved! Barbara ignores Solaris.");
+}
+
+#[test]
 fn undo_after_a_loss_gives_the_last_move_back_in_its_turn() {
     let mut puzzle = open("late");
-    puzzle.choose("Frances to Leslie");
+    puzzle.choose("Edsger to Tony");
     puzzle.press(Finish);
 
     puzzle.press(Back);
     assert_eq!(
         (puzzle.shown().turn.as_str(), puzzle.shown().moves_left),
-        ("Turn 2 of 2", 1)
+        ("Turn 2 of 5", 1)
     );
 
     puzzle.press(Back);

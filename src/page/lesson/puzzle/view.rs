@@ -139,6 +139,11 @@ impl OpenPuzzle {
                 )
             } else if self.is_won() {
                 (review.result.clone(), self.lesson.answer.clone())
+            } else if self.game.moves().is_empty() {
+                (
+                    format!("Not solved: you made no move. {}", review.result),
+                    review.reason.clone(),
+                )
             } else {
                 (
                     format!("Not solved. {}", review.result),
@@ -199,11 +204,10 @@ impl OpenPuzzle {
         }
 
         let kind = self.game.puzzle().allowance.kind;
-        let how = match kind {
-            MoveKind::Freeze | MoveKind::Restart(_) => format!("click a person to {}", kind.verb()),
-            MoveKind::Cut => "click a link to cut it".to_owned(),
-            MoveKind::Link => "click a person to give them a new link".to_owned(),
-            MoveKind::Drop | MoveKind::Delay(_) => format!("click a message to {} it", kind.verb()),
+        let thing = match kind {
+            MoveKind::Freeze | MoveKind::Restart(_) | MoveKind::Link => "person",
+            MoveKind::Cut => "link",
+            MoveKind::Drop | MoveKind::Delay(_) => "message",
         };
         let or_wait = if self.game.has_next_turn() {
             ", or wait for a later turn"
@@ -217,6 +221,9 @@ impl OpenPuzzle {
                 names(self.game.run(), protected)
             ),
         };
-        format!("{}{or_wait}.{limits}", capital(&how))
+        format!(
+            "Pick a {thing} and press {}{or_wait}.{limits}",
+            capital(kind.verb())
+        )
     }
 }

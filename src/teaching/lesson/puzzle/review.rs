@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::game::{Game, Outcome};
 use super::goal::{PuzzleGoal, living};
-use super::moves::MoveKind;
+use super::moves::{MoveKind, Subject};
 use crate::analysis::diagnosis::{Lack, Wording, diagnose};
 use crate::base::english::{capital, listed, whole};
 use crate::base::time::{SimTime, tenths};
@@ -48,6 +48,28 @@ pub(crate) fn origin(game: &Game) -> Option<NodeId> {
         .next()
         .map(|(_, message)| message.origin)
         .or(owner.map(|(id, _)| id))
+}
+
+/// Returns whether the TTL of a copy that arrives after `hops` links is too low for the longest way that the room could have.
+pub(crate) fn may_run_out(run: &Simulation, ttl: u8, hops: u32) -> bool {
+    run.choice().about().floods && usize::from(ttl) + hops as usize <= run.members().len()
+}
+
+/// Returns the message that first brought each person the book of the goal, with its TTL, if that [may run out](may_run_out).
+pub(crate) fn first_ttls(game: &Game) -> Vec<(Subject, u8)> {
+    let run = game.run();
+    let first_ttl = |&to: &NodeId| {
+        let (entry, message) = first_hearing(run, to, game.puzzle().goal.book(run)?)?;
+        let transit = entry.what.arrival()?;
+        let subject = Subject::Message {
+            number: transit.number,
+            from: transit.from?,
+            to,
+        };
+        may_run_out(run, message.ttl, transit.hops).then_some((subject, message.ttl))
+    };
+
+    run.members().ids().iter().filter_map(first_ttl).collect()
 }
 
 impl Review {
@@ -326,8 +348,10 @@ fn result(goal: &PuzzleGoal, run: &Simulation) -> String {
     let people = goal.people(run);
     let who = names(run, &people[..people.len().min(1)]);
     let whom = names(run, people.get(1..).unwrap_or_default());
+    let has_arrived = people.iter().any(|node| goal.times_heard(run, *node) > 0);
 
     match (goal, goal.holds(run)) {
+        (PuzzleGoal::Lacks { title, .. }, true) if has_arrived => format!("{who} ignores {title}."),
         (PuzzleGoal::Lacks { title, .. }, true) => format!("{who} never gets {title}."),
         (PuzzleGoal::Lacks { title, .. }, false) | (PuzzleGoal::Knows { title, .. }, true) => {
             format!("{who} has {title}.")
