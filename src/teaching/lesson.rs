@@ -350,6 +350,10 @@ impl Lesson {
                 "a title in its first line, like # My lesson",
             ),
             (
+                self.question.is_empty() && is_puzzle(&self.text),
+                "the task of its puzzle, like # question: Keep Solaris from Barbara.",
+            ),
+            (
                 self.question.is_empty(),
                 "a question, like # question: How many will hear?",
             ),

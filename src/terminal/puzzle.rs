@@ -4,9 +4,10 @@ use serde::Serialize;
 
 use super::output::print_notes;
 use crate::base::text::printable;
+use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::puzzle::game::Game;
+use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::puzzle::solver::{Findings, Solver};
-use crate::teaching::lesson::{Lesson, is_lesson};
 
 /// The result of a check.
 #[derive(Serialize)]
@@ -40,17 +41,25 @@ impl PuzzleReport {
     }
 }
 
-/// Checks every puzzle of a file and prints the results. Returns that of the first. Mistakes in lines are left to the lessons' check.
+/// Checks every puzzle of a file and prints the results. Returns that of the first. The lessons' check prints mistakes in lines.
 pub(super) fn check_puzzles(
     program: &'static str,
     file_name: &str,
     text: &str,
 ) -> Option<PuzzleReport> {
-    if !is_lesson(text) {
+    if !is_puzzle(text) {
         return None;
     }
 
-    let lessons = Lesson::read_all(text).ok()?;
+    let lessons = match Lesson::read_all(text) {
+        Ok(lessons) => lessons,
+        Err(mistake) => {
+            return Some(PuzzleReport::of(Findings {
+                doubt: Some(mistake),
+                ..Findings::default()
+            }));
+        }
+    };
     let mut first = None;
     for lesson in &lessons {
         let Ok(start) = Game::begin(lesson) else {
@@ -72,4 +81,19 @@ pub(super) fn check_puzzles(
         first.get_or_insert(findings);
     }
     first.map(PuzzleReport::of)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::check_puzzles;
+
+    #[test]
+    fn the_report_of_a_broken_puzzle_has_its_mistake() {
+        let text =
+            include_str!("../../lessons/puzzles/bridge.txt").replace("barbara lacks", "eva lacks");
+        let report = check_puzzles("watercooler", "own.txt", &text).unwrap();
+
+        assert_eq!(report.fewest_moves, None);
+        assert!(report.cannot_tell.unwrap().contains("there is no node eva"));
+    }
 }

@@ -257,7 +257,7 @@ fn misspelt_key_sentence(
             .is_some_and(|rest| rest.starts_with(' '))
     })?;
     Some(format!(
-        "a lesson has no line without a colon; did you mean {}?",
+        "the colon is missing; did you mean {}?",
         example_of(key)
     ))
 }
@@ -457,7 +457,7 @@ mod tests {
             "# question:|# Question:|line 7: a lesson has no line # Question:; did you mean # question:?",
             "# guesses|# guess|line 8: a lesson has no line # guess:; did you mean # guesses:?",
             "# answer|# anwser|line 13: a lesson has no line # anwser:; did you mean # answer:?",
-            "# answer:|# answer|line 13: a lesson has no line without a colon; did you mean # answer:?",
+            "# answer:|# answer|line 13: the colon is missing; did you mean # answer:?",
             "{heard}|{herd}|line 11: {herd} is no number; did you mean {heard}?",
             "{heard}|{heard|line 11: a brace is not closed",
             "# about: ada|#|line 11: {heard} needs a person",

@@ -148,6 +148,27 @@ impl PuzzleGoal {
         }
     }
 
+    /// Returns advice for the author if it does not suit the room at the first turn.
+    pub(super) fn misfit(&self, run: &Simulation) -> Option<&'static str> {
+        let has_detector = run
+            .members()
+            .values()
+            .any(|member| member.node.membership().members().is_some());
+
+        match self {
+            Self::Lacks { .. } if !self.holds(run) => Some(
+                "that person already has the book at the first turn; name another, or begin earlier",
+            ),
+            Self::Suspects { .. } if !has_detector => {
+                Some("the goal needs a failure detector, like protocol mail over swim")
+            }
+            Self::AllGuessAbove(_) if run.poll(run.news_question()).range().is_none() => {
+                Some("the goal needs guesses, as in protocol push-sum")
+            }
+            _ => None,
+        }
+    }
+
     /// Returns whether it is met, if nothing that happens later can change that.
     pub(super) fn early_result(&self, run: &Simulation) -> Option<bool> {
         match self {

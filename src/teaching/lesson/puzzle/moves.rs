@@ -2,7 +2,7 @@
 
 use crate::base::english::capital;
 use crate::base::sort;
-use crate::base::text::printable;
+use crate::base::text::{nearest, printable};
 use crate::base::time::Span;
 use crate::command::{Command, LinkRef, Memory, MessageAction, NodeRef, Target};
 use crate::message::NodeId;
@@ -70,6 +70,10 @@ impl Allowance {
             ));
         };
 
+        if text.contains(", ") {
+            return Err("a puzzle has only one kind of move, like 2 drop".to_owned());
+        }
+
         let kind = match words.collect::<Vec<_>>().as_slice() {
             ["freeze"] => MoveKind::Freeze,
             ["restart"] => MoveKind::Restart(Memory::Books),
@@ -78,7 +82,14 @@ impl Allowance {
             ["link"] => MoveKind::Link,
             ["drop"] => MoveKind::Drop,
             ["delay", time] => MoveKind::Delay(Span::parse(time)?),
-            _ => {
+            ["delay"] => return Err(format!("a delay needs a time, like {count} delay 2s")),
+            unknown => {
+                if let Some(near) = nearest(&unknown.join(" "), EXAMPLES.into_iter()) {
+                    return Err(format!(
+                        "{} is no move; did you mean {count} {near}?",
+                        printable(text)
+                    ));
+                }
                 return Err(format!(
                     "{} is no move; after the number comes one of: {}",
                     printable(text),

@@ -21,6 +21,8 @@ pub(crate) struct Findings {
     pub solution: Option<Game>,
     /// The reason why not all ways were judged.
     pub doubt: Option<String>,
+    /// The advice for a goal that does not suit the room.
+    pub misfit: Option<&'static str>,
 }
 
 /// A depth-first search of all ways.
@@ -36,7 +38,10 @@ impl Solver {
         let mut solver = Self {
             open: Vec::new(),
             work: 0,
-            findings: Findings::default(),
+            findings: Findings {
+                misfit: start.puzzle().goal.misfit(start.run()),
+                ..Findings::default()
+            },
         };
         solver.visit(start.clone());
         solver
@@ -146,7 +151,8 @@ impl Findings {
                     .to_owned()
             }
             (None, None) => format!(
-                "the puzzle cannot be won in any of its {ways}; allow more moves, or other turns"
+                "the puzzle cannot be won in any of its {ways}; {}",
+                self.misfit.unwrap_or("allow more moves, or other turns")
             ),
         }
     }

@@ -149,6 +149,18 @@ fn the_check_warns_of_a_puzzle_that_is_none() {
 }
 
 #[test]
+fn a_goal_that_does_not_suit_the_room_gets_its_own_advice() {
+    for (goal, advice) in [
+        ("all guess above 3", "push-sum"),
+        ("ada suspects dot", "failure detector"),
+        ("ada lacks \"Solaris\"", "already has the book"),
+    ] {
+        let verdict = check(&DIAMOND.replace("dot lacks \"Solaris\"", goal)).verdict();
+        assert!(verdict.contains(advice), "{verdict}");
+    }
+}
+
+#[test]
 fn a_play_that_never_settles_is_no_win() {
     let text = DIAMOND
         .replace("\"ttl\": 4", "\"ttl\": 1")
@@ -206,7 +218,17 @@ fn a_mistake_is_reported_with_its_line() {
             "4 drop",
             "line 9: the moves begin with their number, from 1 to 3",
         ),
-        ("2 drop", "2 delay", "line 9: 2 delay is no move"),
+        ("2 drop", "2 delay", "line 9: a delay needs a time"),
+        (
+            "2 drop",
+            "2 drops",
+            "line 9: 2 drops is no move; did you mean 2 drop?",
+        ),
+        (
+            "2 drop",
+            "1 drop, 1 cut",
+            "line 9: a puzzle has only one kind of move",
+        ),
         (
             "# moves: 2 drop\n",
             "",
