@@ -13,6 +13,8 @@ use crate::simulation::Simulation;
 const TEDIOUS: u64 = 3;
 /// The longest latency that an objection proposes.
 const QUICK: Span = Span::from_millis(100);
+/// Scenarios that a protocol had before, each with its successor. Their addresses still open with rules and an exchange.
+const SUPERSEDED: [(&str, &str); 1] = [("spare-friends", "friends-in-reserve")];
 
 /// The scenario that shows what a protocol is for. Its [task](Scenario::task) is the one thing to break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,10 +39,7 @@ impl Showcase {
 
     /// Returns the built-in scenario at an index, if it is that of a protocol.
     pub(crate) fn at(index: usize) -> Option<Self> {
-        let slug = SCENARIOS.get(index)?.slug;
-        entries()
-            .any(|entry| entry.guide.scenario == slug)
-            .then_some(Self { index })
+        protocol_of(SCENARIOS.get(index)?).map(|_| Self { index })
     }
 
     /// Returns the scenario that stands for some commands, if they only choose a protocol with its usual options.
@@ -89,10 +88,7 @@ impl Showcase {
 
     /// Returns its protocol.
     pub(crate) fn entry(self) -> Entry {
-        let slug = self.scenario().slug;
-        entries()
-            .find(|entry| entry.guide.scenario == slug)
-            .expect("a showcase is that of a protocol")
+        protocol_of(self.scenario()).expect("a showcase is that of a protocol")
     }
 
     /// Returns the layer whose rules it shows. A mere choice of peers has none, and shows those of the protocol for news.
@@ -135,6 +131,14 @@ impl Showcase {
         }
         room.round()
     }
+}
+
+/// Returns the protocol that a scenario is there to show.
+fn protocol_of(scenario: &Scenario) -> Option<Entry> {
+    entries().find(|entry| {
+        entry.guide.scenario == scenario.slug
+            || SUPERSEDED.contains(&(scenario.slug, entry.guide.scenario))
+    })
 }
 
 /// Returns the commands in a text; none if it has anything else.

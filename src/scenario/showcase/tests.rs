@@ -386,4 +386,10 @@ fn a_scenario_leads_back_to_its_protocol() {
         assert_eq!(Showcase::at(showcase.index), Some(showcase));
     }
     assert_eq!(Showcase::at(0), None);
+
+    let released = SCENARIOS
+        .iter()
+        .position(|scenario| scenario.slug == "spare-friends");
+    let showcase = released.and_then(Showcase::at).expect("a released address");
+    assert_eq!(showcase.entry().about.name, "hyparview");
 }
