@@ -132,6 +132,9 @@ pub(super) fn title(run: &Simulation, exchange: &Exchange) -> String {
             .as_slice(),
     ) {
         (Some(news), _) => format!("{}, from {}", book(run, news.book), name(run, news.origin)),
+        (None, [arrow]) if exchange.arrows.len() > 1 => {
+            format!("{first}'s exchange with {}", name(run, arrow.to))
+        }
         (None, [arrow]) => format!("{first}'s message to {}", name(run, arrow.to)),
         (None, _) => format!("{first}'s messages"),
     }

@@ -141,6 +141,11 @@ impl Tracker {
         }
 
         let (lead, left_out) = match message {
+            Some(message)
+                if exchange.arrows.len() == 1 && exchange.has_beginning && exchange.has_end =>
+            {
+                (message, String::new())
+            }
             Some(message) => (message, words::total(exchange)),
             None if exchange.has_end => (
                 words::total(exchange),
