@@ -31,8 +31,17 @@ pub(crate) struct SeatPlan {
     spots: Vec<Spot>,
     /// The number of people who were given a seat between the others.
     newcomers: usize,
-    /// It has replaced the seats of a room only because their links were tangled.
-    is_tidying: bool,
+    occasion: Occasion,
+}
+
+/// The reason why a plan was made.
+#[derive(Clone, Debug, PartialEq)]
+enum Occasion {
+    NewRoom,
+    TangledLinks,
+    Newcomers,
+    /// People have come while nobody may move. The others sit as in this plan.
+    Meanwhile(Rc<SeatPlan>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -78,7 +87,7 @@ impl SeatPlan {
             shape: Shape::Ring,
             spots: Vec::new(),
             newcomers: 0,
-            is_tidying: false,
+            occasion: Occasion::NewRoom,
         }
     }
 
@@ -104,9 +113,23 @@ impl SeatPlan {
         ids.iter().all(|id| self.ids.contains(id))
     }
 
-    /// Returns whether it only has better seats for the people of an earlier plan, so that the change can wait.
-    pub(crate) fn rearranges(&self, earlier: &Self) -> bool {
-        self.is_tidying && self != earlier && earlier.has_all(&self.ids)
+    /// Returns the plan to show instead while nobody may move; `None` if the change cannot wait, as when a crowd has come.
+    pub(crate) fn postponed(&self, shown: &Rc<Self>) -> Option<Rc<Self>> {
+        if self.occasion == Occasion::NewRoom {
+            return None;
+        }
+        if shown.has_all(&self.ids) {
+            return Some(Rc::clone(shown));
+        }
+
+        let have_few_come = self.has_all(&shown.ids) && 2 * self.ids.len() <= 3 * shown.ids.len();
+        have_few_come.then(|| {
+            Rc::new(Self {
+                shape: Shape::Free,
+                occasion: Occasion::Meanwhile(Rc::clone(shown)),
+                ..self.clone()
+            })
+        })
     }
 
     fn index_of(&self, id: NodeId) -> Option<usize> {
@@ -122,7 +145,10 @@ impl SeatPlan {
             .collect();
         let newcomers = self.newcomers + known.iter().filter(|spot| spot.is_none()).count();
         if self.shape != Shape::Free || 3 * newcomers > ids.len() {
-            return Self::of(run);
+            return Self {
+                occasion: Occasion::Newcomers,
+                ..Self::of(run)
+            };
         }
 
         let mut graph = foreseen(run);
@@ -135,7 +161,7 @@ impl SeatPlan {
             graph,
             shape: Shape::Free,
             newcomers,
-            is_tidying: false,
+            occasion: Occasion::Newcomers,
         }
     }
 
@@ -164,6 +190,15 @@ impl SeatPlan {
                     return whole;
                 }
                 self.graph.fitted(&self.spots, size, name_scale(text))
+            }
+            Shape::Free if let Occasion::Meanwhile(earlier) = &self.occasion => {
+                let spots = earlier.seated(&earlier.ids, size, text, is_wide).spots();
+                let known: Vec<Option<Spot>> = self
+                    .ids
+                    .iter()
+                    .map(|id| Some(spots[earlier.index_of(*id)?]))
+                    .collect();
+                self.graph.fitted_around(&known, size, name_scale(text))
             }
             Shape::Free => self.graph.fitted(&self.spots, size, name_scale(text)),
         };
@@ -362,7 +397,11 @@ impl Planner {
                 )
             }
             _ if !is_small => None,
-            _ if keeps_ring => Some(Rc::new(SeatPlan::ring(run))),
+            Some(_) if keeps_ring => Some(Rc::new(SeatPlan {
+                occasion: Occasion::Newcomers,
+                ..SeatPlan::ring(run)
+            })),
+            None if keeps_ring => Some(Rc::new(SeatPlan::ring(run))),
             Some(plan) => Some(Rc::new(plan.with_newcomers(run))),
             None => Some(Rc::new(SeatPlan::of(run))),
         };
@@ -381,7 +420,7 @@ fn clearer(plan: &SeatPlan, run: &Simulation) -> Option<SeatPlan> {
         return None;
     }
     let new = SeatPlan {
-        is_tidying: true,
+        occasion: Occasion::TangledLinks,
         ..SeatPlan::of(run)
     };
     (new.shape != plan.shape && new.shape == Shape::Ring

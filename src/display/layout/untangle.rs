@@ -185,10 +185,7 @@ impl Graph {
             known.iter().map(|spot| spot.unwrap_or(middle)),
         ));
 
-        let newcomers: Vec<usize> = (0..known.len())
-            .filter(|person| known[*person].is_none())
-            .collect();
-        search.anneal(&newcomers, 1.0);
+        search.seat_newcomers(known);
         search.spots
     }
 
@@ -197,7 +194,20 @@ impl Graph {
         let mut search = Search::new(self, size, text);
         search.fill_with(spots);
         search.make_way();
+        self.seating(&search, size, text)
+    }
 
+    /// Seats newcomers in a picture in which the others stay exactly where they are.
+    pub(crate) fn fitted_around(&self, known: &[Option<Spot>], size: Size, text: f64) -> Seating {
+        let mut search = Search::new(self, size, text);
+        let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
+        search.spots = known.iter().map(|spot| spot.unwrap_or(middle)).collect();
+        search.seat_newcomers(known);
+        self.seating(&search, size, text)
+    }
+
+    /// Gives discs and names to the seats that a search has found.
+    fn seating(&self, search: &Search<'_>, size: Size, text: f64) -> Seating {
         let seats = search.spots.iter().map(|&place| Seat {
             place,
             outward: 90.0,
@@ -342,6 +352,14 @@ impl<'a> Search<'a> {
             height,
         } = self.bounds;
         self.spots[person] = Spot::at(x.clamp(left, left + width), y.clamp(top, top + height));
+    }
+
+    /// Moves only those who have no known seat.
+    fn seat_newcomers(&mut self, known: &[Option<Spot>]) {
+        let newcomers: Vec<usize> = (0..known.len())
+            .filter(|person| known[*person].is_none())
+            .collect();
+        self.anneal(&newcomers, 1.0);
     }
 
     /// Moves people by ever smaller steps. At first a step may raise the cost by up to `heat`.

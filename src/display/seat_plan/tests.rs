@@ -31,6 +31,33 @@ fn nobody_moves_for_a_link_a_fault_or_somebody_who_leaves() {
 }
 
 #[test]
+fn newcomers_can_sit_down_without_moving_anybody() {
+    for is_home in [false, true] {
+        let (mut run, mut planner) = (
+            played(if is_home { "new 5" } else { TREE }),
+            Planner::default(),
+        );
+        let mut shown = planner.update(&run, is_home, true).expect("a small room");
+        for _ in 0..3 {
+            let before = shown.seated(run.members().ids(), SIZE, 1.0, false).spots();
+            give(&mut run, "new 1");
+            let plan = planner.update(&run, is_home, true).expect("a small room");
+            shown = plan.postponed(&shown).expect("one newcomer");
+
+            let after = shown.seated(run.members().ids(), SIZE, 1.0, false).spots();
+            let (newcomer, others) = after.split_last().expect("people");
+            assert_eq!(others, before);
+            assert!(
+                others.iter().all(|other| (other.x - newcomer.x).abs()
+                    + (other.y - newcomer.y).abs()
+                    > 50.0)
+            );
+        }
+        assert_eq!(SeatPlan::of(&run).postponed(&shown), None);
+    }
+}
+
+#[test]
 fn tangled_links_get_new_seats_but_not_at_home_or_during_an_exchange() {
     for (is_home, is_exchanging, shape) in [
         (false, false, Shape::Free),

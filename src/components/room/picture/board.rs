@@ -450,29 +450,25 @@ impl InteractivePicture {
         // Rings that stay the same are shared, so their addresses can be compared.
         let have_rings_changed =
             self.node_layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        // Nobody moves under the pointer, unless a newcomer needs a seat.
+        // Nobody moves during an exchange or under the pointer.
         let old_plan = self.node_layout.plan().cloned();
         let is_pointed_at = || {
             self.container
                 .cast::<web_sys::Element>()
                 .is_some_and(|it| it.matches(":hover") == Ok(true))
         };
-        let waits = old_plan
+        let is_exchanging = room_context
+            .exchange
+            .as_ref()
+            .is_some_and(|exchange| !exchange.is_over);
+        let plan = old_plan
             .as_ref()
             .zip(room_context.seats.as_ref())
-            .is_some_and(|(old, new)| new.rearranges(old) && is_pointed_at());
-        let plan = if waits {
-            &old_plan
-        } else {
-            &room_context.seats
-        };
-        self.node_layout.refresh(
-            picture_props,
-            rings,
-            plan.clone(),
-            *size,
-            room_context.shows_rules,
-        );
+            .filter(|(old, new)| !Rc::ptr_eq(old, new) && (is_exchanging || is_pointed_at()))
+            .and_then(|(old, new)| new.postponed(old))
+            .or_else(|| room_context.seats.clone());
+        self.node_layout
+            .refresh(picture_props, rings, plan, *size, room_context.shows_rules);
         let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
             let has_same_node_count = old_seating.seats.len() == new_seating.seats.len();
