@@ -238,6 +238,7 @@ Object.assign(globalThis, {
     createElementNS: (space, name) => new Element(name, space),
     createTextNode: (text) => new Text(text),
     querySelector: () => null,
+    elementFromPoint: () => null,
     addEventListener() {},
     removeEventListener() {},
   },
