@@ -73,7 +73,7 @@ impl Protocol for State {
             "Begin with your own number as the sum, and weight 1.",
             "Each round, give half of both to someone at random.",
             "Add what you get. Your guess is sum ÷ weight.",
-            "Weight below a millionth? Fall silent until you get more: for good, if all weights are tiny.",
+            "A tiny weight is not halved. Once all are tiny, the room falls silent for good.",
         ],
         varied_rule,
         arrows: &["half: sum {}, weight {weight}"],

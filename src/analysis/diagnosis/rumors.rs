@@ -292,10 +292,12 @@ impl<'a> Rumor<'a> {
             Some(Cause::Forgotten(_)) if is_told && log.has_restarted[at] && !is_custom => {
                 Cause::OnItsWay
             }
-            Some(arrival) => arrival.clone(),
-            None if !is_custom && known.is_some_and(|row| row.version >= self.version) => {
+            None | Some(Cause::Refused { .. })
+                if !is_custom && known.is_some_and(|row| row.version >= self.version) =>
+            {
                 Cause::Outranked
             }
+            Some(arrival) => arrival.clone(),
             None if self.copies.iter().any(|flight| flight.to == id) => Cause::OnItsWay,
             None if is_custom => self.by_sending(log, gap()).unwrap_or(Cause::OnItsWay),
             None if is_told && log.lost[at].is_empty() => Cause::OnItsWay,
