@@ -160,10 +160,10 @@ impl PuzzleGoal {
                 "that person already has the book at the first turn; name another, or begin earlier",
             ),
             Self::Suspects { .. } if !has_detector => {
-                Some("the goal needs a failure detector, like protocol mail over swim")
+                Some("the goal needs a failure detector; help protocol lists them")
             }
             Self::AllGuessAbove(_) if run.poll(run.news_question()).range().is_none() => {
-                Some("the goal needs guesses, as in protocol push-sum")
+                Some("the goal needs a protocol that computes an average; help protocol lists them")
             }
             _ => None,
         }

@@ -151,7 +151,7 @@ fn the_check_warns_of_a_puzzle_that_is_none() {
 #[test]
 fn a_goal_that_does_not_suit_the_room_gets_its_own_advice() {
     for (goal, advice) in [
-        ("all guess above 3", "push-sum"),
+        ("all guess above 3", "computes an average"),
         ("ada suspects dot", "failure detector"),
         ("ada lacks \"Solaris\"", "already has the book"),
     ] {
