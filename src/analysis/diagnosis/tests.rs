@@ -295,7 +295,7 @@ fn nodes_behind_different_barriers_get_different_remedies() {
 #[test]
 fn a_forgotten_version_is_named_also_after_its_copies_have_arrived() {
     let lines = format!(
-        "{LINE}set refute off\nnew 3\nbook 8001 Solaris\nrun 5s\nkill 8001\nrestart 8001 amnesia\nrun 5s"
+        "{LINE}set refute off\nnew 3\nbook 8001 Solaris\nrun 5s\nkill 8001\nrestart 8001 amnesia\nlink 8001 8002\nrun 5s"
     );
     assert_eq!(found(&lines)[0].0, "does not look newer");
 }
