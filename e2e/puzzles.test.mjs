@@ -105,7 +105,7 @@ test("puzzles: two hints, a solution, and the real failure, on a projector", asy
   await says(page, /restart Ada/);
   await button(page, "Play on").click();
   await button(page, "Restart with amnesia").click();
-  await page.locator(".lesson-story").waitFor();
+  await page.locator(".lesson-lead", { hasText: "You are on call" }).waitFor();
 });
 
 test("puzzles: a teacher's file is checked", async ({ newPage }) => {

@@ -1,4 +1,4 @@
-// The pages that run a room many times: all protocols, sweeps, real failures.
+// The pages that run a room many times: all protocols, and sweeps.
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
@@ -8,7 +8,6 @@ import {
   caption,
   experiment,
   focused,
-  go,
   must,
   open,
   openBar,
@@ -157,32 +156,4 @@ test("tryouts: the limit of a setting is found, also after a cancelled search", 
   await becomes(() => window.getByRole("status").innerText(), "All 30 runs are done.");
   await button(window, "Find the limit").click();
   await window.getByText(/^The limit is between loss \d.* 10 seeds cannot narrow it down further/).waitFor();
-});
-
-test("tryouts: a real failure is a lesson, and the fix is compared with it", async ({ newPage }) => {
-  const page = await open(newPage);
-  await go(page, "Learn");
-  await page.getByRole("button", { name: /^The slow accuser/ }).click();
-  await becomes(() => page.locator(".lesson-place").innerText(), /^Real failure 1 of 15/);
-  const next = page.locator(".lesson-steps .primary");
-  const skipTo = async (words) => {
-    await becomes(async () => {
-      // Read and pressed in one go: the same button leads to the next failure once the result is there.
-      await next.evaluate((button) => /^(Skip ahead|Next)$/.test(button.innerText) && button.click());
-      return page.locator(".lesson-text").innerText();
-    }, words);
-  };
-  await page
-    .locator(".lesson-story")
-    .getByText(/People who ran Consul/)
-    .waitFor();
-  await next.click();
-  await button(page, "about 30").click();
-  await skipTo(/You guessed about 30\. It was 101\./);
-  await page.getByText("What really happened").click();
-  await page.getByRole("link", { name: "consul issue 1212" }).waitFor();
-  await page.keyboard.press("Escape");
-  await button(page, "Use Lifeguard").click();
-  await skipTo(/Only 11 false alarms/);
-  assert.match(await page.locator(".lesson-count").innerText(), /^11\s+false alarms\s+101 before$/);
 });

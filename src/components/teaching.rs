@@ -1,6 +1,7 @@
 //! Lessons, case studies of real failures, and the panel for writing a protocol.
 
 mod figure;
+mod fixes;
 pub(crate) mod learn;
 pub(crate) mod lesson;
 pub(crate) mod puzzle;

@@ -1,4 +1,6 @@
 //! The open lesson: a question, captions at which time stops, an answer, and things to try.
+//!
+//! A lesson with fixes shows its captions first. Its question, the run of each fix and the answer follow.
 
 use std::sync::Arc;
 
@@ -13,8 +15,11 @@ use crate::teaching::lesson::{
     format_run_time,
 };
 
+use fixes::{FixOrder, FixView};
+
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod figure;
+pub(crate) mod fixes;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -29,17 +34,32 @@ pub(crate) mod worksheet;
 enum Place {
     /// The story of a real failure.
     Story,
-    /// The question.
+    /// The room at its start, with the question unless that asks for a fix.
     Question,
     /// A caption, by its index.
     Step(usize),
+    /// The question of a lesson with fixes.
+    Choice,
     /// The answer.
     Answer,
-    /// The result of something tried, by its index.
+    /// The result of a fix or of something tried, by its index in the file.
     Tried(usize),
     /// The summary after the last lesson for newcomers.
     Recap,
 }
+
+/// The state of the room at a [`Place`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Moment {
+    Start,
+    /// That of a caption, by its index.
+    Caption(usize),
+    /// The end of a fix or of something tried, by its index.
+    Result(usize),
+}
+
+/// The heading of a story that comes last, and the button that leads to it.
+const STORY: &str = "What really happened";
 
 const RECAP: &str = "You know the ideas behind gossip in Cassandra, Consul and libp2p.";
 
@@ -116,10 +136,14 @@ pub(crate) struct StepContext {
     pub is_playing: bool,
     /// The story of a real failure, a paragraph a line, while it takes the place of the picture.
     pub story: Option<IncidentReport>,
+    /// The story is the last stop, and needs no other button.
+    pub ends_with_story: bool,
     /// The title and the new terms of each lesson, while the recap takes the place of the picture.
     pub recap: Vec<(String, String)>,
     /// At the answer: the guesses, and the index of the right one.
     pub revealed_guesses: Option<(Vec<String>, usize)>,
+    /// From the choice to the answer: the fixes.
+    pub fixes: Vec<FixView>,
     /// After the answer: a system that uses the idea.
     pub used_in: Option<UsedIn>,
     /// After the answer: the index of the lesson's puzzle.
@@ -149,11 +173,14 @@ pub struct OpenLesson {
     at: usize,
     lesson: Lesson,
     presentation: LessonPresentation,
+    /// The fixes or the things to try, in the order of the file.
+    tries: Vec<Try>,
+    fix_order: FixOrder,
     place: Place,
     /// The place that playback leads to.
     towards: Option<Place>,
     guess: Option<usize>,
-    /// The number at the answer.
+    /// The number at the last caption.
     before: Option<String>,
 }
 
@@ -225,6 +252,8 @@ impl OpenLesson {
             at,
             lesson: Lesson::default(),
             presentation: LessonPresentation::default(),
+            tries: Vec::new(),
+            fix_order: FixOrder::default(),
             place: Place::Question,
             towards: None,
             guess: None,
@@ -270,13 +299,33 @@ impl OpenLesson {
     /// Returns whether the answer has been shown.
     #[must_use]
     pub fn is_done(&self) -> bool {
-        matches!(self.place, Place::Answer | Place::Tried(_) | Place::Recap)
+        match self.place {
+            Place::Question | Place::Step(_) | Place::Choice => false,
+            Place::Answer | Place::Recap => true,
+            Place::Tried(_) => !self.has_fixes(),
+            Place::Story => self.first() != Place::Story,
+        }
+    }
+
+    fn has_fixes(&self) -> bool {
+        !self.fix_order.is_empty()
     }
 
     /// Carries out an action, and returns what the app does for it, in order.
     pub fn act(&mut self, action: &LessonAction) -> Vec<Cue> {
         match action {
             LessonAction::Open(at) => self.open(*at),
+            LessonAction::Guess(fix) if self.has_fixes() => {
+                if self.place == Place::Choice {
+                    self.guess = Some(*fix);
+                }
+                self.fix_order.run_next(
+                    *fix,
+                    self.towards.unwrap_or(self.place),
+                    self.towards.is_some(),
+                );
+                self.act(&LessonAction::Try(*fix))
+            }
             LessonAction::Guess(guess) => {
                 self.guess = Some(*guess);
                 self.go(Place::Step(0), Vec::new())
@@ -288,7 +337,7 @@ impl OpenLesson {
                     order,
                     begins_again,
                     ..
-                }) = self.lesson().tries.get(*which)
+                }) = self.tries.get(*which)
                 else {
                     return Vec::new();
                 };
@@ -319,15 +368,26 @@ impl OpenLesson {
         self.at = at.min(self.count() - 1);
         self.lesson = self.series.lesson(self.at);
         self.presentation = LessonPresentation::of(&self.lesson);
+        self.tries = self.lesson.tries_as_written();
+        self.fix_order = FixOrder::of(&self.lesson);
         (self.guess, self.before) = (None, None);
         self.put(self.first());
         vec![Cue::Begin]
     }
 
+    fn has_story(&self) -> bool {
+        self.lesson
+            .account
+            .as_ref()
+            .is_some_and(|account| !account.story.is_empty())
+    }
+
+    /// Returns the first stop. A story would give the answer away, so it comes last; but a file without fixes may build on it.
     fn first(&self) -> Place {
-        match &self.lesson.account {
-            Some(account) if !account.story.is_empty() => Place::Story,
-            _ => Place::Question,
+        if self.has_story() && self.slug().is_none() && !self.has_fixes() {
+            Place::Story
+        } else {
+            Place::Question
         }
     }
 
@@ -336,8 +396,19 @@ impl OpenLesson {
         let mut places = vec![self.first(), Place::Question];
         places.dedup();
         places.extend((0..self.lesson.steps.len()).map(Place::Step));
-        places.push(Place::Answer);
-        places.extend((0..self.lesson.tries.len()).map(Place::Tried));
+
+        if self.has_fixes() {
+            places.push(Place::Choice);
+            places.extend(self.fix_order.places());
+            places.push(Place::Answer);
+        } else {
+            places.push(Place::Answer);
+            places.extend((0..self.tries.len()).map(Place::Tried));
+        }
+
+        if self.has_story() && self.first() != Place::Story {
+            places.push(Place::Story);
+        }
         if self.at + 1 == self.count() && self.series == Series::default() {
             places.push(Place::Recap);
         }
@@ -366,13 +437,47 @@ impl OpenLesson {
         self.lesson().steps.len() - 1
     }
 
-    fn time_of(&self, place: Place) -> SimTime {
-        let lesson = self.lesson();
+    /// Returns the moment that a stop shows. Stops that only add words share theirs with another.
+    fn moment_of(&self, place: Place) -> Moment {
         match place {
-            Place::Story | Place::Question => SimTime::ZERO,
-            Place::Step(at) => lesson.steps[at].at,
-            Place::Answer | Place::Recap => lesson.steps[self.last_step()].at,
-            Place::Tried(which) => lesson.tries[which].result.at,
+            Place::Question => Moment::Start,
+            Place::Step(at) => Moment::Caption(at),
+            Place::Tried(which) => Moment::Result(which),
+            Place::Story if self.first() == Place::Story => Moment::Start,
+            Place::Answer | Place::Story | Place::Recap if self.has_fixes() => {
+                Moment::Result(self.lesson.right.min(self.tries.len() - 1))
+            }
+            Place::Story | Place::Recap if !self.tries.is_empty() => {
+                Moment::Result(self.tries.len() - 1)
+            }
+            Place::Choice | Place::Answer | Place::Story | Place::Recap => {
+                Moment::Caption(self.last_step())
+            }
+        }
+    }
+
+    fn time_of(&self, place: Place) -> SimTime {
+        match self.moment_of(place) {
+            Moment::Start => SimTime::ZERO,
+            Moment::Caption(at) => self.lesson.steps[at].at,
+            Moment::Result(which) => self.tries[which].result.at,
+        }
+    }
+
+    /// Goes to a stop without playback.
+    fn jump(&mut self, to: Place) -> Vec<Cue> {
+        let moment = self.moment_of(to);
+        let is_there = self.towards.is_none() && self.moment_of(self.place) == moment;
+
+        self.put(to);
+        if to == Place::Choice {
+            (self.guess, self.fix_order) = (None, FixOrder::of(&self.lesson));
+        }
+
+        match moment {
+            _ if is_there => Vec::new(),
+            Moment::Start => vec![Cue::Begin],
+            _ => vec![Cue::Begin, Cue::Give(self.lines_to(to))],
         }
     }
 
@@ -388,10 +493,7 @@ impl OpenLesson {
             }
             (_, Some(next @ Place::Step(_))) => self.go(next, Vec::new()),
             (_, Some(Place::Tried(which))) => self.act(&LessonAction::Try(which)),
-            (_, Some(next)) => {
-                self.put(next);
-                Vec::new()
-            }
+            (_, Some(next)) => self.jump(next),
             (_, None) if self.at + 1 < self.count() => self.open(self.at + 1),
             (_, None) => vec![Cue::Leave],
         }
@@ -400,7 +502,7 @@ impl OpenLesson {
     /// Returns the thing that is tried, or was tried last.
     fn tried(&self) -> Option<&Try> {
         match self.towards.unwrap_or(self.place) {
-            Place::Tried(which) => self.lesson().tries.get(which),
+            Place::Tried(which) => self.tries.get(which),
             _ => None,
         }
     }
@@ -411,9 +513,15 @@ impl OpenLesson {
         self.towards.is_some() && self.tried().is_none()
     }
 
-    /// Notes the number at the answer, to be shown beside the results of what is tried.
+    /// Notes the number at the answer or the choice, to be shown beside the results of what is tried.
     pub fn note_number(&mut self, shown: &LessonView) {
-        if self.place == Place::Answer {
+        // Only once: after a step back, the run may still be on its way there.
+        let place = if self.has_fixes() {
+            Place::Choice
+        } else {
+            Place::Answer
+        };
+        if self.place == place && self.before.is_none() {
             self.before = shown.count.as_ref().map(|(number, _)| number.clone());
         }
     }
@@ -424,24 +532,16 @@ impl OpenLesson {
         let Some(to) = began.or_else(|| self.neighbour(-1)) else {
             return self.open(self.at.saturating_sub(1));
         };
-        let is_same_run =
-            began.is_none() && matches!(self.place, Place::Question | Place::Answer | Place::Recap);
-        self.put(to);
-        match to {
-            _ if is_same_run => Vec::new(),
-            Place::Story | Place::Question => vec![Cue::Begin],
-            _ => vec![Cue::Begin, Cue::Give(self.lines_to(to))],
-        }
+        self.jump(to)
     }
 
     /// Returns the commands that lead from the beginning to a stop.
     fn lines_to(&self, place: Place) -> String {
         let lesson = self.lesson();
-        let (steps, tried) = match place {
-            Place::Story | Place::Question => (0, None),
-            Place::Step(at) => (at + 1, None),
-            Place::Answer | Place::Recap => (lesson.steps.len(), None),
-            Place::Tried(which) => match &lesson.tries[which] {
+        let (steps, tried) = match self.moment_of(place) {
+            Moment::Start => (0, None),
+            Moment::Caption(at) => (at + 1, None),
+            Moment::Result(which) => match &self.tries[which] {
                 tried if tried.begins_again => (0, Some(tried)),
                 tried => (lesson.steps.len(), Some(tried)),
             },
@@ -463,11 +563,10 @@ impl OpenLesson {
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn show(&self) -> PictureOptions {
         let presentation = &self.presentation;
-        let show = match self.towards.unwrap_or(self.place) {
-            Place::Story | Place::Question => Some(&presentation.question_picture),
-            Place::Step(at) => presentation.caption_pictures.get(at),
-            Place::Answer | Place::Recap => presentation.caption_pictures.last(),
-            Place::Tried(which) => presentation.result_pictures.get(which),
+        let show = match self.moment_of(self.towards.unwrap_or(self.place)) {
+            Moment::Start => Some(&presentation.question_picture),
+            Moment::Caption(at) => presentation.caption_pictures.get(at),
+            Moment::Result(which) => presentation.result_pictures.get(which),
         };
         show.cloned().unwrap_or_default()
     }
@@ -501,16 +600,18 @@ impl OpenLesson {
                 story: lesson.story.get(1..).unwrap_or_default().join("\n"),
                 ..account
             }),
+            ends_with_story: places[1..].contains(&Place::Story),
             recap: summed_up.map(summary).collect(),
             revealed_guesses: (place == Place::Answer)
                 .then(|| (lesson.guesses.clone(), lesson.right)),
+            fixes: self.fix_order.views(lesson, place, !is_paused),
             used_in,
             puzzle: (self.is_done() && is_paused && place != Place::Recap)
                 .then(|| named_in_line(lesson, "puzzle", PUZZLES))
                 .flatten()
                 .map(|(index, _)| index),
             next_try: match self.neighbour(1) {
-                Some(Place::Tried(which)) if is_paused => Some(which),
+                Some(Place::Tried(which)) if is_paused && !self.has_fixes() => Some(which),
                 _ => None,
             },
         }
@@ -525,55 +626,104 @@ impl OpenLesson {
         arrived.is_some()
     }
 
-    /// Returns what the page shows.
-    #[must_use]
-    pub fn view(&self, run: &Simulation) -> LessonView {
+    /// Returns the sentence above the text, and the text.
+    fn words(&self, run: &Simulation) -> (String, String) {
         let lesson = self.lesson();
         let filled = |text: &str| fill_placeholders(text, run, lesson.about.as_deref());
-        let right = lesson.guesses.get(lesson.right).map_or("", String::as_str);
-        let is_question = self.place == Place::Question && self.towards.is_none();
-        let is_trying = matches!(self.towards.unwrap_or(self.place), Place::Tried(_));
-        let (lead, text) = match self.place {
-            // The label of the button, until its result is known.
-            _ if is_trying && self.towards.is_some() => {
-                let label = self.tried().map_or("", |tried| &tried.order.label);
-                (String::new(), format!("{label}…"))
-            }
+
+        // The label of the button, until its result is known.
+        if let Some(tried) = self.tried().filter(|_| self.towards.is_some()) {
+            let lead = if self.has_fixes() {
+                "Once more from the start, with this fix:"
+            } else {
+                ""
+            };
+            return (lead.to_owned(), format!("{}…", tried.order.label));
+        }
+
+        match self.place {
+            Place::Story if self.is_done() => (String::new(), STORY.to_owned()),
             Place::Story => (String::new(), lesson.why.clone()),
+            Place::Question if self.has_fixes() => (
+                "You are on call. Watch what goes wrong.".to_owned(),
+                lesson.why.clone(),
+            ),
             // The story has said why it matters.
             Place::Question if self.first() == Place::Story => {
                 (String::new(), filled(&lesson.question))
             }
             Place::Question => (lesson.why.clone(), filled(&lesson.question)),
             Place::Step(at) => (String::new(), filled(&lesson.steps[at].text)),
+            Place::Choice => (
+                "Choose a fix, and the run starts again with it.".to_owned(),
+                filled(&lesson.question),
+            ),
+            Place::Answer if self.has_fixes() => {
+                (fixes::verdict(lesson, self.guess), filled(&lesson.answer))
+            }
             Place::Answer => {
                 let guess = self.guess.and_then(|guess| lesson.guesses.get(guess));
                 let verdict = result(lesson, run).map(|result| match guess {
                     None => format!("It was {result}."),
-                    Some(guess) if guess == right => format!("You guessed right: {result}."),
+                    Some(_) if self.guess == Some(lesson.right) => {
+                        format!("You guessed right: {result}.")
+                    }
                     Some(guess) => format!("You guessed {guess}. It was {result}."),
                 });
                 (verdict.unwrap_or_default(), filled(&lesson.answer))
             }
-            Place::Tried(which) => (String::new(), filled(&lesson.tries[which].result.text)),
+            Place::Tried(fix) if self.has_fixes() => (
+                fixes::outcome(lesson, fix),
+                filled(&self.tries[fix].result.text),
+            ),
+            Place::Tried(which) => (String::new(), filled(&self.tries[which].result.text)),
             Place::Recap => ("That was the last lesson.".to_owned(), RECAP.to_owned()),
-        };
-        let is_recap = self.place == Place::Recap;
-        let is_done = self.is_done() && self.towards.is_none() && !is_recap;
-        let following = self.neighbour(1);
-        let next = match (self.place, following) {
+        }
+    }
+
+    /// Returns the label of the main button.
+    fn next_label(&self) -> String {
+        let label = match (self.place, self.neighbour(1)) {
             _ if self.towards.is_some() => "Skip ahead",
             (Place::Question, _) => "Start",
-            (Place::Step(at), _) => match &lesson.steps[at].order {
+            (Place::Step(at), _) => match &self.lesson.steps[at].order {
                 Some(order) => &order.label,
                 None => "Next",
             },
-            (_, Some(Place::Tried(which))) => &lesson.tries[which].order.label,
+            (_, Some(Place::Tried(fix))) if self.has_fixes() => {
+                &format!("Try fix {}", fixes::letter(fix))
+            }
+            (_, Some(Place::Tried(which))) => &self.tries[which].order.label,
+            (_, Some(Place::Story)) => STORY,
             (_, Some(_)) => "Next",
             (_, None) if self.at + 1 < self.count() => "Next lesson",
             (_, None) => EXPLORE,
         };
-        let tries = lesson.tries.iter().map(|trial| trial.order.label.clone());
+        label.to_owned()
+    }
+
+    /// Returns what the page shows.
+    #[must_use]
+    pub fn view(&self, run: &Simulation) -> LessonView {
+        let lesson = self.lesson();
+        let filled = |text: &str| fill_placeholders(text, run, lesson.about.as_deref());
+        let right = lesson.guesses.get(lesson.right).map_or("", String::as_str);
+        let asks_at = if self.has_fixes() {
+            Place::Choice
+        } else {
+            Place::Question
+        };
+        let is_question = self.place == asks_at && self.towards.is_none();
+        let is_trying = matches!(
+            self.moment_of(self.towards.unwrap_or(self.place)),
+            Moment::Result(_)
+        );
+        let (lead, text) = self.words(run);
+        let is_recap = self.place == Place::Recap;
+        let is_done = self.is_done() && self.towards.is_none() && !is_recap;
+        let following = self.neighbour(1);
+        let offers_tries = is_done && !self.has_fixes() && self.place != Place::Story;
+        let tries = self.tries.iter().map(|trial| trial.order.label.clone());
         LessonView {
             called: if lesson.account.is_some() {
                 "Real failure"
@@ -592,7 +742,7 @@ impl OpenLesson {
             at: self.at,
             lead,
             text,
-            leads_to: if is_done && !matches!(following, Some(Place::Tried(_))) {
+            leads_to: if is_done && !matches!(following, Some(Place::Tried(_) | Place::Story)) {
                 filled(&lesson.next)
             } else {
                 String::new()
@@ -606,9 +756,9 @@ impl OpenLesson {
                 .count
                 .filter(|_| !is_recap && self.place != Place::Story)
                 .map(|count: Count| count.format_value(run, lesson.about.as_deref())),
-            tries: tries.filter(|_| is_done).collect(),
+            tries: tries.filter(|_| offers_tries).collect(),
             can_go_back: self.at > 0 || self.towards.is_some() || self.place != self.first(),
-            next: next.to_owned(),
+            next: self.next_label(),
             worksheet: [
                 lesson.question.clone(),
                 lesson.guesses.join("   "),

@@ -21,6 +21,7 @@ use puzzle::{Puzzle, is_puzzle};
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod built_in;
 mod count;
+pub(crate) mod fixes;
 pub(crate) mod link;
 pub(crate) mod lint;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
@@ -32,8 +33,10 @@ pub(crate) mod rehearsal;
 
 /// The most bytes of a lesson. The page sets it up as soon as it opens, so it has to be small.
 const BYTES_MAX: usize = 50_000;
-/// The most nodes of a lesson. Every command that does not create several counts as one node.
+/// The most nodes of a lesson.
 const NODES_MAX: u64 = 1_000;
+/// The most commands of a lesson.
+const COMMANDS_MAX: usize = 1_000;
 
 /// What is wrong with a line of a lesson.
 #[derive(Debug, PartialEq, Eq)]
@@ -63,7 +66,7 @@ pub struct Lesson {
     pub text: String,
     /// The question.
     pub question: String,
-    /// The answers to choose from.
+    /// The answers or the fixes to choose from.
     pub guesses: Vec<String>,
     /// The index of the right answer.
     pub right: usize,
@@ -79,7 +82,7 @@ pub struct Lesson {
     pub steps: Vec<Stop>,
     /// The explanation that is shown at the end.
     pub answer: String,
-    /// Things to try.
+    /// Things to try. In a real failure, the first is the fix that works.
     pub tries: Vec<Try>,
     /// The question that leads to the next lesson.
     pub next: String,
@@ -141,7 +144,7 @@ pub fn is_lesson(text: &str) -> bool {
 }
 
 /// The words that begin a line of a lesson.
-const KEYS: [&str; 24] = [
+const KEYS: [&str; 25] = [
     "question",
     "guesses",
     "about",
@@ -152,6 +155,7 @@ const KEYS: [&str; 24] = [
     "answer",
     "try",
     "go on",
+    "fix",
     "after",
     "next",
     "lesson",
@@ -287,13 +291,7 @@ impl Lesson {
             error.line += if error.line > 0 { lines_before } else { 0 };
             error.to_string()
         })?;
-        let node_counts = scenario.steps.iter().map(|step| match &step.action {
-            ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
-            _ => 1,
-        });
-        if node_counts.sum::<u64>() > NODES_MAX {
-            return Err(format!("a lesson has at most {NODES_MAX} nodes"));
-        }
+        check_size(&scenario)?;
         let mut lesson = Self {
             title: scenario.title.clone(),
             why: scenario.story.first().cloned().unwrap_or_default(),
@@ -303,8 +301,10 @@ impl Lesson {
             ..Self::default()
         };
         let (mut problems, mut has_latest_try_failed) = (Vec::new(), false);
+        let has_fixes = lesson.has_fixes();
         for (number, line) in (1..).zip(text.lines()) {
-            let Some(line) = KeyedLine::parse(line) else {
+            let Some(line) = KeyedLine::parse(line).filter(|line| has_fixes || line.key != "fix")
+            else {
                 continue;
             };
             // The `after` of a broken `try` is skipped, or it would overwrite the previous result.
@@ -312,13 +312,16 @@ impl Lesson {
                 continue;
             }
             let error = lesson.read_line(line).err();
-            if matches!(line.key, "try" | "go on") {
+            if matches!(line.key, "try" | "go on" | "fix") {
                 has_latest_try_failed = error.is_some();
             }
             problems.extend(error.map(|sentence| Problem {
                 line: number,
                 sentence,
             }));
+        }
+        if has_fixes {
+            problems.extend(lesson.finish_fixes());
         }
         if is_puzzle(text) {
             problems.extend(lesson.read_puzzle(&scenario));
@@ -365,7 +368,7 @@ impl Lesson {
                 self.tries
                     .iter()
                     .any(|thing_to_try| thing_to_try.result.text.is_empty()),
-                "a result after each thing to try, like # after 9s: All have heard.",
+                "a result after each fix or thing to try, like # after 9s: All have heard.",
             ),
             (
                 self.answer.is_empty() && !is_puzzle(&self.text),
@@ -411,6 +414,7 @@ impl Lesson {
                 begins_again: key == "try",
                 result: Stop::default(),
             }),
+            "fix" => self.add_fix(value)?,
             "after" => self.set_try_result(time, value)?,
             _ => {}
         }
@@ -475,6 +479,28 @@ impl Lesson {
         };
         Ok(())
     }
+}
+
+/// Refuses a scenario that is too large for a lesson.
+fn check_size(scenario: &ScenarioFile) -> Result<(), String> {
+    let node_counts = scenario.steps.iter().map(|step| match &step.action {
+        ScenarioAction::Do(Command::NewMany { count, .. }) => u64::from(*count),
+        ScenarioAction::Do(Command::New { .. }) => 1,
+        _ => 0,
+    });
+    let (nodes, commands) = (node_counts.sum::<u64>(), scenario.steps.len());
+
+    if nodes > NODES_MAX {
+        return Err(format!(
+            "a lesson has at most {NODES_MAX} nodes, and this one creates {nodes}"
+        ));
+    }
+    if commands > COMMANDS_MAX {
+        return Err(format!(
+            "a lesson has at most {COMMANDS_MAX} commands, and this one has {commands}"
+        ));
+    }
+    Ok(())
 }
 
 /// Reads the word for a number, like `heard`.
@@ -618,7 +644,16 @@ mod tests {
                 "line 9: sheep cannot be counted; these can: heard, know, messages,",
             ),
             ("new ada", "nw ada", "line 3"),
-            ("new ada", "new 1000", "a lesson has at most 1000 nodes"),
+            (
+                "new ada",
+                "new 1000",
+                "a lesson has at most 1000 nodes, and this one creates 1001",
+            ),
+            (
+                "new ada",
+                &"heal\n".repeat(999),
+                "a lesson has at most 1000 commands, and this one has 1001",
+            ),
             (
                 "# Small",
                 &"# ".repeat(30_000),
@@ -628,6 +663,12 @@ mod tests {
             let error = Lesson::read_all(&SMALL_LESSON.replace(from, to)).expect_err(to);
             assert!(error.starts_with(expected), "{error}");
         }
+    }
+
+    #[test]
+    fn only_nodes_count_as_nodes() {
+        let text = SMALL_LESSON.replace("new ada", "set ttl 2\nnew 999");
+        assert_eq!(Lesson::read_all(&text).err(), None);
     }
 
     #[test]

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::figure::LessonPicture;
+use super::fixes::fix_list;
 use super::learn::follow_up_gallery;
 use super::show_of_hands::{self, HandCounts};
 use super::text::rich_text;
@@ -115,11 +116,14 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
     // Once a teacher counts hands, every question asks for them. They are kept by question.
     let is_counting_hands = use_state_eq(|| false);
     let hands_by_question = use_state_eq(BTreeMap::<String, HandCounts>::new);
-    // The worksheet's first text is the question.
-    let [question, ..] = &view.worksheet;
-    let hands = hands_by_question.get(question).cloned().unwrap_or_default();
+    // Several lessons may ask the same, with other answers.
+    let question = view.worksheet.concat();
+    let hands = hands_by_question
+        .get(&question)
+        .cloned()
+        .unwrap_or_default();
     let on_hands = {
-        let (hands_by_question, question) = (hands_by_question.clone(), question.clone());
+        let hands_by_question = hands_by_question.clone();
         Callback::from(move |hands| {
             let mut updated = (*hands_by_question).clone();
             updated.insert(question.clone(), hands);
@@ -127,6 +131,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
         })
     };
     let has_guesses = !view.guesses.is_empty();
+    let asks_for_hands = has_guesses && *is_counting_hands;
     let hands_button = has_guesses.then(|| {
         let onclick = store_on_click(&is_counting_hands, !*is_counting_hands);
         html! {
@@ -161,13 +166,15 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
                     <div
                         class="lesson-asides"
                     >
-                        if has_guesses && *is_counting_hands {
-                            { show_of_hands::hand_count_inputs(&view.guesses, &hands, &on_hands) }
+                        if step_context.fixes.is_empty() {
+                            if asks_for_hands { { show_of_hands::hand_count_inputs(&view.guesses, &hands, &on_hands) } }
+                            if let Some((guesses, right_index)) = &step_context.revealed_guesses {
+                                { show_of_hands::result_bars(guesses, *right_index, &hands) }
+                            }
+                            { for figure.and_then(person_card) }
+                        } else {
+                            { fix_list(dispatch, &step_context.fixes, &hands, asks_for_hands.then_some(&on_hands)) }
                         }
-                        if let Some((guesses, right_index)) = &step_context.revealed_guesses {
-                            { show_of_hands::result_bars(guesses, *right_index, &hands) }
-                        }
-                        { for figure.and_then(person_card) }
                     </div>
                 </div>
             }
@@ -220,7 +227,12 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
     let lesson_button = |class, label: &str, action| {
         button(dispatch, class, label.to_owned(), Action::Lesson(action))
     };
-    let guesses = view.guesses.iter().enumerate();
+    // Fixes have their buttons beside the picture.
+    let guesses = view
+        .guesses
+        .iter()
+        .enumerate()
+        .filter(|_| step_context.fixes.is_empty());
     let guesses =
         guesses.map(|(index, guess)| lesson_button("guess", guess, LessonAction::Guess(index)));
     let tries = view.tries.iter().enumerate();
@@ -241,7 +253,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                 { for guesses }
                 { for hands_button }
                 { for try_buttons }
-                if let Some(incident) = &view.account {
+                if let Some(incident) = view.account.as_ref().filter(|_| !step_context.ends_with_story) {
                     <Popover
                         class="quiet account upward"
                         title="The report of the real failure"

@@ -18,39 +18,48 @@ pub(super) fn hand_count_inputs(
     on_change: &Callback<HandCounts>,
 ) -> Html {
     let fields = guesses.iter().enumerate().map(|(index, guess)| {
-        let mut counts = hands.to_vec();
-        counts.resize(guesses.len(), 0);
-        let value = Some(counts[index])
-            .filter(|count| *count > 0)
-            .map(|count| count.to_string());
-        let oninput = on_change.reform(move |event: InputEvent| {
-            let mut counts = counts.clone();
-            let count = target_value(&event).parse::<f64>().unwrap_or_default();
-            counts[index] = (count as u32).min(HANDS_MAX);
-            counts
-        });
-        // `data-place` names a focus slot: when the field disappears, the button with the same slot gets the focus.
-        html! {
-            <label>
-                <span>{ guess }</span>
-                <input
-                    data-place="play"
-                    type="number"
-                    inputmode="numeric"
-                    min="0"
-                    max={HANDS_MAX.to_string()}
-                    placeholder="0"
-                    value={value.unwrap_or_default()}
-                    {oninput}
-                />
-            </label>
-        }
+        html! { <label><span>{ guess }</span>{ hand_count_input(index, guesses.len(), hands, on_change) }</label> }
     });
     html! {
         <section class="lesson-aside hands" aria-label="Show of hands">
             <h2>{ "How many chose each?" }</h2>
             { for fields }
         </section>
+    }
+}
+
+/// The number field for one of `guess_count` guesses.
+pub(super) fn hand_count_input(
+    index: usize,
+    guess_count: usize,
+    hands: &[u32],
+    on_change: &Callback<HandCounts>,
+) -> Html {
+    let mut counts = hands.to_vec();
+    counts.resize(guess_count, 0);
+    let value = Some(counts[index])
+        .filter(|count| *count > 0)
+        .map(|count| count.to_string());
+
+    let oninput = on_change.reform(move |event: InputEvent| {
+        let mut counts = counts.clone();
+        let count = target_value(&event).parse::<f64>().unwrap_or_default();
+        counts[index] = (count as u32).min(HANDS_MAX);
+        counts
+    });
+
+    // `data-place` names a focus slot: when the field disappears, the button with the same slot gets the focus.
+    html! {
+        <input
+            data-place="play"
+            type="number"
+            inputmode="numeric"
+            min="0"
+            max={HANDS_MAX.to_string()}
+            placeholder="0"
+            value={value.unwrap_or_default()}
+            {oninput}
+        />
     }
 }
 

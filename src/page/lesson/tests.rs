@@ -145,9 +145,10 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
         faults.push(format!("{missing} have not heard"));
     }
     let mut shown = format!("{count} {} {missing}", view.clock);
+    let tries = lesson.tries_as_written();
     let written = match screen.place {
         Place::Step(at) => &lesson.steps[at].text,
-        Place::Tried(which) => &lesson.tries[which].result.text,
+        Place::Tried(which) => &tries[which].result.text,
         Place::Answer => &view.lead,
         _ => return faults,
     };
@@ -175,7 +176,8 @@ fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers()
         let lesson = &class.open.lesson;
         let is_result = |it: &&Screen| matches!(it.place, Place::Tried(_));
         assert_eq!(screens.iter().filter(is_result).count(), lesson.tries.len());
-        assert_eq!(screens[0].place == Place::Story, lesson.account.is_some());
+        let story = screens.iter().position(|it| it.place == Place::Story);
+        assert_eq!(story, lesson.account.as_ref().map(|_| screens.len() - 1));
         for screen in &screens {
             let faults = faults(lesson, screen).into_iter();
             found.extend(faults.map(|it| format!("{slug}, {:?}: {it}", screen.place)));
@@ -201,11 +203,7 @@ fn no_question_and_no_thumbnail_gives_its_answer_away() {
         let (_, telling) = thumbnail::telling(lesson).expect(slug);
         let shown = number(&telling).filter(|shown| Some(*shown) != number(class.session.run()));
         let is_right = shown.is_some_and(|shown| lesson.guesses[lesson.right] == shown.to_string());
-        // There the answer is that the book returns to all who had it at the start.
-        assert!(
-            !is_right || *slug == "deleted-data-returns",
-            "the thumbnail of {slug}"
-        );
+        assert!(!is_right, "the thumbnail of {slug}");
     }
 }
 
@@ -273,7 +271,7 @@ fn a_wrong_number_and_a_missing_highlight_are_found() {
 
 #[test]
 fn page_up_shows_every_screen_again() {
-    for slug in ["ttl", "cost", "island-of-three"] {
+    for slug in ["ttl", "cost", "island-of-three", "published-into-a-void"] {
         let mut class = class(slug);
         let screens = class.page_down();
         for screen in screens.iter().rev().skip(1) {
@@ -293,9 +291,92 @@ fn the_last_lesson_ends_with_the_ideas_of_all() {
 
 #[test]
 fn a_rough_guess_is_answered_with_the_number_on_the_screen() {
-    let answer = screen("graft-and-prune-for-ever", Place::Answer);
-    assert_eq!(answer.view.lead, "It was 826.");
-    assert!(!answer.figure.traces.is_empty(), "the requests are shown");
+    let answer = screen("waiting-for-a-coin", Place::Answer);
+    assert_eq!(answer.view.lead, "It was 8.");
+}
+
+#[test]
+fn the_chosen_fix_runs_first_and_the_answer_shows_the_one_that_works() {
+    let mut class = class("published-into-a-void");
+    while class.open.place != Place::Choice {
+        assert_eq!(
+            (
+                class.open.step_context().fixes.len(),
+                class.screen().view.guesses.len()
+            ),
+            (0, 0)
+        );
+        class.press(&LessonAction::Next);
+    }
+
+    let (works, fails) = (Some(true), Some(false));
+    for (action, lead, heard, outcomes) in [
+        (
+            LessonAction::Guess(2),
+            "Fix C fails.",
+            "1 of 6",
+            [None, None, fails],
+        ),
+        (
+            LessonAction::Next,
+            "Fix A works.",
+            "6 of 6",
+            [works, None, fails],
+        ),
+        (
+            LessonAction::Guess(2),
+            "Fix C fails.",
+            "1 of 6",
+            [works, None, fails],
+        ),
+        (
+            LessonAction::Next,
+            "Fix B fails.",
+            "1 of 6",
+            [works, fails, fails],
+        ),
+        (
+            LessonAction::Next,
+            "You chose fix C. It was fix A.",
+            "6 of 6",
+            [works, fails, fails],
+        ),
+    ] {
+        assert!(!class.open.is_done(), "before {lead}");
+        let view = class.press(&action).view;
+        assert_eq!(
+            (&*view.lead, &*view.count.expect("a number").0),
+            (lead, heard)
+        );
+
+        let fixes = class.open.step_context().fixes;
+        assert_eq!(
+            fixes.iter().map(|fix| fix.works).collect::<Vec<_>>(),
+            outcomes
+        );
+    }
+    assert!(class.open.is_done(), "after the answer");
+}
+
+#[test]
+fn a_file_begins_with_its_story_unless_it_has_fixes() {
+    let first = |slug| OpenLesson::of_file(vec![class(slug).open.lesson]).place;
+    assert_eq!(
+        ["island-of-three", "one-flipped-bit"].map(first),
+        [Place::Story, Place::Question]
+    );
+}
+
+#[test]
+fn the_pictures_of_failures_show_their_causes() {
+    let refused = screen("graft-and-prune-for-ever", Place::Choice).figure;
+    assert!(!refused.traces.is_empty(), "the requests are shown");
+
+    let starved = screen("starved-by-gossip-about-gossip", Place::Choice).figure;
+    assert!(
+        count_of(&starved, &[Tone::Pale]) > count_of(&starved, &[Tone::Full]),
+        "most messages are full"
+    );
 }
 
 #[test]
@@ -326,16 +407,13 @@ fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
             .links;
         links.iter().any(|it| it.stroke == Stroke::Lost)
     };
-    assert_eq!(
-        [Place::Answer, Place::Tried(0)].map(is_losing),
-        [true, false]
-    );
+    assert_eq!([Place::Choice, Place::Answer].map(is_losing), [true, false]);
     let damaged = screen("one-flipped-bit", Place::Step(0)).figure;
     let (receiver, content) = damaged.delivered.expect("a message");
     let receiver = &*damaged.people[receiver].name;
     assert_eq!(
         (receiver, &*content),
-        ("astrid", "Emma, version 2,147,483,649")
+        ("astrid", "Rebecca, version 2,147,483,649")
     );
 }
 

@@ -3,6 +3,7 @@
 
 use super::built_in::{FAILURE_LESSONS, PUZZLES};
 use super::count::unknown_name_sentence;
+use super::fixes::has_fixes;
 use super::presentation::PictureOptions;
 use super::puzzle::is_puzzle;
 use super::rehearsal::{Halt, REHEARSALS_WORK_MAX, Rehearsal};
@@ -134,7 +135,7 @@ fn check_lines(text: &str) -> LineProblems {
     let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
     let title_line_number = text.lines().position(has_words).map(|index| index + 1);
     let has_about = lines_with_keys(text, &["about"]).next().is_some();
-    let is_puzzle = is_puzzle(text);
+    let (is_puzzle, has_fixes) = (is_puzzle(text), has_fixes(text));
     let last_caption_line_number = lines_with_keys(text, &["at"])
         .last()
         .map(|(number, _)| number);
@@ -172,6 +173,12 @@ fn check_lines(text: &str) -> LineProblems {
         }
         keys_so_far.push(key);
         let has_button = split_at_arrow(value).is_some();
+        if key == "fix" && has_button && !has_fixes && !is_puzzle {
+            report("this fix is not shown; give each fix a result like # after 9s:, and remove any # try: or # go on:".to_owned());
+        }
+        if key == "guesses" && has_fixes {
+            report("the fixes replace # guesses:; remove this line".to_owned());
+        }
         // Prose that ends in a letter or a comma may be meant to continue in the next line.
         is_sentence_open = PROSE_KEYS.contains(&key)
             && !has_button
@@ -322,10 +329,15 @@ fn rehearsal_problems(
     let (mut problems, mut main_run) = (Vec::new(), run_at_start.clone());
     let has_reached_answer = play_captions(lesson, &mut main_run, work_left, &mut problems);
     let mut tried_runs = Vec::new();
+    let try_keys: &[&str] = if lesson.has_fixes() {
+        &["fix"]
+    } else {
+        &["try", "go on"]
+    };
     for (thing_to_try, line) in lesson
-        .tries
+        .tries_as_written()
         .iter()
-        .zip(line_numbers(&["try", "go on"]).filter(was_read))
+        .zip(line_numbers(try_keys).filter(was_read))
     {
         if has_reached_answer {
             problems.extend(early_result_problem(

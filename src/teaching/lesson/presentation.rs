@@ -109,6 +109,7 @@ impl LessonPresentation {
                 "at" => presentation.caption_pictures.push(options.clone()),
                 // A thing to try, and in `after` its result.
                 "try" | "go on" => presentation.result_pictures.push(options.clone()),
+                "fix" if lesson.has_fixes() => presentation.result_pictures.push(options.clone()),
                 "after" => {
                     if let Some(result) = presentation.result_pictures.last_mut() {
                         result.clone_from(&options);

@@ -52,7 +52,12 @@ fn every_lesson_says_what_is_in_its_file() {
     for (series, at) in series.flat_map(|all| (0..all.len()).map(move |at| (all, at))) {
         let mut visitor = Visitor::open(series, at);
         visitor.looks(&mut played);
-        if visitor.lesson.lesson().account.is_some() {
+        while visitor
+            .lesson
+            .view(visitor.session.run())
+            .guesses
+            .is_empty()
+        {
             visitor.presses(&LessonAction::Next);
             visitor.looks(&mut played);
         }
@@ -62,7 +67,7 @@ fn every_lesson_says_what_is_in_its_file() {
             visitor.presses(&LessonAction::Next);
             visitor.looks(&mut played);
         }
-        let tries = visitor.lesson.lesson().tries.len();
+        let tries = visitor.lesson.view(visitor.session.run()).tries.len();
         for which in 0..tries {
             visitor.presses(&LessonAction::Try(which));
             visitor.looks(&mut played);

@@ -2,37 +2,37 @@
 //! --test native failures::` updates it.
 
 use watercooler::internal::scenario::file::ScenarioFile;
-use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, fill_placeholders};
+use watercooler::internal::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS};
 
 use crate::manual::APP;
 
-/// Returns a failure's section: its story, its result without and with the fix, and its sources.
+/// Returns the number that a failure counts and the words after it, if these commands are given before time passes.
+fn number_with(failure: &BuiltInLesson, commands: &str) -> (String, &'static str) {
+    let (lesson, text) = (failure.lesson(), failure.text);
+    let begins = text.find("\nat ").into_iter().chain(text.find("\nrun "));
+    let (before, after) = text.split_at(begins.min().expect("time passes") + 1);
+
+    let script = ScenarioFile::parse(&format!("{before}{commands}\n{after}")).expect(failure.slug);
+    let mut room = script.begin(None, &[]).expect(failure.slug);
+    room.finish().expect(failure.slug);
+
+    lesson
+        .count
+        .expect(failure.slug)
+        .format_value(&room.simulation, lesson.about.as_deref())
+}
+
+/// Returns a failure's section: its room, its number with each fix, its story and its sources.
 fn section(failure: &BuiltInLesson) -> String {
     let lesson = failure.lesson();
-    let tried = &lesson.tries[0];
-    let begins = failure
-        .text
-        .find("\nat ")
-        .into_iter()
-        .chain(failure.text.find("\nrun "));
-    let (before, after) = failure
-        .text
-        .split_at(begins.min().expect("time passes") + 1);
-    let fixed = format!("{before}{}\n{after}", tried.order.commands);
-    let captions = [
-        &lesson.steps[lesson.steps.len() - 1].text,
-        &tried.result.text,
-    ];
-    let said = [failure.text, &fixed]
-        .into_iter()
-        .zip(captions)
-        .map(|(text, caption)| {
-            let script = ScenarioFile::parse(text).expect(failure.slug);
-            let mut room = script.begin(None, &[]).expect(failure.slug);
-            room.finish().expect(failure.slug);
-            fill_placeholders(caption, &room.simulation, lesson.about.as_deref())
-        });
-    let said: Vec<String> = said.collect();
+    let (number, words) = number_with(failure, "");
+    let mut results = vec![format!("- Without a fix: {number} {words}")];
+    for (index, fix) in lesson.tries.iter().enumerate() {
+        let (number, _) = number_with(failure, &fix.order.commands);
+        let stars = if index == 0 { "**" } else { "" };
+        results.push(format!("- {stars}{}{stars}: {number}", fix.order.label));
+    }
+
     let account = lesson.account.expect(failure.slug);
     let sources: Vec<String> = account
         .sources
@@ -40,18 +40,13 @@ fn section(failure: &BuiltInLesson) -> String {
         .map(|(address, name)| format!("[{name}]({address})"))
         .collect();
     format!(
-        "## {}\n\n{}\n\n{}\n\n- Without a fix: {}\n- With `{}`: {}\n\nReported for {}. Sources: {}.\n\n\
-         [Play it]({APP}?lesson={}), or run `scenarios/incidents/{}.txt`.\n",
+        "## {}\n\n{} [Play it]({APP}?lesson={}).\n\n{}\n\n{}\n\nSources: {}.\n",
         lesson.title,
-        lesson.story.join("\n\n"),
-        lesson.answer.replace('*', "**"),
-        said[0],
-        tried.order.commands,
-        said[1],
-        account.whose,
-        sources.join(", "),
+        lesson.why,
         failure.slug,
-        failure.slug
+        results.join("\n"),
+        lesson.story[1..].join(" "),
+        sources.join(", "),
     )
 }
 
@@ -60,8 +55,8 @@ fn the_page_of_real_failures_is_current() {
     let sections: Vec<String> = FAILURE_LESSONS.iter().map(section).collect();
     let text = format!(
         "# Real failures of gossip\n\nFailures that operators and developers of real systems have reported, with their sources. \
-         Each is a [lesson](lessons.md) that reproduces the failure, measures it with one number, and names a command that fixes it. \
-         In the page they are in *Learn*.\n\n<!-- Generated from scenarios/incidents/: see CONTRIBUTING.md. -->\n\n{}",
+         Each is a [lesson](lessons.md#fixes) in *Learn*. Play it first: this page shows the working fix in bold. \
+         The commands are in `scenarios/incidents/`.\n\n<!-- Generated from scenarios/incidents/: see CONTRIBUTING.md. -->\n\n{}",
         sections.join("\n")
     );
     crate::manual::check("incidents.md", &text);

@@ -71,45 +71,6 @@ fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
 }
 
 #[test]
-fn every_failure_goes_wrong_with_other_seeds_too_and_its_fix_works() {
-    for BuiltInLesson { slug, text } in FAILURE_LESSONS
-        .iter()
-        .filter(|failure| failure.slug != ISLAND_SLUG)
-    {
-        let lesson = Lesson::read(text, 0).expect(slug);
-        assert!(
-            lesson
-                .account
-                .is_some_and(|account| !account.sources.is_empty()),
-            "{slug}"
-        );
-        // The fix is given before time passes.
-        let offsets_of_timed_lines = text.find("\nat ").into_iter().chain(text.find("\nrun "));
-        let (setup_lines, timed_lines) =
-            text.split_at(offsets_of_timed_lines.min().expect("time passes") + 1);
-        let fixed_text = format!(
-            "{setup_lines}{}\n{timed_lines}",
-            lesson.tries[0].order.commands
-        );
-        let [harm_without_fix, harm_with_fix] = [(*text).to_owned(), fixed_text].map(|text| {
-            let mut run = script(&text).begin(Some(Seed(100)), &[]).expect(slug);
-            run.finish().expect(slug);
-            let count = lesson.count.expect("a failure counts something");
-            let number = count.number(&run.simulation, lesson.about.as_deref());
-            let other_node_count = run.simulation.members().len() as u64 - 1;
-            match count {
-                Count::Heard | Count::Know => other_node_count - number,
-                _ => number,
-            }
-        });
-        assert!(
-            harm_with_fix * 2 < harm_without_fix,
-            "{slug}: {harm_without_fix}, {harm_with_fix}"
-        );
-    }
-}
-
-#[test]
 fn a_message_circulates_forever_if_it_travels_longer_than_it_is_remembered() {
     for (forget_seconds, expected_messages) in [(11, 122), (12, 122), (13, 14), (30, 14)] {
         let forget_setting = format!("forget {forget_seconds}s");

@@ -1,0 +1,65 @@
+//! The fixes beside a lesson's picture: a button that runs each, its hands, and its outcome.
+
+use yew::prelude::*;
+
+use super::show_of_hands::{HandCounts, hand_count_input};
+use crate::base::english::counted;
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::lucide::{self, icon};
+use crate::page::action::{Action, LessonAction};
+use crate::page::lesson::fixes::FixView;
+
+/// The list of fixes. With `on_hands`, each has a field for its hands.
+pub(super) fn fix_list(
+    dispatch: &Callback<Action>,
+    fixes: &[FixView],
+    hands: &[u32],
+    on_hands: Option<&Callback<HandCounts>>,
+) -> Html {
+    let all_hands: u32 = hands.iter().sum();
+
+    let rows = fixes.iter().enumerate().map(|(index, fix)| {
+        let own_hands = hands.get(index).copied().unwrap_or_default();
+        html! {
+            <li>
+                { fix_button(dispatch, index, fix) }
+                if let Some(on_hands) = on_hands {
+                    <label class="fix-hands">
+                        <span class="unseen">{ format!("Hands for fix {}", fix.letter) }</span>
+                        { hand_count_input(index, fixes.len(), hands, on_hands) }
+                    </label>
+                } else if let Some(percent) = (own_hands * 100).checked_div(all_hands) {
+                    <span class="fix-hands">
+                        { counted(own_hands.into(), "hand") }
+                        <i style={format!("width: {percent}%")} />
+                    </span>
+                }
+            </li>
+        }
+    });
+    html! { <ul class="fixes" aria-label="Fixes">{ for rows }</ul> }
+}
+
+/// The button that runs a fix.
+fn fix_button(dispatch: &Callback<Action>, index: usize, fix: &FixView) -> Html {
+    let outcome = fix.works.map(|works| {
+        if works {
+            ("works", lucide::CHECK)
+        } else {
+            ("fails", lucide::X)
+        }
+    });
+    html! {
+        <button
+            type="button"
+            class={classes!(outcome.map(|(word, _)| format!("fix-{word}")))}
+            aria-current={fix.is_shown.then_some("true")}
+            data-place="play"
+            onclick={send_on_click(dispatch, Action::Lesson(LessonAction::Guess(index)))}
+        >
+            <b>{ fix.letter }{ for outcome.map(|(_, sign)| icon(sign)) }</b>
+            <span>{ &fix.label }</span>
+            if let Some((word, _)) = outcome { <span class="unseen">{ format!(", {word}") }</span> }
+        </button>
+    }
+}
