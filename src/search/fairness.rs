@@ -29,8 +29,8 @@ pub(super) fn is_agreement_expected(simulation: &Simulation) -> bool {
         unreached.is_empty()
     };
     // A node on its own still has to notice that the others are gone.
-    let has_something_to_agree_on = nodes.len() > 1 || simulation.script_question().is_some();
-    are_faults_over(simulation) && has_something_to_agree_on && nodes.iter().all(reaches_all)
+    let nodes_min = 2 - usize::from(simulation.script_question().is_some());
+    are_faults_over(simulation) && nodes.len() >= nodes_min && nodes.iter().all(reaches_all)
 }
 
 /// Returns whether each living node is a peer of each other.

@@ -14,7 +14,7 @@ use crate::command::Statement;
 use crate::scenario::file::SEED;
 
 /// The reasons why a run cannot be judged.
-pub(super) const REASONS_FOR_NO_VERDICT: &str = "the running nodes were not connected in the end, a fault did not end, \
+pub(super) const REASONS_FOR_NO_VERDICT: &str = "the running nodes were not connected in the end, none was left, a fault did not end, \
     a command was refused, or the run took too much work";
 
 /// What to do about a protocol whose runs differ.

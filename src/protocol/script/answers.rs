@@ -18,6 +18,8 @@ pub(super) struct AnswerState {
     uncounted_work: Cell<u64>,
     /// The answer after `on_start`, if the question is whether all nodes give the same.
     initial: Option<Answer>,
+    /// Whether some event has left it with another answer than that.
+    has_changed: bool,
 }
 
 impl Script {
@@ -65,6 +67,11 @@ impl Script {
         self.answer_state.initial.as_ref()
     }
 
+    /// Returns whether its answer has ever differed from the [initial one](Self::initial_answer).
+    pub(crate) fn has_changed_answer(&self) -> bool {
+        self.answer_state.has_changed
+    }
+
     /// Prepares the answers of a node that has just started.
     pub(super) fn init_answers(&mut self, cx: &Context<'_>) {
         self.answer_state.port = cx.me.id().port().unwrap_or_default();
@@ -78,6 +85,12 @@ impl Script {
         if self.program.question().is_some() {
             self.update_peers(cx);
             self.answer_state.latest_call.take();
+        }
+
+        // Polls would miss an answer that changes and changes back between two of them.
+        if self.answer_state.initial.is_some() && !self.answer_state.has_changed {
+            let answer = self.answer(cx.now).and_then(Result::ok);
+            self.answer_state.has_changed = answer != self.answer_state.initial;
         }
     }
 }

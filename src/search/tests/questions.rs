@@ -313,3 +313,29 @@ fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
         "{explanation}"
     );
 }
+
+#[test]
+fn a_room_with_nobody_running_cannot_be_judged() {
+    for code in [HEARTBEATS, COUNTER, PUZZLE_SCRIPT] {
+        for expectation in ["", "# expect: no bug within 100ms"] {
+            let verdict = check_scenario(code, &format!("new 2; at 5s kill all\n{expectation}"));
+            assert!(
+                verdict
+                    .as_ref()
+                    .is_err_and(|why| why.starts_with("cannot tell")),
+                "{verdict:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_answer_may_come_back_to_the_first_but_has_to_leave_it() {
+    let switch =
+        replaced(COUNTER, "\"sum\"", "\"same\"").replace("count, 0)", "count, 0) % 2 == 1");
+    let on_and_off = "new 3; at 1s request 8001 3; at 1s request 8001 5";
+    assert_eq!(check_scenario(&switch, on_and_off), Ok(None));
+
+    let bug = bug_in(&replaced(&switch, "% 2 == 1", "< 0"), on_and_off);
+    assert!(bug.conclusion.contains("still answers false"), "{bug}");
+}

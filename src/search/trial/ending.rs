@@ -115,12 +115,13 @@ impl Trial {
             self.restart_wait();
             return None;
         }
-        if self.is_random_membership_run() && !is_full_mesh(&self.room) {
+        let living_count = living_nodes(&self.room).len();
+        if living_count == 0 || self.is_random_membership_run() && !is_full_mesh(&self.room) {
             return Some(Verdict::Unjudged);
         }
         let do_nodes_agree = self.is_agreement_satisfied();
         // A protocol that falls silent in a quiet room has to do so after faults too, unless it waits for a dead node.
-        let are_all_alive = living_nodes(&self.room).len() == self.room.members().len();
+        let are_all_alive = living_count == self.room.members().len();
         let rounds_to_silence = self
             .rounds_to_silence()
             .filter(|_| do_nodes_agree && are_all_alive);

@@ -3,6 +3,7 @@
 use super::Trial;
 use crate::command::{Command, Memory, MessageAction, Scope};
 use crate::network::LinkSetting;
+use crate::protocol::script::Script;
 use crate::search::fairness::living_nodes;
 use crate::search::faults::FaultKind;
 use crate::search::report::{ReachedLimit, Tried};
@@ -52,17 +53,12 @@ impl Trial {
         tried
     }
 
-    /// Returns whether some node no longer gives its first answer to the question `"same"`.
+    /// Returns whether some node has ever changed its answer to the question `"same"`.
     fn has_changed_answer(&self) -> bool {
-        self.room.members().iter().any(|(node, member)| {
-            let script = member.node.dissemination().script();
-            let initial = script.and_then(|script| script.initial_answer());
-            initial.is_some_and(|initial| {
-                self.room
-                    .answer(node)
-                    .is_some_and(|answer| answer != *initial)
-            })
-        })
+        let members = self.room.members().values();
+        members
+            .filter_map(|member| member.node.dissemination().script())
+            .any(Script::has_changed_answer)
     }
 
     /// Returns the kind and the number of the faults that a command has caused, unless the network counts them.

@@ -54,7 +54,7 @@ pub(crate) enum Flaw {
         other: NodeId,
         answer: Answer,
     },
-    /// It is still the answer of the start, after a request.
+    /// It has never differed from the answer of the start, in spite of a request.
     Unchanged,
 }
 
@@ -190,7 +190,7 @@ impl Simulation {
             Question::Members => Some(self.running_ports()),
             Question::Set => Some(Answer::Values(self.requests.true_values(&answers).into())),
             Question::Sum => Some(Answer::Sum(self.requests.true_sum(&answers))),
-            _ => self.common_answer(answers),
+            _ => self.common_answer(&replies),
         };
         for reply in &mut replies {
             reply.is_right = truth.is_some() && reply.answer == truth;
@@ -208,16 +208,19 @@ impl Simulation {
         Answer::Ports(ports.into())
     }
 
-    /// Returns the answer that most nodes give; of several, the first. While a request is owed, the answers of the start do not count.
-    fn common_answer(&self, mut answers: Vec<Answer>) -> Option<Answer> {
-        if self
+    /// Returns the answer that most nodes give; of several, the first. While a request is owed, an answer that has never changed does
+    /// not count.
+    fn common_answer(&self, replies: &[Reply]) -> Option<Answer> {
+        let is_owed = self
             .requests
             .taken()
             .iter()
-            .any(|request| !request.is_orphan)
-        {
-            answers.retain(|answer| !self.is_initial(answer));
-        }
+            .any(|request| !request.is_orphan);
+        let counted = replies
+            .iter()
+            .filter(|reply| !(is_owed && self.is_unchanged(reply)));
+        let mut answers: Vec<Answer> = counted.filter_map(|reply| reply.answer.clone()).collect();
+
         if answers.iter().all(|answer| Some(answer) == answers.first()) {
             return answers.pop();
         }
@@ -225,13 +228,15 @@ impl Simulation {
         answers.iter().rev().max_by_key(votes).cloned()
     }
 
-    /// Returns whether a node has started with this answer, and nobody has requested it.
-    fn is_initial(&self, answer: &Answer) -> bool {
-        let is_requested = matches!(answer, Answer::Any(value) if value.as_i64().is_some_and(|value| self.requests.has(value)));
-        let mut scripts = self
-            .members
-            .values()
-            .filter_map(|member| member.node.dissemination().script());
-        !is_requested && scripts.any(|script| script.initial_answer() == Some(answer))
+    /// Returns whether a node has given this answer ever since its start, and nobody has requested it.
+    fn is_unchanged(&self, reply: &Reply) -> bool {
+        let answer = reply.answer.as_ref();
+        let is_requested = matches!(answer, Some(Answer::Any(value)) if value.as_i64().is_some_and(|value| self.requests.has(value)));
+        let script = self.member(reply.node).node.dissemination().script();
+
+        !is_requested
+            && script.is_some_and(|script| {
+                !script.has_changed_answer() && script.initial_answer() == answer
+            })
     }
 }
