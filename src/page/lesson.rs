@@ -654,10 +654,7 @@ impl OpenLesson {
             }
             Place::Question => (lesson.why.clone(), filled(&lesson.question)),
             Place::Step(at) => (String::new(), filled(&lesson.steps[at].text)),
-            Place::Choice => (
-                "Choose a fix, and the run starts again with it.".to_owned(),
-                filled(&lesson.question),
-            ),
+            Place::Choice => (lesson.why.clone(), filled(&lesson.question)),
             Place::Answer if self.has_fixes() => {
                 (fixes::verdict(lesson, self.guess), filled(&lesson.answer))
             }

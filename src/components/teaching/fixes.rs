@@ -54,7 +54,6 @@ fn fix_button(dispatch: &Callback<Action>, index: usize, fix: &FixView) -> Html 
             type="button"
             class={classes!(outcome.map(|(word, _)| format!("fix-{word}")))}
             aria-current={fix.is_shown.then_some("true")}
-            data-place="play"
             onclick={send_on_click(dispatch, Action::Lesson(LessonAction::Guess(index)))}
         >
             <b>{ fix.letter }{ for outcome.map(|(_, sign)| icon(sign)) }</b>

@@ -187,10 +187,12 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
 /// The step's text, and beside it the number to watch.
 fn text_panel(props: &LessonPageProps) -> Html {
     let (view, step_context) = (&props.view, &props.step_context);
-    let count_note = view
-        .before
-        .as_ref()
-        .map_or_else(|| view.clock.clone(), |before| format!("{before} before"));
+    let count_note = match &view.before {
+        None => view.clock.clone(),
+        Some(before) if step_context.fixes.is_empty() => format!("{before} before"),
+        // A fix may only delay the failure.
+        Some(before) => format!("{} · {before} before", view.clock),
+    };
     html! {
         <section class={classes!("lesson-panel", step_context.is_playing.then_some("playing"))} aria-label="Lesson">
             <div class="lesson-text">
