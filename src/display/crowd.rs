@@ -105,7 +105,9 @@ const KEYS: [f64; 3] = [44.0, 96.0, 172.0];
 pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
     let [left, top, right, bottom] = [44.0, 18.0, 12.0, 34.0];
     let last = rooms.iter().map(|(_, heard)| heard.len()).max();
-    let last = last.unwrap_or(0).saturating_sub(1).max(1);
+    // The axis grows ten rounds at a time, because its end would tell how long the rumor lasts.
+    let now = now.min(last.unwrap_or(0).saturating_sub(1));
+    let last = now.max(1).next_multiple_of(10);
     let x = |round: usize| left + (CHART.0 - left - right) * round as f64 / last as f64;
     let y = |share: f64| top + (CHART.1 - top - bottom) * (1.0 - share);
     let mut shapes = Vec::new();
@@ -122,18 +124,17 @@ pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
         let at = (x(round), y(0.0) + 15.0);
         shapes.push(Shape::text("tick-label middle", at, round.to_string()));
     }
-    let now = x(now.min(last));
     shapes.extend([
         Shape::text("tick-label end", (x(last), CHART.1 - 4.0), "Round"),
-        Shape::line("cursor now", (now, top), (now, y(0.0))),
+        Shape::line("cursor now", (x(now), top), (x(now), y(0.0))),
     ]);
     for (((nodes, heard), class), key) in rooms.iter().zip(LINES).zip(KEYS) {
         let share = |round: usize| f64::from(heard[round]) / *nodes as f64;
         let point = |round: usize| format!("{} {}", px(x(round)), px(y(share(round))));
-        let points: Vec<String> = (0..heard.len()).map(point).collect();
+        let points: Vec<String> = (0..heard.len().min(now + 1)).map(point).collect();
         let name = grouped(*nodes as u64);
         shapes.extend([
-            Shape::path(class, format!("M{}H{}", points.join("L"), px(x(last)))),
+            Shape::path(class, format!("M{}H{}", points.join("L"), px(x(now)))),
             Shape::path(class, format!("M{} {}h14", px(key), px(CHART.1 - 8.0))),
             Shape::text("line-name", (key + 18.0, CHART.1 - 4.0), name),
         ]);
@@ -158,7 +159,7 @@ mod tests {
     #[test]
     fn the_numbers_of_rounds_have_room_however_long_the_rumor_lasts() {
         for rounds in 1..=100 {
-            let shapes = curves(&[(10, vec![1; rounds + 1])], 0);
+            let shapes = curves(&[(10, vec![1; rounds + 1])], rounds);
             let is_tick = |shape: &&Shape| {
                 matches!(
                     shape,
@@ -170,6 +171,14 @@ mod tests {
             };
             assert!(shapes.iter().filter(is_tick).count() <= 7, "{rounds}");
         }
+    }
+
+    #[test]
+    fn the_chart_shows_nothing_of_later_rounds() {
+        assert_eq!(
+            curves(&[(10, vec![1, 2, 4, 8, 10])], 2),
+            curves(&[(10, vec![1, 2, 4, 5])], 2)
+        );
     }
 
     #[test]

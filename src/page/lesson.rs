@@ -182,6 +182,8 @@ pub struct OpenLesson {
     guess: Option<usize>,
     /// The number at the last caption.
     before: Option<String>,
+    /// The messages up to the answer, if the thing that was tried last goes on from there.
+    sent_before: Option<u64>,
 }
 
 /// The lesson as the page shows it.
@@ -258,6 +260,7 @@ impl OpenLesson {
             towards: None,
             guess: None,
             before: None,
+            sent_before: None,
         };
         open.open(at);
         open
@@ -340,6 +343,11 @@ impl OpenLesson {
                 }) = self.tries.get(*which)
                 else {
                     return Vec::new();
+                };
+                self.sent_before = if *begins_again {
+                    None
+                } else {
+                    self.lesson.sent_until_answer()
                 };
                 let give = Cue::Give(order.commands.clone());
                 let cues = match (begins_again, self.place, self.towards) {
@@ -752,7 +760,13 @@ impl OpenLesson {
             count: lesson
                 .count
                 .filter(|_| !is_recap && self.place != Place::Story)
-                .map(|count: Count| count.format_value(run, lesson.about.as_deref())),
+                .map(|count: Count| {
+                    count.format_since(
+                        self.sent_before.filter(|_| is_trying),
+                        run,
+                        lesson.about.as_deref(),
+                    )
+                }),
             tries: tries.filter(|_| offers_tries).collect(),
             can_go_back: self.at > 0 || self.towards.is_some() || self.place != self.first(),
             next: self.next_label(),

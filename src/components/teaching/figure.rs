@@ -291,7 +291,7 @@ fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
 fn frozen_badge((width, height): Size, font_size: f64) -> Html {
     /// The size of an icon's drawing.
     const ICON_SIZE: f64 = 24.0;
-    let (x, y) = (width / 2.0 - height * 0.1, -height * 0.4);
+    let (x, y) = (width / 2.0 - height * 0.1, -height * 0.5);
     let scale = font_size.min(height * 0.6) / ICON_SIZE;
     html! {
         <g

@@ -49,6 +49,8 @@ pub(crate) struct Placing {
 const FONTS: (f64, f64) = (12.0, 24.0);
 /// The height of a name's box, relative to the letters of a name.
 const BOX: f64 = 2.0;
+/// That height in a crowd, where the letters would otherwise become too small.
+const FLAT_BOX: f64 = 1.5;
 /// The height of a tag, such as a person's book, relative to the letters of a name.
 pub(crate) const TAG_HEIGHT_EM: f64 = 1.7;
 /// The size of a tag's letters, relative to those of a name.
@@ -71,30 +73,30 @@ pub(crate) fn width_of(text: &str) -> f64 {
     text.chars().map(wide).sum()
 }
 
-/// Places people as large as they fit: in discs with their names, else in flat boxes, else in small discs without names.
+/// Places people as large as they fit: in flat boxes with their names, or else in small discs without names.
 /// `text` is the text size; 1 is the default.
 pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Placing {
     let count = widths.names.len();
     let widest = widths.names.iter().map(|name| name.0).fold(1.5, f64::max);
     let largest = (size.0.min(size.1) / 28.0).clamp(FONTS.0 + 1.0, FONTS.1) * text;
-    let fonts = |least: f64| {
+    let fonts = || {
         let all = std::iter::successors(Some(largest.floor()), |font| Some(font - 1.0));
-        all.take_while(move |font| *font >= least.max(FONTS.0))
+        all.take_while(move |font| *font >= FONTS.0)
     };
     // The space that links and messages need between two people, relative to the letters.
     let gap = match plan {
         Plan::Columns(_) => (3.0, 0.4),
         _ => (0.7, 0.4),
     };
-    let discs = fonts(largest * 0.85).map(|font| (font, widest + 0.8, widths.note));
-    let boxes = |note| fonts(0.0).map(move |font| (font, BOX, note));
-    for (font, high, note) in discs.chain(boxes(widths.note)).chain(boxes(0.0)) {
-        let is_disc = high != BOX;
-        let width_for = |name: f64| if is_disc { high } else { (name + 1.2).max(BOX) };
+    let boxes = |note| {
+        let all = fonts().flat_map(move |font| [BOX, FLAT_BOX].map(|high| (font, high, note)));
+        all.filter(|&(font, high, _)| high == BOX || font <= (FONTS.0 * text).ceil())
+    };
+    let width_for = |name: f64| (name + 1.2).max(BOX);
+    for (font, high, note) in boxes(widths.note).chain(boxes(0.0)) {
         let below = if note > 0.0 { TAG_HEIGHT_EM + 0.3 } else { 0.0 };
-        let air = if is_disc { 1.0 } else { 0.0 };
         let wide = width_for(widest).max(note * TAG_FONT_EM + 1.0);
-        let cell = (wide + gap.0 + air, high + below + gap.1 + air);
+        let cell = (wide + gap.0, high + below + gap.1);
         let cell = (cell.0 * font, cell.1 * font);
         let mut placing = arrange(plan, count, size, cell, font);
         if has_room(&placing.seating.seats, cell) {
@@ -239,7 +241,7 @@ fn ring(members: &[usize], area: Area, cell: Size, spots: &mut [Spot]) {
     let down = (area.height - cell.1).max(1.0);
     let (across, down) = (
         across.min(area.height * stretch),
-        down.min(across * stretch),
+        down.min(area.width * stretch),
     );
     let scale = (cell.0 / UNIT, cell.1 / UNIT);
     let size = (across / scale.0, down / scale.1);
@@ -383,6 +385,16 @@ mod tests {
             SIZES.map(|size| place(&Plan::Ring, &names(12, "susan"), size, 1.0));
         assert!(phone.has_names && phone.spot(3).x - phone.spot(9).x > 280.0);
         assert!(projector.font >= 20.0, "{}", projector.font);
+    }
+
+    #[test]
+    fn a_crowd_on_a_projector_gets_flatter_boxes_before_smaller_letters() {
+        let placing = place(&Plan::Ring, &names(24, "theodore"), (870.0, 440.0), 1.3);
+        assert!(
+            placing.has_names && placing.font >= 15.0,
+            "{}",
+            placing.font
+        );
     }
 
     #[test]

@@ -3,6 +3,7 @@ use super::worksheet::Worksheet;
 use super::*;
 use crate::command::{Statement, parse, statements};
 use crate::display::layout::figure::Plan;
+use crate::display::snapshot::titles::{Titles, ttl_titles};
 use crate::display::snapshot::{Snapshotter, frame};
 use crate::history::session::Session;
 
@@ -12,6 +13,8 @@ struct Screen {
     place: Place,
     view: LessonView,
     figure: Figure,
+    /// The TTLs on the messages in flight, if the picture has them.
+    ttls: Titles,
 }
 
 /// A class that gets a lesson by remote control, and for which time passes at once.
@@ -69,11 +72,15 @@ impl Class {
         };
         let figure = Figure::of(&subject, &self.plan);
         self.plan = figure.plan.clone();
+        let origin = figure.about.filter(|_| subject.show.shows_ttl);
         let place = self.open.place;
         Screen {
             place,
             view,
             figure,
+            ttls: origin
+                .map(|at| ttl_titles(run, run.members().ids()[at]))
+                .unwrap_or_default(),
         }
     }
 
@@ -158,6 +165,7 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
             .map(|it| &*it.1)
             .chain(figure.keys.iter().map(|it| &*it.1));
         let texts = texts.chain(figure.delivered.iter().map(|it| &*it.1));
+        let texts = texts.chain(screen.ttls.iter().map(|it| &*it.1));
         let settings = lesson.text.lines().filter(|line| line.contains(" slow "));
         shown.extend(texts.chain(settings).map(|text| format!(" {text}")));
     }

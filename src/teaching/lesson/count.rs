@@ -1,5 +1,7 @@
 //! The numbers that a lesson shows about its run, on the screen and in its captions.
 
+use super::Lesson;
+use super::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
 use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::text::printable;
@@ -139,6 +141,28 @@ impl Count {
         (number, words)
     }
 
+    /// Formats it like [`format_value`](Self::format_value), without the messages that were `sent_before`: in a total, a saving looks
+    /// like a rise.
+    pub(crate) fn format_since(
+        self,
+        sent_before: Option<u64>,
+        run: &Simulation,
+        about: Option<&str>,
+    ) -> (String, &'static str) {
+        let Some(sent_before) = sent_before else {
+            return self.format_value(run, about);
+        };
+
+        let number = self.number(run, about).saturating_sub(sent_before);
+        let words = match (self, number) {
+            (Self::Copies, 1) => "new copy",
+            (Self::Copies, _) => "new copies",
+            (_, 1) => "new message",
+            _ => "new messages",
+        };
+        (grouped(number), words)
+    }
+
     /// Returns its value in a run. `about` is the name of the node that the lesson is about.
     #[must_use]
     pub fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
@@ -185,6 +209,21 @@ impl Count {
     }
 }
 
+impl Lesson {
+    /// Returns its number at the answer, if it counts messages or copies.
+    pub(crate) fn sent_until_answer(&self) -> Option<u64> {
+        let count = self
+            .count
+            .filter(|count| matches!(count, Count::Messages | Count::Copies))?;
+        let mut work = REHEARSALS_WORK_MAX;
+        let end = Rehearsal::begin(self, &mut work)
+            .ok()?
+            .play_to_answer(self, &mut work)
+            .ok()?;
+        Some(count.number(end.simulation(), None))
+    }
+}
+
 /// Returns the number of nodes besides the one that the lesson is about.
 fn other_node_count(run: &Simulation) -> u64 {
     (run.members().len() as u64).saturating_sub(1)
@@ -215,8 +254,8 @@ pub fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     informed
 }
 
-/// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}` and `{time}`. After the number 1, the
-/// words of its count become singular.
+/// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}`, `{unreached}` and `{time}`.
+/// After the number 1, the words of its count become singular.
 #[must_use]
 pub fn fill_placeholders(text: &str, run: &Simulation, about: Option<&str>) -> String {
     let mut filled = text.to_owned();
@@ -238,11 +277,55 @@ pub fn fill_placeholders(text: &str, run: &Simulation, about: Option<&str>) -> S
         }
     }
     if filled.contains("{missing}") {
-        let other_count = other_node_count(run);
-        let missing_count = other_count.saturating_sub(Count::Heard.number(run, about));
-        filled = filled.replace("{missing}", &grouped(missing_count));
+        let missing_count = other_node_count(run).saturating_sub(Count::Heard.number(run, about));
+        filled = fill_people(&filled, "{missing}", missing_count);
+    }
+    if filled.contains("{unreached}") {
+        let living = run
+            .members()
+            .values()
+            .filter(|member| member.status != Status::Dead);
+        filled = fill_people(
+            &filled,
+            "{unreached}",
+            (living.count() - informed_nodes(run, about).len()) as u64,
+        );
     }
     filled.replace("{time}", &format_run_time(run))
+}
+
+/// Replaces a placeholder by a number of people who lack the news. After 1, the usual words for that become singular.
+fn fill_people(text: &str, placeholder: &str, number: u64) -> String {
+    const NOUNS: [(&str, &str); 3] = [
+        (" people", " person"),
+        (" nodes", " node"),
+        (" others", " other"),
+    ];
+    const VERBS: [(&str, &str); 6] = [
+        (" never hear", " never hears"),
+        (" have", " has"),
+        (" are", " is"),
+        (" were", " was"),
+        (" do", " does"),
+        (" miss", " misses"),
+    ];
+
+    let mut pieces = text.split(placeholder);
+    let mut filled = pieces.next().unwrap_or_default().to_owned();
+    for mut rest in pieces {
+        filled += &grouped(number);
+        for (plural, singular) in NOUNS.iter().chain(&VERBS).filter(|_| number == 1) {
+            if let Some(after) = rest
+                .strip_prefix(plural)
+                .filter(|after| !after.starts_with(char::is_alphabetic))
+            {
+                filled += singular;
+                rest = after;
+            }
+        }
+        filled += rest;
+    }
+    filled
 }
 
 /// Returns the time of a run in seconds, with a decimal if it needs one.
@@ -293,4 +376,20 @@ fn mutually_dead_pair_count(run: &Simulation) -> u64 {
         pair_count += apart.count() as u64;
     }
     pair_count
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    #[test]
+    fn the_dead_are_missing_but_not_unreached_and_one_person_is_singular() {
+        let run = played("set gossip off\nnew ada\nnew bob\nnew cyd\nkill cyd");
+        let text = "{missing} never hear. {unreached} people never hear. {unreached} never heard.";
+        assert_eq!(
+            fill_placeholders(text, &run, Some("ada")),
+            "2 never hear. 1 person never hears. 1 never heard."
+        );
+    }
 }

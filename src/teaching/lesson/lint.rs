@@ -19,9 +19,9 @@ use crate::teaching::comments::{comment_text, split_at_arrow};
 /// The most problems that are listed.
 const LISTED_PROBLEMS_MAX: usize = 20;
 /// The placeholders that are not a [`Count`].
-pub(super) const OTHER_PLACEHOLDERS: [&str; 2] = ["missing", "time"];
+pub(super) const OTHER_PLACEHOLDERS: [&str; 3] = ["missing", "unreached", "time"];
 /// The placeholders and counts that mean nothing without `# about:`.
-const WORDS_THAT_NEED_ABOUT: [&str; 4] = ["heard", "know", "missing", "owners"];
+const WORDS_THAT_NEED_ABOUT: [&str; 5] = ["heard", "know", "missing", "unreached", "owners"];
 /// The keys that nearly every lesson has.
 const TYPICAL_KEYS: [&str; 4] = ["question", "guesses", "at", "answer"];
 /// The keys that a lesson has at most once.

@@ -31,6 +31,8 @@ pub(crate) struct PictureOptions {
     pub card_node_name: Option<String>,
     /// Whether books are shown with their versions.
     pub shows_versions: bool,
+    /// Whether messages show their TTL instead of their book.
+    pub shows_ttl: bool,
     /// Whether lost messages stay in the picture.
     pub keeps_losses: bool,
     /// Whether the messages of the last second stay in the picture.
@@ -38,8 +40,9 @@ pub(crate) struct PictureOptions {
 }
 
 /// The words of a `# show:` line.
-pub(super) const SHOW_WORDS: [&str; 10] = [
+pub(super) const SHOW_WORDS: [&str; 11] = [
     "ring", "star", "hops", "tree", "groups", "rows", "card", "versions", "losses", "traffic",
+    "ttl",
 ];
 
 impl PictureOptions {
@@ -56,6 +59,7 @@ impl PictureOptions {
                 "groups" => options.arrangement = Some(Arrangement::Groups),
                 "rows" => options.arrangement = Some(Arrangement::Rows),
                 "versions" => options.shows_versions = true,
+                "ttl" => options.shows_ttl = true,
                 "losses" => options.keeps_losses = true,
                 "traffic" => options.keeps_traffic = true,
                 "card" => match words.next() {

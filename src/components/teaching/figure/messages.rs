@@ -50,13 +50,23 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
     let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
     let mut title_tags = TitleTags::new(figure, placing);
+    // Without a wall, a title right beside a cross would be taken for that of the lost message.
+    let cross_size = radius * if figure.has_walls { 2.0 } else { 8.0 };
+    let crosses = messages
+        .iter()
+        .filter(|(dot, _)| dot.is_lost && is_detailed);
+    title_tags.occupied_boxes.extend(
+        crosses.map(|(dot, _)| (Track::of(props, dot).position(), (cross_size, cross_size))),
+    );
+
     for (dot, title) in messages {
         let track = Track::of(props, dot);
         let position = track.position();
         if is_detailed {
             let tail_end = track.point_behind(TAIL_LENGTH_EM * font_size);
             tails += &segment((tail_end.x, tail_end.y), (position.x, position.y));
-            if let Some(title) = title {
+            // Only at a wall does it matter which news was lost.
+            if let Some(title) = title.filter(|_| !dot.is_lost || figure.has_walls) {
                 title_tags.add_if_fits(title, dot, &track, radius);
             }
         }
@@ -70,7 +80,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     }
     let paths = MESSAGES.iter().zip(paths_by_kind);
     html! {
-        <g class="figure-messages">
+        <g class={classes!("figure-messages", (!is_detailed).then_some("crowded"))}>
             <path class="figure-tails" d={tails} />
             { for paths.map(|((class, _), path)| html! { <path class={*class} d={path} /> }) }
             { for title_tags.tags }
@@ -111,7 +121,7 @@ struct TitleTags<'a> {
     placing: &'a Placing,
     tags: Vec<Html>,
     titles: Vec<&'a str>,
-    /// The centres and sizes of these tags, and of those below people.
+    /// The centres and sizes of these tags, of those below people, and of crosses.
     occupied_boxes: Vec<(Spot, Size)>,
 }
 
@@ -125,7 +135,7 @@ impl<'a> TitleTags<'a> {
         }
     }
 
-    /// Adds the title of a message with this radius, unless it is there often enough, or would cover a person or another tag.
+    /// Adds the title of a message with this radius, unless it is there often enough, or would cover a person, a cross or a tag.
     fn add_if_fits(&mut self, title: &'a str, dot: &Dot, track: &Track, radius: f64) {
         if self
             .titles
@@ -143,7 +153,7 @@ impl<'a> TitleTags<'a> {
             // It moves back by half its extent along the track: its width on a horizontal one, its height on a vertical one.
             let horizontal_share =
                 (track.point_behind(font_size).x - track.position().x).abs() / font_size;
-            track.point_behind((height + (width - height) * horizontal_share) / 2.0 + radius * 1.5)
+            track.point_behind((height + (width - height) * horizontal_share) / 2.0 + radius * 2.0)
         } else {
             track.position()
         };
@@ -157,7 +167,9 @@ impl<'a> TitleTags<'a> {
         {
             return;
         }
-        let class = if dot.mark == PacketMark::News {
+        let class = if dot.is_lost {
+            "figure-lost"
+        } else if dot.mark == PacketMark::News {
             "figure-news"
         } else {
             "figure-note"
