@@ -314,14 +314,14 @@ test("present: a remote control goes from mark to mark, plays, and shows the cod
   await becomes(() => isPlaying(page), true);
   await page.keyboard.press("b");
   await becomes(() => isPlaying(page), false);
-  // The whole code is visible and fills most of the screen.
+  // The whole code is visible and fills most of the screen, even below the warning about a local address.
   const box = await page.getByRole("img", { name: "The link as a QR code" }).boundingBox();
   const { width, height } = page.viewportSize();
   assert.ok(
     box.y >= 0 && box.y + box.height <= height && box.x >= 0 && box.x + box.width <= width,
     JSON.stringify(box),
   );
-  assert.ok(box.height >= 0.7 * height, `${box.height} of ${height}`);
+  assert.ok(box.height >= 0.6 * height, `${box.height} of ${height}`);
   await page.keyboard.press("b");
   await becomes(() => page.getByRole("img", { name: "The link as a QR code" }).count(), 0);
   await page.keyboard.press("p");

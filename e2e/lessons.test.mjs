@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
 import { linkOf } from "./links.mjs";
-import { becomes, button, caption, cards, focused, isPlaying } from "./page.mjs";
+import { becomes, button, caption, cards, focused, isPlaying, rest } from "./page.mjs";
 
 const text = (page) => page.locator(".lesson-main").innerText();
 const count = async (page) => (await page.locator(".lesson-count > :not(small)").allInnerTexts()).join(" ");
@@ -133,7 +133,7 @@ test("lessons: a show of hands ends in bars beside the answer", async ({ newPage
   await becomes(() => page.getByRole("spinbutton", { name: "about 60" }).inputValue(), "");
 });
 
-test("lessons: a worksheet has one page without answers, and the handout has all eight", async ({ newPage }) => {
+test("lessons: a worksheet has one page without answers, and the handout has all eight on two", async ({ newPage }) => {
   const page = await lesson(newPage);
   const pages = async () => (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
   assert.equal(await pages(), 2);
@@ -147,7 +147,7 @@ test("lessons: a worksheet has one page without answers, and the handout has all
   const first = page.locator(".worksheet").first();
   assert.match(
     await first.innerText(),
-    /^1\. One tells a few\s+Name\s.*How long until the last one has heard\?.*4 s\s+10 s\s+20 s/s,
+    /^1\. One tells a few\s.*How long until the last one has heard\?.*4 s\s+10 s\s+20 s/s,
   );
   assert.equal(await first.locator(".figure-person").count(), 20);
   assert.match(
@@ -155,7 +155,8 @@ test("lessons: a worksheet has one page without answers, and the handout has all
     /^Answers\s+1\. One tells a few\s+4\ss\. Everyone/,
   );
   assert.equal(await page.locator(".lesson-panel").isVisible(), false);
-  assert.equal(await pages(), 9);
+  assert.match(await page.locator(".handout-top").first().innerText(), /^http:.*\?learn .*Name$/s);
+  assert.equal(await pages(), 3);
 });
 
 test("lessons: a double click presses the button once", async ({ newPage }) => {
@@ -182,6 +183,7 @@ test("lessons: by keyboard, and by the four keys of a remote control", async ({ 
     .getByRole("img", { name: /QR code/ })
     .waitFor();
   assert.equal(await page.locator(".code-address").innerText(), page.url());
+  assert.match(await page.locator(".code-warning").innerText(), /^Phones cannot reach/);
   await page.keyboard.press("Escape");
   await next(page).focus();
   assert.equal(await focused(page), "Next");
@@ -205,6 +207,60 @@ test("lessons: before the answer, the one button to the playground keeps the roo
   await button(page, "Open it in the playground").click();
   await becomes(() => cards(page).count(), 20);
   assert.equal(await isPlaying(page), false);
+});
+
+test("lessons: Page Down follows a plan through every kind of part, and the address keeps the place", async ({
+  newPage,
+}) => {
+  const page = await lesson(newPage, {
+    path: "?lesson=detector,bridge,mail,the-message-that-never-dies,write&present=1",
+  });
+  const part = async () => (await page.locator(".plan-menu summary").allInnerTexts()).join().trim();
+  const seen = [];
+  for (let presses = 0; await part(); presses += 1) {
+    assert.ok(presses < 80, "the plan ends");
+    const words = await page.locator("#stage").innerText();
+    seen.push(await part(), ...(words.match(/Hint 1|A solution|You tried|last lesson/) ?? []));
+    await page.keyboard.press("PageDown");
+    await rest(page);
+  }
+  assert.deepEqual(
+    [...new Set(seen)],
+    [
+      "Part 1 of 5: Who is dead?",
+      "Part 2 of 5: One pair of scissors",
+      "Hint 1",
+      "A solution",
+      "Part 3 of 5: Direct mail",
+      "You tried",
+      "Part 4 of 5: The message that never dies",
+      "Part 5 of 5: Write it yourself",
+    ],
+  );
+  assert.equal(new URL(page.url()).search, "?learn&present=1");
+
+  await page.goBack();
+  await becomes(part, /^Part 5/);
+  for (const before of [/^Part 4/, /^Part 3/]) {
+    await page.keyboard.press("PageUp");
+    await becomes(part, before);
+  }
+  await page.reload();
+  await becomes(part, /^Part 3/);
+  await page.locator("#loading").waitFor({ state: "detached" });
+  assert.deepEqual((await axe(page)).violations, []);
+});
+
+test("lessons: Learn has the protocols between puzzles and real failures, and opens their scenarios", async ({
+  newPage,
+}) => {
+  const page = await newPage({ path: "?learn" });
+  await becomes(
+    () => page.locator(".place > h3").allInnerTexts(),
+    /^The basics.*,Puzzles.*,Protocols.*,Real failures.*,Writing/,
+  );
+  await page.getByRole("button", { name: /^SWIM/ }).locator(".thumbnail").click();
+  await page.getByText("SWIM: the rules").waitFor();
 });
 
 const OWN = `# Two people

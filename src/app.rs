@@ -61,6 +61,7 @@ mod experiments;
 mod focus;
 mod frame_loop;
 mod jobs;
+mod lesson_plans;
 mod lessons;
 mod listeners;
 mod places;
@@ -260,6 +261,7 @@ impl Component for App {
         }
         let said = app.bar.echo.clone();
         app.open_named_lesson(mode.lesson);
+        app.open_plan_in_address();
         if said.refused().is_some() {
             app.bar.echo = said;
         }
@@ -442,10 +444,16 @@ impl Component for App {
                     </Toolbar>
                 </nav>
                 if !self.mode.is_embedded {
-                    <PageHeader {dispatch} {place} is_presenting={self.mode.is_presenting} is_lesson_open={is_lesson} />
+                    <PageHeader
+                        {dispatch}
+                        {place}
+                        is_presenting={self.mode.is_presenting}
+                        is_lesson_open={is_lesson}
+                        plan={self.places.plan.clone()}
+                    />
                     if let Some(writing) = writing { { self.view_writing(writing) } }
                     if is_lesson {
-                        { self.view_lesson_tools() }
+                        if self.places.plan.is_none() { { self.view_lesson_tools() } }
                     } else if has_controls {
                         <RoomToolbar
                             {dispatch}
@@ -610,6 +618,13 @@ impl App {
         let is_command = (event.ctrl_key() || event.meta_key()) && !is_typed;
         let is_roomless = !self.place().has_room() && self.lesson.open.is_none();
         let is_covered = self.windows.dialog.is_some() || self.windows.menu.is_some();
+        if !is_command
+            && !is_covered
+            && !event.alt_key()
+            && let Some(action) = self.plan_key(&key, browser::focus_of(event))
+        {
+            return Some(action);
+        }
         match &*key {
             "Escape" | "Tab" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
             "Escape" if self.windows.dialog.is_some() => return Some(Action::Dialog(None)),

@@ -7,6 +7,8 @@ pub(crate) mod experiment;
 pub(crate) mod glossary;
 pub mod keys;
 pub mod lesson;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) mod lesson_plan;
 pub mod mode;
 pub mod notices;
 pub(crate) mod place;

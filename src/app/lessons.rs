@@ -14,6 +14,7 @@ use crate::components::stage::{Scene, stage};
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
 use crate::display::highlight::Highlights;
 use crate::display::snapshot::keep_if_equal;
+use crate::display::snapshot::titles::{Titles, titles, ttl_titles};
 use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
 use crate::page::action::{LessonAction, View};
@@ -90,6 +91,9 @@ impl App {
     }
 
     pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
+        if self.places.plan.is_some() && self.act_on_plan(action) {
+            return;
+        }
         if self.lesson.puzzle.is_some() && self.act_on_puzzle(action) {
             return;
         }
@@ -248,11 +252,15 @@ impl App {
         if lesson.keeps_caption() {
             view.text.clone_from(&self.lesson.view.text);
         }
+        let mut step_context = lesson.step_context();
+        if let Some(plan) = &self.places.plan {
+            plan.adapt(&mut view, &mut step_context);
+        }
         self.lesson.view = view;
         if self.lesson.puzzle.is_some() {
             return self.refresh_puzzle();
         }
-        keep_if_equal(&mut self.lesson.step_context, lesson.step_context());
+        keep_if_equal(&mut self.lesson.step_context, step_context);
         self.lesson.figure = self.figure();
         let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
         if has_arrived {
@@ -334,6 +342,19 @@ impl App {
         } else if self.lesson.open.is_some() {
             let view = &self.lesson.view;
             self.say(format!("{} {}", view.lead, view.text.replace('*', "")));
+        }
+    }
+
+    /// Returns the titles of the messages in the lesson's picture.
+    pub(super) fn lesson_titles(&self) -> Titles {
+        let shows_ttl = self
+            .lesson
+            .open
+            .as_ref()
+            .is_some_and(|open| open.show().shows_ttl);
+        match self.selection.node {
+            Some(origin) if shows_ttl => ttl_titles(self.session.run(), origin),
+            about => titles(self.session.run(), about),
         }
     }
 

@@ -13,11 +13,20 @@ use crate::components::teaching::learn::Learn;
 use crate::page::action::{Place, WriteAction};
 use crate::page::experiment::ExperimentPage;
 use crate::page::lesson::{OpenLesson, progress};
+use crate::page::lesson_plan::LessonPlan;
 use crate::page::mode::Mode;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
 
-/// What an address says: a place, and the name of a built-in lesson or the page of an experiment if one is open.
-type Route = (Place, Option<&'static str>, Option<&'static ExperimentPage>);
+/// What an address says.
+#[derive(Default, PartialEq)]
+struct Route {
+    place: Place,
+    /// The name of the built-in lesson that is open.
+    lesson: Option<&'static str>,
+    page: Option<&'static ExperimentPage>,
+    /// A plan decides all of the above.
+    plan: Option<LessonPlan>,
+}
 
 #[derive(Default)]
 pub(super) struct Places {
@@ -25,6 +34,8 @@ pub(super) struct Places {
     pub(super) chosen: Place,
     /// The experiment that is open there.
     pub(super) page: Option<&'static ExperimentPage>,
+    /// The plan of which a part is shown.
+    pub(super) plan: Option<LessonPlan>,
     /// The route and the query of the current entry in the browser's history.
     entry: (Route, String),
     /// Whether the run plays on when it is shown again.
@@ -43,11 +54,12 @@ impl App {
     }
 
     fn route(&self) -> Route {
-        (
-            self.place(),
-            self.lesson.open.as_ref().and_then(OpenLesson::slug),
-            self.places.page,
-        )
+        Route {
+            place: self.place(),
+            lesson: self.lesson.open.as_ref().and_then(OpenLesson::slug),
+            page: self.places.page,
+            plan: self.places.plan.clone(),
+        }
     }
 
     /// Goes to a place. The run waits while it is out of sight.
@@ -105,11 +117,12 @@ impl App {
         let link = shown.trim_start_matches('#');
         let is_elsewhere = query != self.places.entry.1;
         let (mode, _) = Mode::parse(&query);
-        let route = (
-            Place::of_query(&query),
-            mode.lesson,
-            mode.dialog.and_then(ExperimentPage::of),
-        );
+        let route = Route {
+            place: Place::of_query(&query),
+            lesson: mode.lesson,
+            page: mode.dialog.and_then(ExperimentPage::of),
+            plan: LessonPlan::of_query(&query),
+        };
         if !hash.is_empty() {
             self.open_address(hash, false);
         } else if link.starts_with(CHECK) || link.starts_with(LESSON) {
@@ -118,10 +131,13 @@ impl App {
                 self.open_address(&shown, false);
             }
         } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
-            if route != self.route() {
-                self.go(route.0);
-                self.open_named_lesson(route.1);
-                if let Some(page) = route.2 {
+            if route.plan.is_some() {
+                self.open_plan_in_address();
+            } else if route != self.route() {
+                self.places.plan = None;
+                self.go(route.place);
+                self.open_named_lesson(route.lesson);
+                if let Some(page) = route.page {
                     self.open_page(page);
                 }
             }
@@ -144,14 +160,16 @@ impl App {
 
     /// Adds an entry to the browser's history if the place has changed.
     pub(super) fn write_route(&mut self) {
-        let route @ (place, lesson, page) = self.route();
+        self.drop_left_plan();
+        let route = self.route();
         if route == self.places.entry.0 || self.mode.is_embedded {
             return;
         }
         self.settle();
-        let query = match page {
-            Some(page) => Place::query_with(Some(page.option), &browser::query()),
-            None => place.query(lesson, &browser::query()),
+        let query = match (&route.plan, route.page) {
+            (Some(plan), _) => Place::query_with(Some(&plan.options(plan.at)), &browser::query()),
+            (None, Some(page)) => Place::query_with(Some(page.option), &browser::query()),
+            (None, None) => route.place.query(route.lesson, &browser::query()),
         };
         browser::push_address(&query, self.link_in_address());
         browser::scroll_to_top();

@@ -124,6 +124,7 @@ impl App {
     #[inline(never)]
     pub(super) fn refresh_puzzle(&mut self) {
         let onward = match (self.is_last_of_series(), self.mode.is_embedded) {
+            _ if let Some(plan) = &self.places.plan => plan.onward_label(),
             (false, _) => "Next puzzle",
             (true, false) => "All puzzles",
             (true, true) => "Play again",

@@ -15,7 +15,6 @@ use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::Highlights;
 use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::cards::{TABLE_ROWS_MAX, Viewer};
-use crate::display::snapshot::titles::titles;
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
@@ -286,7 +285,7 @@ impl App {
         if has_picture {
             let followed = self.followed_news().map(|news| news.origin);
             self.moving.set_titles(if self.lesson.open.is_some() {
-                titles(run, self.selection.node)
+                self.lesson_titles()
             } else if self.story.room.exchange.is_some() {
                 Vec::new()
             } else {

@@ -513,8 +513,12 @@ impl App {
         }
         self.keeper.settled = Some(self.run_and_commands());
         let link = self.store_link_for_crash();
-        // A lesson begins again when the page is loaded again, and its run is not stored.
-        if link == self.written || self.lesson.open.is_some() || self.is_only_greeting() {
+        // A lesson or a part of a plan begins again when the page is loaded again, and its run is not stored.
+        if link == self.written
+            || self.lesson.open.is_some()
+            || self.places.plan.is_some()
+            || self.is_only_greeting()
+        {
             return false;
         }
         let is_too_long = link.len() > ADDRESS_CHARS_MAX;

@@ -126,6 +126,7 @@ impl App {
     pub(super) fn is_own_run(&self) -> bool {
         !self.mode.is_embedded
             && self.lesson.open.is_none()
+            && self.places.plan.is_none()
             && self.session.has_begun()
             && !self.is_only_greeting()
     }

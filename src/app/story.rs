@@ -275,7 +275,8 @@ impl App {
 
     /// Returns the story of the room as it is now.
     pub(super) fn current_story(&mut self) -> Story {
-        self.with_teller(|teller, situation, _| teller.story(situation))
+        let story = self.with_teller(|teller, situation, _| teller.story(situation));
+        self.with_plan_offer(story)
     }
 
     /// Puts a story into the caption at once.

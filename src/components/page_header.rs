@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::teaching::plan_menu::PlanMenu;
 use super::widgets::controls::send_on_click;
 use super::widgets::handlers::send_if_some;
 use super::widgets::icons::logo;
@@ -9,6 +10,7 @@ use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, Place};
+use crate::page::lesson_plan::LessonPlan;
 use crate::scenario::link::Extent;
 
 #[derive(PartialEq, Properties)]
@@ -18,6 +20,8 @@ pub(crate) struct PageHeaderProps {
     pub(crate) is_presenting: bool,
     /// A lesson is open, which is shared as a QR code.
     pub(crate) is_lesson_open: bool,
+    #[prop_or_default]
+    pub(crate) plan: Option<LessonPlan>,
 }
 
 /// The header.
@@ -69,8 +73,15 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
     html! {
         <header class="header">
             <h1 class="brand">{ logo() }<span>{ "Watercooler" }</span></h1>
-            <nav class="places" aria-label="Places">{ for place_links }</nav>
-            <Toolbar class="page-tools" label="Page">
+            if let Some(plan) = props.plan.clone() {
+                <PlanMenu {dispatch} {plan} />
+            } else {
+                <nav class="places" aria-label="Places">{ for place_links }</nav>
+            }
+            <Toolbar
+                class="page-tools"
+                label="Page"
+            >
                 { tools.clone() }
                 <Popover
                     class="quiet at-end wordless narrow-only page-menu"

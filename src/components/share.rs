@@ -5,8 +5,10 @@ use yew::prelude::*;
 
 use super::widgets::controls::{button, paragraph, send_on_click, toggle_button};
 use super::widgets::dialogs::ModalDialog;
+use super::widgets::help::manual_link;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind};
+use crate::page::place::is_local;
 use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
 
 /// The dialog's data.
@@ -109,7 +111,11 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
             }
             <p class="copied" role="status">{ copy_status(share) }</p>
             <div class="share-more">
-                <div><h3>{ "For phones in the room" }</h3>{ qr_code(&share.address) }</div>
+                <div>
+                    <h3>{ "For phones in the room" }</h3>
+                    { qr_code(&share.address) }
+                    { local_warning(&share.address) }
+                </div>
                 <div>
                     <h3>{ "In another page" }</h3>
                     <textarea
@@ -171,16 +177,30 @@ fn code_dialog(dispatch: &Callback<Action>, choice: Html, share: &ShareData) -> 
     html! {
         <ModalDialog {dispatch} class="code" title="Scan to open this on your phone">
             { choice }
+            { local_warning(&share.address) }
             { qr_code(&share.address) }
             if let Some(address) = typeable_address(&share.address) { <p class="code-address">{ address }</p> }
-            { button(dispatch, "off-projector", "Copy link", Action::Copy(share.address.clone())) }
+            { button(dispatch, "", "Copy link", Action::Copy(share.address.clone())) }
             <p class="copied" role="status">{ copy_status(share) }</p>
         </ModalDialog>
     }
 }
 
+/// The warning beside the QR code of an address that only this computer can open.
+fn local_warning(address: &str) -> Html {
+    html! {
+        if is_local(address) {
+            <p class="code-warning" role="note">
+                { "Phones cannot reach this address: it works only on this computer. Open the page from a web host or " }
+                { manual_link("manual-teachers.html#phones", "serve it to your network") }
+                { "." }
+            </p>
+        }
+    }
+}
+
 /// Returns an address as people type it, unless it contains a run or a file.
-fn typeable_address(address: &str) -> Option<&str> {
+pub(super) fn typeable_address(address: &str) -> Option<&str> {
     (!address.contains('#')).then(|| address.strip_prefix("https://").unwrap_or(address))
 }
 
@@ -196,7 +216,7 @@ fn copy_status(share: &ShareData) -> &'static str {
 }
 
 /// A link as a QR code, if it fits in one. It is dark on light in every theme, as scanners need it.
-fn qr_code(address: &str) -> Html {
+pub(super) fn qr_code(address: &str) -> Html {
     let Ok(code) = QrCode::encode_text(address, QrCodeEcc::Low) else {
         return paragraph(
             "note",

@@ -14,6 +14,13 @@ pub(crate) struct ExperimentPage {
     pub(crate) title: &'static str,
 }
 
+pub(crate) const CROWD_PAGE: ExperimentPage = ExperimentPage {
+    dialog: Dialog::Crowd,
+    place: Place::Learn,
+    option: "crowd",
+    title: "A rumor among 100,000",
+};
+
 const PAGES: [ExperimentPage; 5] = [
     ExperimentPage {
         dialog: Dialog::Sweep,
@@ -39,12 +46,7 @@ const PAGES: [ExperimentPage; 5] = [
         option: "experiments=bugs",
         title: "Find a bug",
     },
-    ExperimentPage {
-        dialog: Dialog::Crowd,
-        place: Place::Learn,
-        option: "crowd",
-        title: "A rumor among 100,000",
-    },
+    CROWD_PAGE,
 ];
 
 impl ExperimentPage {

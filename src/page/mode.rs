@@ -1,6 +1,7 @@
 //! Page options in the address: embedding and projector mode.
 
 use super::experiment::ExperimentPage;
+use super::lesson_plan::{LessonPlan, mistakes};
 use crate::page::action::{Dialog, Theme, View};
 use crate::scenario::file::SCENARIOS;
 use crate::teaching::lesson::{LESSONS, find_built_in};
@@ -73,6 +74,9 @@ impl Mode {
                     | "experiments"
             );
             match (name, value) {
+                ("lesson", list) if LessonPlan::of_query(pair).is_some() => {
+                    notes.extend(mistakes(list))
+                }
                 ("lesson", slug) => {
                     mode.lesson = find_built_in(slug).map(|(series, at)| series[at].slug);
                     if mode.lesson.is_none() {

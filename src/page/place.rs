@@ -1,5 +1,8 @@
 //! The five places of the page, and their addresses.
 
+/// The option of an address with the number of the open part of a plan, from 1.
+pub(super) const PART_OPTION: &str = "part=";
+
 /// A page that the header links to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -72,10 +75,13 @@ impl Place {
         Self::query_with(place_option.as_deref(), query)
     }
 
-    /// Returns `query` with this option in place of those that lead to places, and of the moves in a puzzle.
+    /// Returns `query` with this option in place of those that lead to places, to a part of a plan or to moves in a puzzle.
     pub(crate) fn query_with(place_option: Option<&str>, query: &str) -> String {
-        let others = options(query)
-            .filter(|option| Self::of_option(option).is_none() && !option.starts_with("moves="));
+        let others = options(query).filter(|option| {
+            Self::of_option(option).is_none()
+                && !option.starts_with("moves=")
+                && !option.starts_with(PART_OPTION)
+        });
         let all: Vec<&str> = place_option.into_iter().chain(others).collect();
         if all.is_empty() {
             String::new()
@@ -83,6 +89,20 @@ impl Place {
             format!("?{}", all.join("&"))
         }
     }
+}
+
+/// Returns whether an address, as a browser writes it, leads to the device on which it is opened.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+pub(crate) fn is_local(address: &str) -> bool {
+    let host_and_port = address.split('/').nth(2).unwrap_or_default();
+    let host = host_and_port.split(':').next().unwrap_or_default();
+    let is_loopback =
+        host.starts_with("127.") && host.ends_with(|last: char| last.is_ascii_digit());
+
+    is_loopback
+        || host == "0.0.0.0"
+        || host.rsplit('.').next() == Some("localhost")
+        || host_and_port.starts_with("[::1]")
 }
 
 fn options(query: &str) -> impl Iterator<Item = &str> {
@@ -102,6 +122,26 @@ mod tests {
             }
         }
         assert_eq!(Place::of_query("?explore&write=1"), Place::Write);
+    }
+
+    #[test]
+    fn only_addresses_of_this_device_are_local() {
+        let is_local = |host| is_local(&format!("http://{host}/localhost/?learn"));
+        assert_eq!(
+            [
+                "127.0.0.1:8080",
+                "localhost",
+                "app.localhost:80",
+                "[::1]:8080",
+                "0.0.0.0"
+            ]
+            .map(is_local),
+            [true; 5]
+        );
+        assert_eq!(
+            ["192.0.2.7:8080", "127.example.org", "localhost.example.org"].map(is_local),
+            [false; 3]
+        );
     }
 
     #[test]

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::base::english::{counted, grouped};
@@ -159,7 +161,37 @@ fn use_playback(last_round: usize) -> Playback {
             move || drop(timer)
         },
     );
+    let round = playback.round.setter();
+    use_effect_with(*playback.is_playing, move |is_playing| {
+        let listener = is_playing.then(|| skip_on_page_down(round));
+        move || drop(listener)
+    });
     playback
+}
+
+/// Lets Page Down skip to the answer, before a plan can take the key for its next part.
+fn skip_on_page_down(round: UseStateSetter<usize>) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let options = EventListenerOptions {
+        phase: EventListenerPhase::Capture,
+        passive: false,
+    };
+
+    Some(EventListener::new_with_options(
+        &window,
+        "keydown",
+        options,
+        move |event| {
+            if event
+                .dyn_ref::<KeyboardEvent>()
+                .is_some_and(|event| event.key() == "PageDown")
+            {
+                event.prevent_default();
+                event.stop_propagation();
+                round.set(usize::MAX);
+            }
+        },
+    ))
 }
 
 /// The picture of a room with its playback, and beside it the question or the answer.

@@ -1,8 +1,8 @@
-//! The place Learn: the lessons, the puzzles, further topics and the real failures, with ticks for those that are done.
+//! The place Learn: basics, puzzles, protocols, real failures and writing, with ticks for those that are done.
 
 use yew::prelude::*;
 
-use super::thumbnail::Thumbnail;
+use super::thumbnail::{ProtocolThumbnail, Thumbnail};
 use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::help::manual_link;
@@ -10,7 +10,10 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Dialog, DraftsAction, LessonAction, Place, WriteAction};
 use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
+use crate::page::lesson_plan::Part;
 use crate::page::writing::assignment::Assignment;
+use crate::protocol::guide::{Purpose, entries};
+use crate::scenario::showcase::Showcase;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS};
@@ -34,7 +37,7 @@ pub(crate) struct LearnProps {
     pub(crate) finished_slugs: Vec<String>,
 }
 
-/// The galleries of lessons, challenges and real failures.
+/// The galleries, in the order in which to take them.
 #[component]
 pub(crate) fn Learn(props: &LearnProps) -> Html {
     let (dispatch, finished_slugs) = (&props.dispatch, &props.finished_slugs);
@@ -44,7 +47,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
         let tile = Tile {
             title: format!("{}. {}", index + 1, lesson.title()),
             subtitle: LESSON_SUBTITLES[index],
-            lesson_slug: Some(lesson.slug),
+            picture: html! { <Thumbnail slug={lesson.slug} /> },
             is_done: is_done(lesson.slug, finished_slugs),
             is_next: next_index == Some(index),
         };
@@ -75,20 +78,24 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 </div>
                 <div class="learn-actions">
                     <PrintControls series={Series::default()} />
+                    { button(dispatch, "", "Open a file…", Action::AskForFile) }
                     { manual_link("manual-teachers.html", "For teachers") }
                     { for resume_button }
                 </div>
             </div>
             <h3>{ "The basics" }{ done_label(LESSONS) }</h3>
-            <ul class="gallery">{ for lessons }</ul>
+            <ul class="gallery">{ for lessons }{ crowd_tile(dispatch, finished_slugs) }</ul>
             <h3>{ "Puzzles: you are the network" }{ done_label(PUZZLES) }</h3>
             <ul class="gallery">{ puzzle_tiles(dispatch, finished_slugs) }</ul>
-            <h3>{ "Going further" }</h3>
-            <ul class="gallery">{ further_tiles(dispatch, finished_slugs) }</ul>
-            <h3>{ "Challenges" }<small>{ " after Write it yourself" }</small></h3>
-            <ul class="gallery">{ challenge_tiles(dispatch, finished_slugs) }</ul>
+            <h3>{ "Protocols: watch one, then break it" }</h3>
+            { for Purpose::ALL.map(|purpose| protocol_gallery(dispatch, purpose)) }
             <h3>{ "Real failures" }{ done_label(FAILURE_LESSONS) }</h3>
             { failure_gallery(dispatch, finished_slugs) }
+            <h3>{ "Writing" }<small>{ " an exercise, then three challenges" }</small></h3>
+            <ul class="gallery">
+                { exercise_tile(dispatch, finished_slugs) }
+                { challenge_tiles(dispatch, finished_slugs) }
+            </ul>
         </>
     }
 }
@@ -108,22 +115,35 @@ fn puzzle_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html 
     PUZZLES.iter().enumerate().map(tile).collect()
 }
 
-/// The tiles of the experiment with 100,000 people and of the exercise, with ticks if they are among the `finished_slugs`.
-fn further_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
-    let crowd = Tile {
+/// The protocols with one purpose, under its heading. Each opens its scenario.
+fn protocol_gallery(dispatch: &Callback<Action>, purpose: Purpose) -> Html {
+    let tiles = entries()
+        .filter(|entry| entry.guide.purpose == purpose)
+        .map(|entry| {
+            let showcase = Showcase::of(&entry);
+            let tile = Tile {
+                picture: html! { <ProtocolThumbnail {showcase} /> },
+                ..Tile::plain(entry.guide.title, entry.guide.tagline)
+            };
+            tile.into_list_item(dispatch, Action::Scenario(showcase.index))
+        });
+    html! { <><h4 class="gallery-heading">{ purpose.heading() }</h4><ul class="gallery">{ for tiles }</ul></> }
+}
+
+fn crowd_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
+    let tile = Tile {
         is_done: is_done(CROWD, finished_slugs),
-        ..Tile::plain("A rumor among 100,000", "How much longer than among 10?")
+        ..Tile::plain(&Part::Crowd.title(), "How much longer than among 10?")
     };
-    let exercise = Tile {
+    tile.into_list_item(dispatch, Action::Dialog(Some(Dialog::Crowd)))
+}
+
+fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
+    let tile = Tile {
         is_done: is_done(EXERCISE, finished_slugs),
-        ..Tile::plain("Write it yourself", "Five steps to your own protocol")
+        ..Tile::plain(&Part::Write.title(), "Five steps to your own protocol")
     };
-    html! {
-        <>
-            { crowd.into_list_item(dispatch, Action::Dialog(Some(Dialog::Crowd))) }
-            { exercise.into_list_item(dispatch, Action::Go(Place::Write)) }
-        </>
-    }
+    tile.into_list_item(dispatch, Action::Go(Place::Write))
 }
 
 /// The tiles of the challenges. Each opens in Write.
@@ -141,13 +161,15 @@ fn challenge_tiles(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Ht
 
 /// The three tiles that are offered after the last lesson, all without ticks.
 pub(super) fn follow_up_gallery(dispatch: &Callback<Action>) -> Html {
+    let puzzles = Tile::plain("Puzzles", "You are the network");
     let failures = Tile::plain(
         "Real failures",
         "How gossip broke Amazon S3, Consul and others",
     );
     html! {
         <ul class="gallery">
-            { further_tiles(dispatch, &[]) }
+            { crowd_tile(dispatch, &[]) }
+            { puzzles.into_list_item(dispatch, Action::Lesson(LessonAction::Puzzle(0))) }
             { failures.into_list_item(dispatch, Action::Lesson(LessonAction::Failure(0))) }
         </ul>
     }
@@ -159,7 +181,7 @@ pub(crate) fn failure_gallery(dispatch: &Callback<Action>, finished_slugs: &[Str
         let tile = Tile {
             title: failure.title(),
             subtitle: failure.reported_for(),
-            lesson_slug: Some(failure.slug),
+            picture: html! { <Thumbnail slug={failure.slug} /> },
             is_done: is_done(failure.slug, finished_slugs),
             is_next: false,
         };
@@ -179,8 +201,7 @@ fn is_done(slug: &str, finished_slugs: &[String]) -> bool {
 struct Tile {
     title: String,
     subtitle: &'static str,
-    /// The slug of the built-in lesson whose picture it shows.
-    lesson_slug: Option<&'static str>,
+    picture: Html,
     is_done: bool,
     /// It is the lesson to take next.
     is_next: bool,
@@ -206,7 +227,7 @@ impl Tile {
         html! {
             <li>
                 <button type="button" {class} onclick={send_on_click(dispatch, action)}>
-                    if let Some(slug) = self.lesson_slug { <Thumbnail {slug} /> }
+                    { self.picture }
                     <span>
                         <strong>
                             { self.title }

@@ -1,12 +1,14 @@
-//! The small picture on a lesson's tile: its people, links and walls, without words.
+//! The small pictures on the tiles of lessons and protocols: people, links, walls and messages, without words.
 
 use yew::prelude::*;
 
 use super::figure::colour_style;
-use crate::display::geometry::{distance, px, segment};
-use crate::display::layout::figure::{Placing, Widths, place};
+use crate::display::geometry::{Seat, Spot, distance, px, segment};
+use crate::display::layout::figure::{Widths, place};
+use crate::display::people::{colour_class, colours};
 use crate::page::lesson::figure::Figure;
-use crate::page::lesson::thumbnail::thumbnail;
+use crate::page::lesson::thumbnail::{still, thumbnail};
+use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::find_built_in;
 
 /// The size at which the picture is laid out. The style sheet shrinks it.
@@ -15,6 +17,8 @@ const HEIGHT: f64 = 260.0;
 /// The smallest and the largest radius of a person at that size.
 const RADIUS_MIN: f64 = 7.0;
 const RADIUS_MAX: f64 = 15.0;
+/// The most arrows of an exchange: more would hide the people.
+const ARROWS_MAX: usize = 10;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ThumbnailProps {
@@ -48,7 +52,7 @@ fn thumbnail_svg(figure: &Figure) -> Html {
         .filter(|_| figure.has_walls);
     let walls =
         walls.map(|(from, to)| html! { <path d={segment((from.x, from.y), (to.x, to.y))} /> });
-    let radius = px(person_radius(&placing));
+    let radius = px(person_radius(&placing.seating.seats));
     let people = figure.people.iter().enumerate().map(|(index, person)| {
         let spot = placing.spot(index);
         let class = classes!("figure-body", person.tone.class());
@@ -68,12 +72,94 @@ fn thumbnail_svg(figure: &Figure) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub(super) struct ProtocolThumbnailProps {
+    pub showcase: Showcase,
+}
+
+/// The still of a protocol's scenario, with the arrows of its exchange. The people who take part have their colours.
+#[component]
+pub(super) fn ProtocolThumbnail(props: &ProtocolThumbnailProps) -> Html {
+    let Some((snapshot, exchange, plan)) = still(props.showcase) else {
+        return Html::default();
+    };
+    let ids: Vec<_> = snapshot.nodes.iter().map(|node| node.id).collect();
+    let mut seats = plan
+        .seated(&ids, (2.0 * WIDTH, 2.0 * HEIGHT), 1.0, false)
+        .seats;
+    stretch(&mut seats, WIDTH, |spot| &mut spot.x);
+    stretch(&mut seats, HEIGHT, |spot| &mut spot.y);
+    let radius = person_radius(&seats) * 1.15;
+
+    let links: String = snapshot
+        .links
+        .iter()
+        .map(|&(a, b, _)| line(seats[a].place, seats[b].place))
+        .collect();
+    let arrows = exchange.arrows.iter().take(ARROWS_MAX).map(|arrow| {
+        let class = classes!("thumbnail-arrow", arrow.loss.is_some().then_some("is-lost"));
+        html! { <path {class} d={arrow_path(seats[arrow.from].place, seats[arrow.to].place, radius)} /> }
+    });
+    let colours = colours(snapshot.nodes.iter().map(|node| node.port));
+    let people = seats.iter().enumerate().map(|(index, Seat { place, .. })| {
+        let tone = if exchange.nodes.contains(&index) {
+            "is-acting"
+        } else {
+            "is-plain"
+        };
+        let class = classes!("figure-body", tone, colour_class(colours[index]));
+        html! { <circle {class} cx={px(place.x)} cy={px(place.y)} r={px(radius)} /> }
+    });
+
+    html! {
+        <svg class="thumbnail" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
+            <g class="figure-lines"><path class="line-known" d={links} /></g>
+            { for arrows }
+            { for people }
+        </svg>
+    }
+}
+
+/// Spreads seats over a length along one axis, since no space is needed for names.
+fn stretch(seats: &mut [Seat], length: f64, axis: fn(&mut Spot) -> &mut f64) {
+    let values = seats.iter_mut().map(|seat| *axis(&mut seat.place));
+    let (least, most) = values.fold((f64::MAX, f64::MIN), |(least, most), value| {
+        (least.min(value), most.max(value))
+    });
+    let scale = ((length - 3.0 * RADIUS_MAX) / (most - least)).min(1.0);
+
+    for seat in seats {
+        let value = axis(&mut seat.place);
+        *value = length / 2.0 + (*value - least.midpoint(most)) * scale;
+    }
+}
+
+fn line(from: Spot, to: Spot) -> String {
+    segment((from.x, from.y), (to.x, to.y))
+}
+
+/// Returns the path of an arrow between two people of this radius.
+fn arrow_path(from: Spot, to: Spot, radius: f64) -> String {
+    let share = radius / distance(from, to).max(1.0);
+    let (tip, base) = (to.towards(from, 1.3 * share), to.towards(from, 2.3 * share));
+    let barb = |side: f64| {
+        line(
+            tip,
+            Spot::at(
+                base.x + side * (tip.y - base.y),
+                base.y - side * (tip.x - base.x),
+            ),
+        )
+    };
+    [line(from, tip), barb(0.6), barb(-0.6)].concat()
+}
+
 /// Returns a radius that leaves a gap between the two nearest people, within the limits.
-fn person_radius(placing: &Placing) -> f64 {
-    let count = placing.sizes.len();
+fn person_radius(seats: &[Seat]) -> f64 {
+    let count = seats.len();
     let pairs = (0..count).flat_map(|a| (0..a).map(move |b| (a, b)));
     let smallest_distance = pairs
-        .map(|(a, b)| distance(placing.spot(a), placing.spot(b)))
+        .map(|(a, b)| distance(seats[a].place, seats[b].place))
         .fold(f64::MAX, f64::min);
     (smallest_distance * 0.42).clamp(RADIUS_MIN, RADIUS_MAX)
 }

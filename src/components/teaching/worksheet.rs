@@ -1,4 +1,4 @@
-//! Lessons on paper: a worksheet for each, and their answers on a page of their own.
+//! Lessons on paper: one on a page or four to a page, and their answers on a page of their own.
 
 use std::ops::Range;
 
@@ -7,14 +7,19 @@ use yew::prelude::*;
 
 use super::figure::{FigureDrawing, colour_style, legend};
 use super::text::rich_text;
+use crate::components::share::{qr_code, typeable_address};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Size;
 use crate::page::lesson::Series;
 use crate::page::lesson::worksheet::Worksheet;
+use crate::page::place::is_local;
 
 /// The size of the picture on paper, in CSS pixels.
 const PICTURE_SIZE: Size = (690.0, 420.0);
+/// The size at which it is laid out beside its question. The style sheet shrinks it.
+const SMALL_PICTURE_SIZE: Size = (520.0, 300.0);
+const LESSONS_PER_PAGE: usize = 4;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PrintControlsProps {
@@ -22,6 +27,9 @@ pub(super) struct PrintControlsProps {
     /// The index of the open lesson, whose worksheet the browser's own command prints too.
     #[prop_or_default]
     pub open_index: Option<usize>,
+    /// The options of the address of the plan that the lessons belong to.
+    #[prop_or_default]
+    pub plan_options: Option<String>,
 }
 
 /// The buttons that print, and the pages for the printer.
@@ -56,7 +64,13 @@ pub(super) fn PrintControls(props: &PrintControlsProps) -> Html {
         .filter(|lesson_range| lesson_range.end <= lesson_count)
         .or(open_lesson_range.clone());
     let pages = lesson_range.zip(body).map(|(lesson_range, body)| {
-        let pages = html! { <Handout series={props.series.clone()} {lesson_range} /> };
+let options = match &props.series {
+Series::BuiltIn(all) if lesson_range.len() == 1 => format!("lesson={}", all[lesson_range.start].slug),
+_ => props.plan_options.clone().unwrap_or_else(|| "learn".to_owned()),
+};
+// The parts of a plan have other numbers.
+let is_numbered = lesson_count > 1 && props.plan_options.is_none();
+        let pages = html! { <Handout series={props.series.clone()} {lesson_range} {options} {is_numbered} /> };
         create_portal(pages, body.into())
     });
     let button_content =
@@ -76,7 +90,12 @@ pub(super) fn PrintControls(props: &PrintControlsProps) -> Html {
             </Popover>
         },
         _ => html! {
-            <button type="button" class="quiet" onclick={print_on_click(0..lesson_count)}>
+            <button
+                type="button"
+                class="quiet"
+                title="Print the questions, and their answers apart"
+                onclick={print_on_click(0..lesson_count)}
+            >
                 { button_content(if lesson_count > 1 { "Print the handout" } else { "Print" }) }
             </button>
         },
@@ -88,6 +107,9 @@ pub(super) fn PrintControls(props: &PrintControlsProps) -> Html {
 struct HandoutProps {
     series: Series,
     lesson_range: Range<usize>,
+    /// The options of the address at which students find the lessons.
+    options: String,
+    is_numbered: bool,
 }
 
 /// The worksheets of some lessons, followed by their answers.
@@ -95,7 +117,7 @@ struct HandoutProps {
 fn Handout(props: &HandoutProps) -> Html {
     let numbered_sheet = |index: usize| {
         let mut sheet = Worksheet::of(&props.series.lesson(index));
-        if props.series.len() > 1 {
+        if props.is_numbered {
             sheet.title = format!("{}. {}", index + 1, sheet.title);
         }
         sheet
@@ -110,31 +132,79 @@ fn Handout(props: &HandoutProps) -> Html {
             </div>
         }
     });
+    let is_alone = sheets.len() == 1;
+    let pages = sheets.chunks(LESSONS_PER_PAGE).map(|sheets| {
+        html! {
+            <section class={classes!("handout-page", (!is_alone).then_some("shared"))}>
+                { page_top(&props.options) }
+                { for sheets.iter().map(|sheet| questions(sheet, is_alone)) }
+            </section>
+        }
+    });
     html! {
         <div class="handout">
-            { for sheets.iter().map(student_page) }
+            { for pages }
             <section class="worksheet-answers"><h2>{ "Answers" }</h2>{ for answers }</section>
         </div>
     }
 }
 
-/// The page for a student.
-fn student_page(sheet: &Worksheet) -> Html {
+/// The address of the lessons, and a line for the student's name.
+fn page_top(options: &str) -> Html {
+    let here = web_sys::window()
+        .and_then(|window| window.location().href().ok())
+        .unwrap_or_default();
+    let address_with = |options: &str| {
+        format!(
+            "{}?{options}",
+            here.split(['?', '#']).next().unwrap_or_default()
+        )
+    };
+
+    // Nobody types a whole plan: the code leads to it, and Learn has all its parts.
+    let address = address_with(if options.contains(',') {
+        "learn"
+    } else {
+        options
+    });
+
+    html! {
+        <div class="handout-top">
+            if !is_local(&address) { { qr_code(&address_with(options)) } }
+            <p class="handout-address">
+                { typeable_address(&address) }
+                if is_local(&address) { { " (only on a computer that serves Watercooler itself)" } }
+            </p>
+            <p class="blank">{ "Name" }</p>
+        </div>
+    }
+}
+
+/// What a student gets of one lesson. Alone on its page, it has room for the things to try.
+fn questions(sheet: &Worksheet, is_alone: bool) -> Html {
+    let size = if is_alone {
+        PICTURE_SIZE
+    } else {
+        SMALL_PICTURE_SIZE
+    };
     let guesses = sheet
         .guesses
         .iter()
         .map(|guess| html! { <li>{ guess }</li> });
-    let things_to_try = sheet.tries.iter();
+    let things_to_try = sheet.tries.iter().filter(|_| is_alone);
     let things_to_try = things_to_try.map(
         |thing_to_try| html! { <p class="blank">{ format!("{thing_to_try}. What changes?") }</p> },
     );
     html! {
         <section class="worksheet">
-            <div class="worksheet-top"><h2>{ &sheet.title }</h2><p class="blank">{ "Name" }</p></div>
+            <h2>{ &sheet.title }</h2>
             <p>{ &sheet.why }</p>
             <p class="worksheet-question">{ rich_text(&sheet.question, sheet.figure.as_deref()) }</p>
             if let Some(figure) = &sheet.figure {
-                <div style={colour_style(figure)}><FigureDrawing {figure} size={PICTURE_SIZE} />{ legend(figure) }</div>
+                <div class="worksheet-picture" style={colour_style(figure)}>
+                    <FigureDrawing {figure} {size} />
+                    { legend(figure) }
+                </div>
             }
             if sheet.guesses.is_empty() {
                 <p class="blank">{ "Your guess" }</p>

@@ -13,9 +13,9 @@ use crate::history::session::Session;
 use crate::page::story::exchange::find;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
-use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::presentation::{Arrangement, LessonPresentation, PictureOptions};
 use crate::teaching::lesson::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
+use crate::teaching::lesson::{Count, Lesson};
 
 /// The most work for the way from a lesson's opening to a more telling moment.
 const SEARCH_WORK_MAX: u64 = 40_000;
@@ -44,7 +44,13 @@ pub(super) fn telling(lesson: &Lesson) -> Option<(Figure, Simulation)> {
         let shown = lesson
             .count
             .map(|count| count.number(&next.1, lesson.about.as_deref()).to_string());
-        if contrast(&next.0) > contrast(&best.0)
+        // Once most have heard, the others can be counted.
+        let is_late = lesson.account.is_none()
+            && lesson.count == Some(Count::Heard)
+            && 2 * Count::Heard.number(&next.1, lesson.about.as_deref())
+                > next.0.people.len() as u64;
+        if !is_late
+            && contrast(&next.0) > contrast(&best.0)
             && shown.as_ref() != lesson.guesses.get(lesson.right)
         {
             best = next;

@@ -9,13 +9,13 @@ use crate::display::layout::figure::Plan;
 use crate::display::snapshot::Snapshotter;
 use crate::teaching::lesson::presentation::LessonPresentation;
 use crate::teaching::lesson::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
-use crate::teaching::lesson::{Lesson, fill_placeholders};
+use crate::teaching::lesson::{FAILURE_LESSONS, Lesson, fill_placeholders};
 
 /// The worksheet of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Worksheet {
     pub title: String,
-    /// The reason why it matters, or the story of a real failure.
+    /// The reason why it matters, or the story that a teacher's question builds on.
     pub why: String,
     pub question: String,
     pub guesses: Vec<String>,
@@ -69,20 +69,58 @@ impl Worksheet {
             let result = tried.map(|run| filled(&it.result.text, Some(&run)));
             answers.extend(result.map(|result| format!("{}: {result}", it.order.label)));
         }
-        let story = lesson.account.as_ref().map(|it| it.story.clone());
-        let why = story.filter(|story| !story.is_empty());
+
+        // The story of a real failure names its fix, and so does its thing to try.
+        let mut story = lesson
+            .account
+            .as_ref()
+            .map(|it| it.story.clone())
+            .filter(|story| !story.is_empty());
+        let hides_fix = lesson.has_fixes() || story.is_some() && is_built_in_failure(lesson);
+        answers.extend(story.take_if(|_| hides_fix));
+
         Self {
             title: lesson.title.clone(),
-            why: why.unwrap_or_else(|| lesson.why.clone()),
+            why: story.unwrap_or_else(|| lesson.why.clone()),
             question,
             guesses: lesson.guesses.clone(),
             figure,
             tries: lesson
                 .tries
                 .iter()
+                .filter(|_| !hides_fix)
                 .map(|it| it.order.label.clone())
                 .collect(),
             answers,
+        }
+    }
+}
+
+/// Not inlined, so that only a real failure needs the texts of all.
+#[inline(never)]
+fn is_built_in_failure(lesson: &Lesson) -> bool {
+    FAILURE_LESSONS
+        .iter()
+        .any(|failure| failure.text == lesson.text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::teaching::lesson::find_built_in;
+
+    #[test]
+    fn the_story_and_the_fix_of_a_real_failure_are_only_among_the_answers() {
+        for slug in ["the-message-that-never-dies", "island-of-three"] {
+            let (series, at) = find_built_in(slug).expect(slug);
+            let lesson = series[at].lesson();
+            let sheet = Worksheet::of(&lesson);
+
+            assert_eq!((sheet.why, sheet.tries), (lesson.why, Vec::new()));
+            assert_eq!(
+                sheet.answers.last(),
+                Some(&lesson.account.expect(slug).story)
+            );
         }
     }
 }

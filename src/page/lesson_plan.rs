@@ -1,0 +1,289 @@
+//! A teacher's plan: lessons, puzzles, protocols and real failures in the order of an address like `?lesson=gossip,bridge,swim&part=2`.
+
+use super::experiment::CROWD_PAGE;
+use super::lesson::{LessonView, StepContext};
+use super::place::PART_OPTION;
+use crate::base::text::{nearest, printable};
+use crate::protocol::guide::entries;
+use crate::scenario::showcase::Showcase;
+use crate::teaching::lesson::built_in::PUZZLES;
+use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS, Lesson, find_built_in};
+
+/// A part of a plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    /// A lesson, a puzzle or a real failure, by its slug.
+    Lesson(&'static str),
+    Protocol(Showcase),
+    Crowd,
+    Write,
+}
+
+impl Part {
+    fn named(name: &str) -> Option<Self> {
+        if let Some(lesson) = built_in(name) {
+            return Some(Self::Lesson(lesson.slug));
+        }
+
+        match entries().find(|entry| [entry.about.name, entry.guide.scenario].contains(&name)) {
+            Some(entry) => Some(Self::Protocol(Showcase::of(&entry))),
+            None => [Self::Crowd, Self::Write]
+                .into_iter()
+                .find(|part| part.name() == name),
+        }
+    }
+
+    /// Returns its name in addresses. A protocol that shares its name with a lesson goes by that of its scenario.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Lesson(slug) => slug,
+            Self::Protocol(showcase) => match showcase.entry().about.name {
+                name if built_in(name).is_some() => showcase.scenario().slug,
+                name => name,
+            },
+            Self::Crowd => CROWD_PAGE.option,
+            Self::Write => "write",
+        }
+    }
+
+    pub(crate) fn title(self) -> String {
+        match self {
+            Self::Lesson(slug) => built_in(slug).map(BuiltInLesson::title).unwrap_or_default(),
+            Self::Protocol(showcase) => showcase.entry().guide.title.to_owned(),
+            Self::Crowd => CROWD_PAGE.title.to_owned(),
+            Self::Write => "Write it yourself".to_owned(),
+        }
+    }
+
+    /// Returns its index in a series, if it is there.
+    fn index_in(self, series: &[BuiltInLesson]) -> Option<usize> {
+        series
+            .iter()
+            .position(|lesson| self == Self::Lesson(lesson.slug))
+    }
+}
+
+fn built_in(slug: &str) -> Option<&'static BuiltInLesson> {
+    find_built_in(slug).map(|(series, at)| &series[at])
+}
+
+/// Returns the names in a list. Some programs escape the commas of a link, and some people put spaces after them.
+fn names(list: &str) -> impl Iterator<Item = &str> {
+    let names = list
+        .split(',')
+        .flat_map(|piece| piece.split("%2C"))
+        .flat_map(|piece| piece.split("%2c"));
+    names
+        .flat_map(|piece| piece.split("%20"))
+        .filter(|name| !name.is_empty())
+}
+
+/// Returns a sentence for each unknown name in the list of a plan.
+#[inline(never)]
+pub(super) fn mistakes(list: &str) -> Vec<String> {
+    let sentence = |name| {
+        let lessons = LESSONS
+            .iter()
+            .chain(PUZZLES)
+            .chain(FAILURE_LESSONS)
+            .map(|lesson| lesson.slug);
+        let known = lessons
+            .chain(entries().map(|entry| entry.about.name))
+            .chain([Part::Crowd, Part::Write].map(Part::name));
+        let advice = match nearest(name, known) {
+            Some(other) => format!("did you mean {other}?"),
+            None => "see For teachers in Learn for the names".to_owned(),
+        };
+        format!(
+            "the plan leaves out {}, which is no lesson, puzzle or protocol; {advice}",
+            printable(name)
+        )
+    };
+    names(list)
+        .filter(|name| Part::named(name).is_none())
+        .map(sentence)
+        .collect()
+}
+
+/// A plan, which has at least one part.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LessonPlan {
+    pub parts: Vec<Part>,
+    /// The index of the open part.
+    pub at: usize,
+}
+
+impl LessonPlan {
+    /// Reads the plan in the query of an address. A single lesson is none: it leads on through its own series.
+    pub(crate) fn of_query(query: &str) -> Option<Self> {
+        let value = |option| {
+            query
+                .trim_start_matches('?')
+                .rsplit('&')
+                .find_map(|pair| pair.strip_prefix(option))
+        };
+        let list = value("lesson=").filter(|list| built_in(list).is_none())?;
+
+        let parts: Vec<Part> = names(list).filter_map(Part::named).collect();
+        let last = parts.len().checked_sub(1)?;
+        let number: usize = value(PART_OPTION)
+            .and_then(|number| number.parse().ok())
+            .unwrap_or(1);
+        Some(Self {
+            parts,
+            at: number.saturating_sub(1).min(last),
+        })
+    }
+
+    /// Returns the options of an address that open it at a part.
+    pub(crate) fn options(&self, at: usize) -> String {
+        let names: Vec<&str> = self.parts.iter().map(|part| part.name()).collect();
+        let list = names.join(",");
+        if at == 0 {
+            format!("lesson={list}")
+        } else {
+            format!("lesson={list}&{PART_OPTION}{}", at + 1)
+        }
+    }
+
+    pub(crate) fn part(&self) -> Part {
+        self.parts[self.at]
+    }
+
+    /// Returns the label of the button that leaves the open part.
+    pub(crate) fn onward_label(&self) -> &'static str {
+        if self.at + 1 < self.parts.len() {
+            "Next part"
+        } else {
+            "End the plan"
+        }
+    }
+
+    /// Returns the lessons and real failures, which have worksheets.
+    pub(crate) fn printed_lessons(&self) -> Vec<Lesson> {
+        let parts = self
+            .parts
+            .iter()
+            .filter(|part| part.index_in(PUZZLES).is_none());
+        parts
+            .filter_map(|part| built_in(part.name()))
+            .map(BuiltInLesson::lesson)
+            .collect()
+    }
+
+    /// Makes the open lesson lead to its neighbours in the plan, instead of those in its series.
+    #[inline(never)]
+    pub(crate) fn adapt(&self, view: &mut LessonView, context: &mut StepContext) {
+        let following = self.part().index_in(LESSONS).map(|index| index + 1);
+        // The recap is about lessons that the plan may not have.
+        if following == Some(LESSONS.len()) {
+            context.progress.1 -= 1;
+        }
+        if following
+            != self
+                .parts
+                .get(self.at + 1)
+                .and_then(|next| next.index_in(LESSONS))
+        {
+            view.leads_to.clear();
+        }
+
+        context.puzzle = None;
+        view.titles = self.parts.iter().map(|part| part.title()).collect();
+        view.at = self.at;
+        view.can_go_back = self.at > 0 || context.progress.0 > 0;
+        if is_at_end(context) {
+            self.onward_label().clone_into(&mut view.next);
+        }
+    }
+}
+
+/// Returns whether a lesson waits at its last stop.
+pub(crate) fn is_at_end(context: &StepContext) -> bool {
+    let (stop, count) = context.progress;
+    !context.is_playing && stop + 1 >= count
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::mode::Mode;
+
+    fn plan(query: &str) -> LessonPlan {
+        LessonPlan::of_query(query).expect(query)
+    }
+
+    #[test]
+    fn an_address_lists_the_parts_and_says_which_is_open() {
+        let plan = plan("?present=1&lesson=ttl%2Cbridge,%20ping-ask-suspect,crowd,write,&part=3");
+        assert_eq!(plan.part().title(), "SWIM");
+        assert_eq!(plan.options(3), "lesson=ttl,bridge,swim,crowd,write&part=4");
+        assert_eq!(plan.printed_lessons().len(), 1);
+
+        for query in ["", "?lesson=ttl", "?lesson=,", "?lesson=42,43"] {
+            assert_eq!(LessonPlan::of_query(query), None, "{query}");
+        }
+    }
+
+    #[test]
+    fn a_wrong_number_opens_the_nearest_part() {
+        assert_eq!(
+            ["0", "x", "9"].map(|number| plan(&format!("lesson=ttl,loss&part={number}")).at),
+            [0, 0, 1]
+        );
+    }
+
+    #[test]
+    fn every_protocol_has_a_name_of_its_own() {
+        for part in entries().map(|entry| Part::Protocol(Showcase::of(&entry))) {
+            assert_eq!(Part::named(part.name()), Some(part));
+        }
+    }
+
+    #[test]
+    fn an_unknown_name_is_left_out_and_reported() {
+        let query = "?lesson=ttl,brige,loss";
+        assert_eq!(plan(query).options(0), "lesson=ttl,loss");
+        assert_eq!(
+            Mode::parse(query).1,
+            [
+                "the plan leaves out brige, which is no lesson, puzzle or protocol; did you mean bridge?"
+            ]
+        );
+    }
+
+    #[test]
+    fn a_closing_question_stays_only_before_the_lesson_that_answers_it() {
+        let closing = |query| {
+            let mut view = LessonView {
+                leads_to: "Why?".to_owned(),
+                ..LessonView::default()
+            };
+            plan(query).adapt(&mut view, &mut StepContext::default());
+            view.leads_to
+        };
+        assert_eq!(
+            [
+                "lesson=ttl,loss",
+                "lesson=ttl,bridge",
+                "lesson=loss,ttl&part=2"
+            ]
+            .map(closing),
+            ["Why?", "", ""]
+        );
+    }
+
+    #[test]
+    fn the_plans_of_the_manual_have_known_names_and_fit_on_two_pages() {
+        let queries = include_str!("../../docs/teachers.md").split(['?', ')', '`']);
+        let queries: Vec<&str> = queries
+            .filter(|piece| piece.starts_with("lesson=") && piece.contains(','))
+            .collect();
+
+        assert_eq!(queries.len(), 3);
+        for query in queries {
+            assert_eq!(Mode::parse(query).1, [""; 0]);
+            assert!(plan(query).printed_lessons().len() <= 8, "{query}");
+        }
+    }
+}
