@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, go, open } from "./page.mjs";
+import { becomes, button, focused, go, open } from "./page.mjs";
 
 const next = (page) => page.locator(".lesson-steps .primary");
 const words = (page) => page.locator(".lesson-text").innerText();
@@ -65,7 +65,11 @@ test("fixes: a show of hands, and a choice by keyboard", async ({ newPage }) => 
   await page.getByRole("spinbutton", { name: "Hands for fix B" }).fill("12");
   assert.deepEqual((await axe(page)).violations, []);
 
-  await page.keyboard.press("Shift+Tab");
+  await reach(page, /^Fix A fails/);
+  assert.equal(await focused(page), "Try fix B", "no fix looks chosen");
+  await reach(page, /Which fix/, "PageUp");
+
+  await page.getByRole("spinbutton", { name: "Hands for fix B" }).press("Shift+Tab");
   await reach(page, /^Fix B fails/, "Enter");
   assert.equal(await page.locator(".fix-works, .fix-fails").count(), 1, "the others are still open");
   for (const expected of [/^Fix A fails/, /^Fix C works/, /^You chose fix B\. It was fix C/])

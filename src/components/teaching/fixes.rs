@@ -24,10 +24,7 @@ pub(super) fn fix_list(
             <li>
                 { fix_button(dispatch, index, fix) }
                 if let Some(on_hands) = on_hands {
-                    <label class="fix-hands">
-                        <span class="unseen">{ format!("Hands for fix {}", fix.letter) }</span>
-                        { hand_count_input(index, fixes.len(), hands, on_hands) }
-                    </label>
+                    { hand_count_input(format!("Hands for fix {}", fix.letter), index, fixes.len(), hands, on_hands) }
                 } else if let Some(percent) = (own_hands * 100).checked_div(all_hands) {
                     <span class="fix-hands">
                         { counted(own_hands.into(), "hand") }

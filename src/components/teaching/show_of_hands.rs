@@ -18,7 +18,12 @@ pub(super) fn hand_count_inputs(
     on_change: &Callback<HandCounts>,
 ) -> Html {
     let fields = guesses.iter().enumerate().map(|(index, guess)| {
-        html! { <label><span>{ guess }</span>{ hand_count_input(index, guesses.len(), hands, on_change) }</label> }
+        html! {
+            <label>
+                <span>{ guess }</span>
+                { hand_count_input(guess.clone(), index, guesses.len(), hands, on_change) }
+            </label>
+        }
     });
     html! {
         <section class="lesson-aside hands" aria-label="Show of hands">
@@ -28,8 +33,9 @@ pub(super) fn hand_count_inputs(
     }
 }
 
-/// The number field for one of `guess_count` guesses.
+/// The number field for one of `guess_count` guesses, with its accessible name.
 pub(super) fn hand_count_input(
+    name: String,
     index: usize,
     guess_count: usize,
     hands: &[u32],
@@ -51,6 +57,7 @@ pub(super) fn hand_count_input(
     // `data-place` names a focus slot: when the field disappears, the button with the same slot gets the focus.
     html! {
         <input
+            aria-label={name}
             data-place="play"
             type="number"
             inputmode="numeric"

@@ -199,7 +199,10 @@ fn no_question_and_no_thumbnail_gives_its_answer_away() {
     for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURE_LESSONS) {
         let mut class = class(slug);
         let screen = class.screen();
-        if let Plan::Columns(columns) = &screen.figure.plan {
+        // Columns tell a number, but not a fix.
+        if let Plan::Columns(columns) = &screen.figure.plan
+            && !class.open.has_fixes()
+        {
             assert!(columns.len() <= 2, "{slug} counts the steps: {columns:?}");
         }
         let lesson = &class.open.lesson;
