@@ -2,7 +2,8 @@
 // events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // compared with a bare Yew page (arrival.mjs); the work per frame (frames.mjs); a crowd in the picture compared with the same scene in
 // SVG; the tasks of every view on a slow machine (views.mjs); the longest task during heavy work (longest.mjs); repeated runs with and
-// without workers (workshop.mjs); and the search for planted bugs. The times depend on the machine and its load, so quote only the ratios.
+// without workers (workshop.mjs); the search for planted bugs; and the lines that it names in mutants (mutants.mjs).
+// The times depend on the machine and its load, so quote only the ratios.
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
@@ -12,6 +13,7 @@ import { frames } from "./frames.mjs";
 import { grader } from "./grader.mjs";
 import { launch, serve } from "./harness.mjs";
 import { longest } from "./longest.mjs";
+import { mutants } from "./mutants.mjs";
 import { scenario, view } from "./page.mjs";
 import { puzzleCheck } from "./puzzle-check.mjs";
 import { quantile, views } from "./views.mjs";
@@ -286,6 +288,8 @@ const PARTS = {
   check,
   grader: () => grader(join(out, "../release/watercooler")),
   puzzles: () => puzzleCheck(join(out, "../release/watercooler")),
+  // Or the program of another commit, if OTHER_BINARY names it.
+  mutants: () => mutants(process.env.OTHER_BINARY ?? join(out, "../release/watercooler")),
   wasm: throughput,
   seeking,
   bugs: () => execFileSync(join(out, "../release/examples/planted_bugs"), ["3"], { stdio: "inherit" }),

@@ -338,6 +338,9 @@ test("writing: the optional step's bug is found, explained and mended", async ({
     .first()
     .click();
   await page.locator("code-editor .cm-line.ran").first().waitFor();
+  await sentences.filter({ hasText: "line 14" }).click();
+  await page.locator("code-editor .cm-line.suspect .line-note", { hasText: "true" }).waitFor();
+  await page.getByRole("table", { name: "The fields that differ" }).waitFor();
   await shot(page, "writing-bug");
   assert.deepEqual((await axe(page)).violations, []);
 

@@ -7,7 +7,8 @@
 //   readonly  allows no changes
 //   marks     a JSON list of errors, warnings and lines that ran, such as [{"line": 3, "column": 7, "kind": "error", "text": "There is no
 //             variable bok."}, {"line": 5, "kind": "ran"}]; lines and columns begin at 1. The editor scrolls to a new
-// error, unless the user             is typing elsewhere.
+//             error, unless the user is typing elsewhere.
+//   notes     more marks, for a bug: the kind "suspect", and "note" with a text that stands beside its line
 //   show      the first and the last line to scroll to, such as "5 9"; a third number makes a repeated request a new one
 // Events
 //   edit      after each change by the user; its `detail` is the whole text
@@ -84,7 +85,7 @@ function letTabLeave(view) {
 }
 
 class CodeEditor extends HTMLElement {
-  static observedAttributes = ["readonly", "label", "text", "marks", "show"];
+  static observedAttributes = ["readonly", "label", "text", "marks", "notes", "show"];
 
   /** The attributes that have changed since the editor was last on the page. */
   #changed = new Set();
@@ -194,8 +195,8 @@ class CodeEditor extends HTMLElement {
     if (name === "text") {
       this.#replace(this.#typed ?? value ?? "");
       this.#typed = undefined;
-    } else if (name === "marks") {
-      this.#view.dispatch({ effects: replaceMarks(this.#view.state, value) });
+    } else if (name === "marks" || name === "notes") {
+      this.#view.dispatch({ effects: replaceMarks(this.#view.state, this) });
       if (!this.#isTyping) this.show(firstError(this.#view.state));
     } else if (name === "show") this.show(...(value ?? "").split(" ", 2).map(Number));
     else this.#setOptions();
@@ -207,7 +208,7 @@ class CodeEditor extends HTMLElement {
     const insert = state.toText(text);
     if (insert.eq(doc)) return;
     // The marks belong to the new text, whichever attribute was set first.
-    const effects = replaceMarks(state, this.getAttribute("marks"), insert);
+    const effects = replaceMarks(state, this, insert);
     // Undo brings back a replaced program.
     const annotations = [isFromPage.of(true), isolateHistory.of("full"), Transaction.addToHistory.of(doc.length > 0)];
     this.#view.dispatch({ changes: { from: 0, to: doc.length, insert }, effects, annotations });

@@ -1,4 +1,4 @@
-// Marks in the text: errors, warnings, and lines that ran. They come from the attribute `marks` and move with the text.
+// Marks in the text: errors, warnings, lines that ran, and what they did. They come from two attributes, and move with the text.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
@@ -28,6 +28,13 @@ class Message extends WidgetType {
   }
   toDOM() {
     return Object.assign(document.createElement("div"), { className: `message ${this.kind}`, textContent: this.text });
+  }
+}
+
+/** What a line did, beside it. */
+class Note extends Message {
+  toDOM() {
+    return Object.assign(document.createElement("span"), { className: "line-note", textContent: this.text });
   }
 }
 
@@ -76,7 +83,8 @@ const UNDERLINES = { error: "wrong", warning: "doubtful" };
 function draw(doc, marks) {
   return marks.flatMap(({ from, kind, text, word }) => {
     const line = doc.lineAt(word?.from ?? from);
-    if (kind === "ran") return [Decoration.line({ class: "ran" }).range(line.from)];
+    if (kind === "ran" || kind === "suspect") return [Decoration.line({ class: kind }).range(line.from)];
+    if (kind === "note" && text) return [Decoration.widget({ widget: new Note(kind, text), side: 1 }).range(line.to)];
     if (!(kind in UNDERLINES)) return [];
     // Before the next line rather than after this one, where CodeMirror loses the line break at the next key.
     const [at, side] = line.number < doc.lines ? [line.to + 1, -1] : [line.to, 1];
@@ -111,9 +119,10 @@ export function firstError(state) {
   return error && state.doc.lineAt(error.from).number;
 }
 
-/** Returns the effects that replace the marks by those of a JSON text, and read new messages out to users of screen readers. */
-export function replaceMarks(state, json, doc = state.doc) {
-  const placed = parseList(json).flatMap((mark) => place(doc, mark));
+/** Returns the effects that replace the marks by an element's, and read new messages out to users of screen readers. */
+export function replaceMarks(state, element, doc = state.doc) {
+  const given = ["marks", "notes"].flatMap((name) => parseList(element.getAttribute(name)));
+  const placed = given.flatMap((mark) => place(doc, mark));
   const known = messagesOf(state.field(marks).marks).map(({ text }) => text);
   const added = messagesOf(placed).filter(({ text }) => !known.includes(text));
   const lines = added.map(({ from, text }) => `Line ${doc.lineAt(from).number}: ${text}`);

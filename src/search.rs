@@ -24,6 +24,7 @@ use verdict::Verdict;
 
 pub(crate) use expectation::NoBugExpectation;
 pub use faults::Faults;
+pub(crate) use report::Detail;
 #[cfg(any(test, not(target_arch = "wasm32")))]
 pub(crate) use report::Vacuity;
 pub use report::{Bug, BugKind, Tried};
@@ -45,7 +46,6 @@ mod generator;
 mod plan;
 mod replay;
 mod report;
-mod shortfall;
 mod shrink;
 mod source;
 mod subject;
@@ -53,6 +53,7 @@ mod tables;
 mod trial;
 mod verdict;
 mod what_if;
+mod witness;
 
 /// The number of runs of a search, unless the user gives another.
 pub const DEFAULT_RUNS: u64 = 2_000;

@@ -19,7 +19,9 @@ use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
 use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
-pub(crate) use engine::{BUILT_IN_FIELDS, CallTrace, ConditionResult, Token, Tokens};
+pub(crate) use engine::{
+    BUILT_IN_FIELDS, CallTrace, ConditionResult, Token, Tokens, TraceEvent, Write,
+};
 pub use engine::{
     CODE_BYTES_MAX, Call, CallState, HOOKS, Mistake, Program, STEPS_MAX, UncheckedMessage,
     UnmetExpectation,

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::shortfall::has_mark;
+use super::witness::has_mark;
 use crate::base::sort;
 use crate::base::text::quoted;
 
@@ -11,20 +11,32 @@ const WHOLE_JSON_BYTES_MAX: usize = 50;
 /// The most entries of longer data, which halves with each level.
 const ENTRIES_MAX: usize = 6;
 /// The most characters of a text.
-const TEXT_CHARS_MAX: usize = 40;
+const TEXT_CHARS_MAX: usize = 24;
+/// The most characters of a key in a path.
+const KEY_CHARS_MAX: usize = 12;
 
 fn is_identifier(key: &str) -> bool {
     key.starts_with(|c: char| c.is_ascii_alphabetic())
         && key.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
 }
 
-/// Returns `this.cursor` or `this["8001"]`.
-pub(super) fn field_path(field: &str) -> String {
-    if is_identifier(field) {
-        format!("this.{field}")
-    } else {
-        format!("this[{}]", quoted(field))
+/// Returns `this.members["8001"].beat`.
+pub(super) fn path_text(root: &str, path: &[String]) -> String {
+    path.iter().fold(root.to_owned(), |text, key| {
+        if is_identifier(key) {
+            format!("{text}.{key}")
+        } else {
+            format!("{text}[{}]", quoted(&shortened(key, KEY_CHARS_MAX)))
+        }
+    })
+}
+
+/// Returns a text of at most so many characters, which ends with `…` if it was longer.
+pub(super) fn shortened(text: &str, chars_max: usize) -> String {
+    if text.chars().count() <= chars_max {
+        return text.to_owned();
     }
+    text.chars().take(chars_max - 1).chain(['…']).collect()
 }
 
 /// Returns data as a literal. Of long data it keeps the parts that have the mark, or else those that one of the `others` lacks.
@@ -36,12 +48,7 @@ fn excerpt_of_entries(data: &Value, others: &[&Value], mark: &str, entries_max: 
     let entries: Vec<(Option<&str>, &Value)> = match data {
         Value::Null => return "()".to_owned(),
         Value::Bool(_) | Value::Number(_) => return data.to_string(),
-        Value::String(text) => {
-            return match text.char_indices().nth(TEXT_CHARS_MAX) {
-                Some((end, _)) => quoted(&format!("{}…", &text[..end])),
-                None => quoted(text),
-            };
-        }
+        Value::String(text) => return quoted(&shortened(text, TEXT_CHARS_MAX)),
         Value::Array(items) => items.iter().map(|item| (None, item)).collect(),
         Value::Object(fields) => fields.iter().map(|(key, it)| (Some(&**key), it)).collect(),
     };

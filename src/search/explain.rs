@@ -1,7 +1,8 @@
 //! The explanation of a failed run: a few sentences in order of time, about its faults and the messages that matter.
 //!
-//! [`commands`] narrates the faults. [`events`], [`endless`], [`answers`] and [`disagreement`] each explain some kinds of bugs, the last
-//! two with the help of [`critical_condition`], [`steady_state`] and [`exchange`]. All of them make their sentences of the same [`words`].
+//! [`commands`] narrates the faults. [`events`], [`endless`], [`answers`] and [`disagreement`] each explain some kinds of bugs.
+//! [`backwards`] finds the [`facts`] of a script that lead to the bug, [`lines`] narrates them, and [`states`] compares the nodes. Where
+//! no line decides, [`steady_state`] tells what the nodes keep doing. All of them make their sentences of the same [`words`].
 
 use std::collections::BTreeMap;
 
@@ -10,27 +11,30 @@ use super::export::{commands_text, page_link};
 use super::fairness::living_nodes;
 use super::plan::Plan;
 use super::replay::{Replay, SentMessage, Step};
-use super::report::{Bug, BugKind, NONDETERMINISM_ADVICE, rough_duration, scenario_text};
-use super::source::ScriptSource;
+use super::report::{Bug, BugKind, Detail, NONDETERMINISM_ADVICE, rough_duration, scenario_text};
+use super::source::{ScriptSource, fields_of_this};
 use super::subject::Subject;
 use super::tables::News;
 use super::verdict::{Failure, Symptom};
 use super::what_if::WhatIf;
-use crate::analysis::diagnosis::{Lack, Wording, diagnose};
+use crate::analysis::diagnosis::{Cause, Lack, Wording, diagnose};
 use crate::base::english::whole;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 use crate::protocol::script::{CallTrace, Finding};
 use crate::simulation::question::Judgement;
+use facts::Facts;
 
 mod answers;
+mod backwards;
 mod commands;
-mod critical_condition;
 mod disagreement;
 mod endless;
 mod events;
-mod exchange;
+mod facts;
+mod lines;
+mod states;
 mod steady_state;
 mod words;
 
@@ -53,6 +57,8 @@ struct SentencePosition {
 enum Slot {
     /// The command or the arrival that begins the step.
     Trigger,
+    /// A line of the script, by its place among the named ones.
+    Line(usize),
     /// The message with this number, which is sent in the step.
     Sending(u64),
     /// What the step does to its node.
@@ -83,7 +89,8 @@ impl SentencePosition {
 struct Explainer<'a> {
     replay: &'a Replay,
     what_if: WhatIf<'a>,
-    source: Option<ScriptSource<'a>>,
+    source: Option<&'a ScriptSource<'a>>,
+    facts: Option<&'a Facts<'a>>,
     /// The news that the bug is about, the more important first.
     relevant_news: Vec<News>,
     sentences: BTreeMap<SentencePosition, String>,
@@ -91,16 +98,18 @@ struct Explainer<'a> {
     decisive_step: usize,
     /// The line of the script that is to blame in it.
     blamed_line: Option<usize>,
-    /// The sentence that begins with the sending of a message, and goes on to the decisive step.
-    lead_up_position: Option<SentencePosition>,
-    /// The exchange that should have ended a standstill, with its step. It follows the conclusion.
-    exchange: Option<(usize, String)>,
+    /// The lines that the sentences name.
+    named_lines: Vec<usize>,
+    details: BTreeMap<SentencePosition, Detail>,
+    /// The table of the last sentence.
+    final_table: Vec<Vec<String>>,
 }
 
 /// A sentence of an explanation.
 struct Sentence {
     at: SimTime,
     text: String,
+    detail: Detail,
 }
 
 /// Returns the bug that a plan shows.
@@ -111,23 +120,28 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         })
     };
     let replay = replay_to_failure();
+    let source = replay.room.script().map(|script| ScriptSource::new(script));
+    let facts = source.as_ref().map(|source| Facts::new(&replay, source));
+    let warning = replay.room.script_warnings().first();
     let mut explainer = Explainer {
         replay: &replay,
         what_if: WhatIf::new(subject, plan, &replay),
-        source: replay.room.script().map(|script| ScriptSource::new(script)),
+        source: source.as_ref(),
+        facts: facts.as_ref(),
         relevant_news: Vec::new(),
         sentences: BTreeMap::new(),
         decisive_step: replay.steps.len().saturating_sub(1),
         blamed_line: None,
-        lead_up_position: None,
-        exchange: None,
+        named_lines: Vec::from_iter(warning.map(|it| it.mistake.place.line)),
+        details: BTreeMap::new(),
+        final_table: Vec::new(),
     };
     let conclusion = explainer.explain_symptom(failure, subject);
     explainer.narrate_blocked_messages();
     explainer.narrate_commands();
     let mut opening = vec![explainer.room_sentence()];
     // Often it is the cause, as with a misspelt field.
-    if let Some(Finding { mistake, .. }) = replay.room.script_warnings().first() {
+    if let Some(Finding { mistake, .. }) = warning {
         opening.push(whole(&format!(
             "Line {} has a warning: {}",
             mistake.place.line, mistake.sentence
@@ -142,25 +156,19 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
     let pause_min =
         Span::from_millis(PAUSE_ROUNDS * subject.round_ms * subject.round_stretch_factor());
     let mut sentences = explainer.ordered_sentences(opening, conclusion.clone(), pause_min);
-    if let Some((step_index, text)) = explainer.exchange.take() {
-        let at = explainer.time_of(step_index);
-        let at = sentences.last().map_or(at, |last| last.at.max(at));
-        sentences.push(Sentence { at, text });
-    }
     let until = diagram_end(
         sentences.last().map_or(SimTime::ZERO, |last| last.at),
         failure,
         subject,
     );
-    // "Never learns" is seen at the end, unless an exchange follows that shows it.
+    // "Never learns" is seen at the end.
     let is_standstill = matches!(
         failure.kind(),
         BugKind::Disagreement | BugKind::WrongAnswers
     );
-    match &mut sentences[..] {
-        [.., last] if is_standstill && last.text == conclusion => last.at = until,
-        [.., before, exchange] if is_standstill => before.at = exchange.at,
-        _ => {}
+    if let Some(last) = sentences.last_mut().filter(|_| is_standstill) {
+        last.at = until;
+        last.detail.notes.clear();
     }
     let (step, at) = (
         replay.steps.get(explainer.decisive_step),
@@ -197,6 +205,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         until,
         line: explainer.blamed_line,
         conclusion: printable(&conclusion).into_owned(),
+        details: sentences.into_iter().map(|it| it.detail).collect(),
     }
 }
 
@@ -236,7 +245,7 @@ fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &Subject) 
     }
 }
 
-impl Explainer<'_> {
+impl<'a> Explainer<'a> {
     /// Narrates what has led to a failure, and returns the last sentence.
     fn explain_symptom(&mut self, failure: &Failure, subject: &Subject) -> String {
         match &failure.symptom {
@@ -287,7 +296,18 @@ impl Explainer<'_> {
     /// Returns the sentence about the cause of a lack, after a space. It is empty if the diagnosis finds nothing in the way.
     fn cause_sentence(&self, lack: Lack<'_>, node: NodeId) -> String {
         let (run, diagnosis) = (&self.replay.room, diagnose(&self.replay.room, lack));
-        let finding = diagnosis.of(node).filter(|it| it.cause.is_obstacle());
+        // The log does not show what a script has stored, or what its messages mean.
+        let is_guess = |cause: &Cause| match cause {
+            Cause::Refused { .. }
+            | Cause::NeverSent(_)
+            | Cause::LostInterest { .. }
+            | Cause::PassedOver => self.source.is_some(),
+            Cause::Forgotten(_) => self.blamed_line.is_some(),
+            _ => false,
+        };
+        let finding = diagnosis
+            .of(node)
+            .filter(|it| it.cause.is_obstacle() && !is_guess(&it.cause));
         let sentence = finding.map(|it| {
             Wording {
                 run,
@@ -305,22 +325,6 @@ impl Explainer<'_> {
             .map_or(SimTime::ZERO, |step| step.at)
     }
 
-    /// Returns the step whose time a sentence gets. The one that leads up to the decisive step has the time of the
-    /// arrival that it ends with.
-    fn step_of_sentence(&self, position: SentencePosition) -> usize {
-        let mut earlier_sentences = self
-            .sentences
-            .range(..Slot::Trigger.in_step(self.decisive_step));
-        let is_last = earlier_sentences
-            .next_back()
-            .is_some_and(|(last, _)| *last == position);
-        if is_last && self.lead_up_position == Some(position) {
-            self.decisive_step
-        } else {
-            position.step_index
-        }
-    }
-
     /// Returns all sentences in order of time, with one more for each long pause between them.
     fn ordered_sentences(
         &self,
@@ -331,13 +335,19 @@ impl Explainer<'_> {
         let at_start = |text| Sentence {
             at: SimTime::ZERO,
             text,
+            detail: Detail::default(),
         };
         let mut sentences: Vec<Sentence> = opening.into_iter().map(at_start).collect();
-        let narrated = self
-            .sentences
-            .iter()
-            .map(|(position, text)| (self.step_of_sentence(*position), text.clone()));
-        for (step_index, text) in narrated.chain([(self.decisive_step, conclusion)]) {
+        let narrated = self.sentences.iter().map(|(position, text)| {
+            let detail = self.details.get(position).cloned().unwrap_or_default();
+            (position.step_index, text.clone(), detail)
+        });
+        let last = Detail {
+            line: self.blamed_line,
+            table: self.final_table.clone(),
+            ..Detail::default()
+        };
+        for (step_index, text, detail) in narrated.chain([(self.decisive_step, conclusion, last)]) {
             let (previous_at, at) = (
                 sentences.last().map_or(SimTime::ZERO, |last| last.at),
                 self.time_of(step_index),
@@ -347,11 +357,16 @@ impl Explainer<'_> {
                 sentences.push(Sentence {
                     at: previous_at,
                     text,
+                    detail: Detail::default(),
                 });
             }
             sentences.push(Sentence {
                 at: at.max(previous_at),
                 text,
+                detail: Detail {
+                    notes: self.notes(step_index),
+                    ..detail
+                },
             });
         }
         sentences
@@ -414,18 +429,24 @@ impl Explainer<'_> {
         Some(self.source.as_ref()?.program.trace(step.call.as_ref()?))
     }
 
-    /// Returns whether `fn answer()` reads a field of `this`, or may do so by way of other functions.
-    fn is_answer_field(&self, field: &str) -> bool {
-        let source = self.source.iter();
-        let fields = Vec::from_iter(source.flat_map(|it| it.fields_in_function("answer")));
-        fields.is_empty() || fields.contains(&field)
+    /// Returns the fields of `this` that the nodes are judged by.
+    fn judged_fields(&self) -> Vec<&'a str> {
+        match self.source.filter(|it| it.program.question().is_some()) {
+            Some(source) => {
+                fields_of_this(&source.with_callees(source.function("answer"))).collect()
+            }
+            None => vec!["books"],
+        }
     }
 
-    /// Returns the line by which a step changes a field of `this`.
-    fn changing_line(&self, step: &Step, field: &str) -> Option<usize> {
-        self.source
-            .as_ref()?
-            .changing_line(&self.trace(step)?, field)
+    /// Returns the last line by which a step changes the table of books.
+    fn line_that_changes_books(&self, step_index: usize) -> Option<usize> {
+        Some(
+            self.facts?
+                .writes_to(step_index, &["books"], "")
+                .first()?
+                .line,
+        )
     }
 
     /// Returns the line that sends a node its first message in a step.

@@ -14,7 +14,7 @@ use crate::journal::{Entry, EventKind};
 use crate::message::{Kind, NodeId, Packet};
 use crate::network::{Flight, LinkSetting};
 use crate::protocol::Answer;
-use crate::protocol::script::{Call, CallTrace};
+use crate::protocol::script::Call;
 use crate::scenario::room::Room;
 use crate::simulation::{Ran, Simulation};
 use payload::SoughtRow;
@@ -106,15 +106,6 @@ impl Step {
     /// Returns what its node has learned.
     pub(super) fn learned_news(&self) -> impl Iterator<Item = News> {
         self.row_changes.iter().map(|change| change.new)
-    }
-
-    /// Returns the fields of `this` that its call changes, given the trace of that call.
-    pub(super) fn changed_fields<'a>(&self, trace: &'a CallTrace) -> impl Iterator<Item = &'a str> {
-        let value_before = |field: &str| self.call.as_ref()?.field_before(field);
-        let fields_after = trace.state_after.as_object().into_iter().flatten();
-        fields_after
-            .filter(move |(field, value)| value_before(field).as_ref() != Some(value))
-            .map(|(field, _)| field.as_str())
     }
 
     /// Returns its node's new favourite.

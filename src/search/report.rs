@@ -121,6 +121,39 @@ pub struct Bug {
     /// The sentence of the explanation that says what is wrong in the end.
     #[serde(default)]
     pub(crate) conclusion: String,
+    /// What each sentence shows of a script.
+    #[serde(default)]
+    pub(crate) details: Vec<Detail>,
+}
+
+/// The code and the data behind a sentence.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Detail {
+    /// The line that the sentence names.
+    pub(crate) line: Option<usize>,
+    /// The lines that ran in its step, each with the results of its conditions and the values that it wrote.
+    pub(crate) notes: Vec<(usize, String)>,
+    /// The fields that differ, below a row of headings; or nothing.
+    pub(crate) table: Vec<Vec<String>>,
+}
+
+impl Detail {
+    /// Returns the rows of the table with aligned columns.
+    pub(crate) fn table_lines(&self) -> impl Iterator<Item = String> {
+        let width = |column: usize| {
+            self.table
+                .iter()
+                .filter_map(|row| Some(row.get(column)?.chars().count()))
+                .max()
+        };
+        self.table.iter().map(move |row| {
+            let padded = |(column, cell)| format!("{cell:0$}", width(column).unwrap_or(0));
+            Vec::from_iter(row.iter().enumerate().map(padded))
+                .join("   ")
+                .trim_end()
+                .to_owned()
+        })
+    }
 }
 
 impl Bug {
@@ -154,8 +187,16 @@ impl std::error::Error for Bug {}
 impl fmt::Display for Bug {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{}:", self.title())?;
-        for (number, sentence) in (1..).zip(&self.explanation) {
+        for (number, sentence) in (1_usize..).zip(&self.explanation) {
             write!(f, "\n{number:>2}. {sentence}")?;
+            for line in self
+                .details
+                .get(number - 1)
+                .into_iter()
+                .flat_map(Detail::table_lines)
+            {
+                write!(f, "\n      {line}")?;
+            }
         }
         Ok(())
     }

@@ -1,12 +1,15 @@
 //! The lines of a script, as an explanation cites and classifies them.
 
-use crate::protocol::script::{BUILT_IN_FIELDS, CallTrace, Program, Token, Tokens};
+use std::ops::Range;
+
+use crate::protocol::script::{ConditionResult, Program, Token, Tokens};
 
 /// The most characters of a line that are quoted.
 const QUOTED_CHARS_MAX: usize = 80;
 /// The methods that change a list or a map.
-const CHANGING_METHODS: [&str; 10] = [
-    "set", "mixin", "remove", "clear", "push", "pop", "shift", "append", "insert", "truncate",
+const CHANGING_METHODS: [&str; 12] = [
+    "retain", "drain", "set", "mixin", "remove", "clear", "push", "pop", "shift", "append",
+    "insert", "truncate",
 ];
 const ASSIGNMENT_OPERATORS: [&str; 7] = ["=", "+=", "-=", "*=", "/=", "??=", "||="];
 
@@ -30,7 +33,7 @@ impl<'a> ScriptSource<'a> {
             .any(|token| token.text.trim_matches('"') == name)
     }
 
-    fn tokens_of_line(&self, line: usize) -> &[Token<'a>] {
+    pub(super) fn tokens_of_line(&self, line: usize) -> &[Token<'a>] {
         let start_of = |line| {
             self.tokens
                 .all
@@ -108,90 +111,151 @@ impl<'a> ScriptSource<'a> {
         is_single_clause && condition.windows(2).any(compares_text)
     }
 
-    /// Returns the script's own fields of `this` that the condition in a line names.
-    pub(super) fn custom_fields_in_condition(&self, line: usize) -> impl Iterator<Item = &'a str> {
-        fields_of_this(self.condition_tokens(line)).filter(|field| !BUILT_IN_FIELDS.contains(field))
+    /// Returns the indices of the first block that begins after a token, at its depth.
+    fn block_after(&self, index: usize) -> Range<usize> {
+        let all = &self.tokens.all;
+        let start = (index..all.len())
+            .find(|it| all[*it].text == "{" && all[*it].depth == all[index].depth);
+        start
+            .and_then(|start| Some(start..self.tokens.index_after_group(start)?))
+            .unwrap_or_default()
     }
 
-    /// Returns the fields of `this` that a function names.
-    pub(super) fn fields_in_function(
-        &self,
-        name: &str,
-    ) -> impl Iterator<Item = &'a str> + use<'a, '_> {
+    /// Returns the block of a function; it is empty if there is no such function.
+    pub(super) fn function(&self, name: &str) -> &[Token<'a>] {
+        let start = self.tokens.find_all(&["fn", name]).next();
+        start.map_or(&[], |start| &self.tokens.all[self.block_after(start)])
+    }
+
+    /// Returns the name of the function that a line is in, and of its first parameter.
+    pub(super) fn function_at(&self, line: usize) -> (&'a str, &'a str) {
         let start = self
             .tokens
-            .find_all(&["fn", name])
-            .next()
-            .unwrap_or(self.tokens.all.len());
-        let mut top_level_blocks =
-            self.tokens.all[start..].split_inclusive(|token| token.text == "}" && token.depth == 0);
-        fields_of_this(top_level_blocks.next().unwrap_or_default())
-    }
-
-    /// Returns whether more than one line can change a field. A single line only gives it its first value.
-    pub(super) fn is_changed_by_several_lines(&self, field: &str) -> bool {
-        let last_line = self.tokens.all.last().map_or(0, |token| token.place.line);
-        (1..=last_line)
-            .filter(|line| self.can_change(*line, field))
-            .nth(1)
-            .is_some()
-    }
-
-    /// Returns the line by which a call changes a field of `this`, unless several may.
-    pub(super) fn changing_line(&self, trace: &CallTrace, field: &str) -> Option<usize> {
-        // A line with a condition that was never true has run without effect.
-        let is_skipped = |line: usize| {
-            let mut results = trace
-                .conditions
-                .iter()
-                .filter(|condition| condition.line == line)
-                .peekable();
-            results.peek().is_some()
-                && results.all(|condition| !condition.is_true)
-                && self
-                    .tokens_of_line(line)
-                    .iter()
-                    .all(|token| token.text != "else")
-        };
-        let mut lines = trace
-            .executed_lines
+            .all
             .iter()
-            .copied()
-            .filter(|line| self.can_change(*line, field) && !is_skipped(*line));
-        lines.next().filter(|_| lines.next().is_none())
+            .rposition(|it| it.text == "fn" && it.place.line <= line);
+        start.map_or(("", ""), |start| {
+            (self.tokens.text(start + 1), self.tokens.text(start + 3))
+        })
     }
 
-    /// Returns whether a line assigns to a field or to a part of it, or calls a method that changes it.
-    fn can_change(&self, line: usize, field: &str) -> bool {
-        let tokens = self.tokens_of_line(line);
-        let is_changed_at = |index: usize| {
-            // Only the rest of this path counts: `.b[c].d`, and the sign after it.
-            let mut path = tokens[index + 1..]
-                .iter()
-                .filter(|token| token.depth <= tokens[index].depth);
-            let is_in_path = |token: &Token<'_>| {
-                token.is_dot() || token.is_name() || matches!(token.text, "[" | "]")
+    /// Returns some code, followed by the functions that it calls, directly or not.
+    pub(super) fn with_callees(&self, code: &[Token<'a>]) -> Vec<Token<'a>> {
+        let mut uncalled = Vec::from_iter(self.tokens.top_level_names("fn").map(|name| name.text));
+        let mut code = code.to_vec();
+        while let Some(index) = uncalled.iter().position(|name| calls(&code, name)) {
+            code.extend(self.function(uncalled.remove(index)));
+        }
+        code
+    }
+
+    pub(super) fn line_of_constant(&self, name: &str) -> Option<usize> {
+        Some(
+            self.tokens
+                .top_level_names("const")
+                .find(|it| it.text == name)?
+                .place
+                .line,
+        )
+    }
+
+    /// Returns the code of a condition.
+    pub(super) fn tested_code(&self, condition: ConditionResult) -> &[Token<'a>] {
+        let start = condition.token_index;
+        let code = self.tokens.all.get(start..self.block_after(start).start);
+        code.filter(|_| self.tokens.text(start) == "if")
+            .unwrap_or(self.tokens_of_line(condition.line))
+    }
+
+    /// Returns the block of the loop that a line begins with.
+    pub(super) fn loop_block(&self, line: usize) -> Option<&[Token<'a>]> {
+        let first = self
+            .tokens_of_line(line)
+            .iter()
+            .find(|it| matches!(it.text, "for" | "if" | "else"))?;
+        (first.text == "for")
+            .then(|| &self.tokens.all[self.block_after(self.tokens.index_at(first.place))])
+    }
+
+    /// Returns the code that a result keeps from running: the other branch, and what follows a `return`, `continue` or `break`.
+    pub(super) fn skipped_code(&self, condition: ConditionResult) -> Vec<Token<'a>> {
+        let (all, index) = (&self.tokens.all, condition.token_index);
+        if self.tokens.text(index) != "if" {
+            let filtered = self
+                .loop_block(condition.line)
+                .unwrap_or(self.tokens_of_line(condition.line));
+            return if condition.is_true {
+                Vec::new()
+            } else {
+                filtered.to_vec()
             };
-            let end =
-                path.find(|token| !is_in_path(token) || CHANGING_METHODS.contains(&token.text));
-            end.is_some_and(|token| {
-                ASSIGNMENT_OPERATORS.contains(&token.text) || CHANGING_METHODS.contains(&token.text)
-            })
+        }
+
+        let (then, depth) = (self.block_after(index), all[index].depth);
+        let mut end = then.end;
+        while self.tokens.text(end) == "else" {
+            end = self.block_after(end).end.max(end + 1);
+        }
+        let (otherwise, then) = (&all[then.end..end], &all[then]);
+        let (taken, skipped) = if condition.is_true {
+            (then, otherwise)
+        } else {
+            (otherwise, then)
         };
-        // `this[from]` can be any field that the script does not name.
-        let is_named = |pair: &[Token<'_>]| pair[0].is_dot() && pair[1].text == field;
-        let is_computed = !self.tokens.all.windows(2).any(is_named);
-        (1..tokens.len()).any(|index| match &tokens[index - 1..=index] {
-            [this, bracket] if this.text == "this" && bracket.text == "[" => {
-                is_computed && is_changed_at(index - 1)
-            }
-            pair => is_named(pair) && is_changed_at(index),
-        })
+        let left_depth = taken
+            .iter()
+            .filter(|it| it.depth == depth + 1)
+            .find_map(|it| match it.text {
+                "return" => Some(1),
+                "continue" | "break" => Some(depth),
+                _ => None,
+            });
+        let rest = all[end..]
+            .iter()
+            .take_while(|it| left_depth.is_some_and(|depth| it.depth >= depth));
+        skipped.iter().chain(rest).copied().collect()
     }
 }
 
+/// Returns whether some code has an operator or a constant, and so does more than to hand a value on.
+pub(super) fn computes(code: &[Token<'_>]) -> bool {
+    code.iter().any(|it| {
+        it.is_number()
+            || it
+                .text
+                .starts_with(['+', '-', '*', '/', '%', '<', '>', '!', '&'])
+            || matches!(it.text, "==" | "||" | "true" | "false" | "min" | "max")
+    })
+}
+
+/// Returns whether some code calls a function.
+pub(super) fn calls(code: &[Token<'_>], name: &str) -> bool {
+    code.windows(2)
+        .any(|pair| pair[0].text == name && pair[1].text == "(")
+}
+
+/// Returns the first token by which some code assigns to a variable, a field or a part of one, or calls a method that changes it.
+pub(super) fn change_of(code: &[Token<'_>], name: &str) -> Option<usize> {
+    (0..code.len())
+        .filter(|index| code[*index].text == name)
+        .find(|index| {
+            let depth = code[*index].depth;
+            // Only the rest of this path counts: `.b[c].d`, and the sign after it.
+            let mut path = code[index + 1..]
+                .iter()
+                .take_while(|it| it.depth >= depth)
+                .filter(|it| it.depth == depth);
+            let is_in_path =
+                |it: &Token<'_>| it.is_dot() || it.is_name() || matches!(it.text, "[" | "]");
+            let end = path.find(|it| !is_in_path(it) || CHANGING_METHODS.contains(&it.text));
+            end.is_some_and(|it| {
+                ASSIGNMENT_OPERATORS.contains(&it.text) || CHANGING_METHODS.contains(&it.text)
+            })
+        })
+}
+
 /// Returns the fields of `this` that some code names. A name before `(` is a method.
-fn fields_of_this<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
+pub(super) fn fields_of_this<'a>(code: &[Token<'a>]) -> impl Iterator<Item = &'a str> {
     let field_at = |index: usize| match &code[index..] {
         [_, _, _, after, ..] if after.text == "(" => None,
         [this, dot, name, ..] if this.text == "this" && dot.is_dot() => Some(name.text),
@@ -223,14 +287,10 @@ mod tests {
             [false, true]
         );
         assert_eq!(
-            [2, 3, 4].map(|line| source.can_change(line, "sent")),
+            [2, 3, 4].map(|line| change_of(source.tokens_of_line(line), "sent").is_some()),
             [false, true, false]
         );
-        assert!(!source.can_change(4, "count"));
-        assert_eq!(
-            Vec::from_iter(source.custom_fields_in_condition(3)),
-            ["sent"]
-        );
+        assert_eq!(change_of(source.tokens_of_line(4), "count"), None);
         assert_eq!(
             source.cite_line(2),
             r#"line 2 (`if "ack" == m.kind { print("a && b // .ttl"); }`)"#

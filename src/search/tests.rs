@@ -79,21 +79,13 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
         PUZZLE_SCRIPT,
         "set peers 0; set topology star; new 3; message 1 of 8001 -> 8003 drop; run 70s",
     );
-    let explanation = [
-        "Kiran, Ivo and Alba form a star, with Kiran in the middle.",
-        "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\".",
+    for part in [
         "Kiran tells Alba \"Ivo likes A Farewell to Arms (version 1)\", but the message is lost.",
-        "Ivo tells Kiran \"I like A Farewell to Arms (version 1)\" again, but Kiran does not pass it on to Alba, \
-         because the condition in line 14 (`if known != () && m.version <= known.version { return; }`) is true.",
-        "Alba never learns that Ivo likes A Farewell to Arms (version 1), even after 2 hours without a fault. \
-         1 message was lost on the way to Alba.",
-    ];
-    assert_eq!(bug.explanation[..5], explanation);
-    assert!(
-        bug.explanation[5].starts_with(
-            "This exchange should have helped. Kiran holds `this.books[\"8002\"] = #{"
-        )
-    );
+        "is true, which skips a `send`. If it were false, Alba would learn Ivo's A Farewell to Arms (version 1).",
+        "without a fault. 1 message was lost on the way to Alba.",
+    ] {
+        assert!(bug.to_string().contains(part), "{bug}");
+    }
     assert_eq!((bug.line, bug.port), (Some(14), 8001));
     assert_eq!(bug.times.len(), bug.explanation.len());
     assert!(bug.times.is_sorted() && bug.at < bug.until);

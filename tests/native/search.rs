@@ -67,7 +67,7 @@ fn a_found_bug_is_small_fails_again_and_needs_every_line() {
         };
         let again = without(usize::MAX).expect(name);
         assert_eq!(again.explanation(), bug.explanation());
-        assert!((3..=8).contains(&bug.explanation().len()), "{bug}");
+        assert!((3..=16).contains(&bug.explanation().len()), "{bug}");
         // The last line only lets time pass.
         for (gone, line) in lines[..lines.len() - 1].iter().enumerate() {
             assert_eq!(without(gone), None, "{name} fails without {line}");

@@ -157,6 +157,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         load_count={report.loads}
                         code={drafts.code.clone()}
                         marks={view.marks.clone()}
+                        notes={context.hunt.as_ref().and_then(bug_hunt::editor_notes)}
+                        named_line={context.hunt.as_ref().and_then(|hunt| hunt.detail()?.line)}
                         scroll_request={report.scroll}
                     />
                     // `for` has to stay inside this paragraph: among the editor's siblings it would make Yew create the editor anew,

@@ -10,7 +10,7 @@ use crate::display::lanes::Lanes;
 use crate::experiments::job::Job;
 use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;
-use crate::search::{Bug, DEFAULT_RUNS, Faults, Search};
+use crate::search::{Bug, DEFAULT_RUNS, Detail, Faults, Search};
 
 /// The runs after which a search says what it has tried. It goes on, and a later bug takes that back.
 const RUNS_TO_PASS: u64 = 300;
@@ -152,6 +152,16 @@ impl HuntView {
             .as_ref()
             .is_some_and(|answer| answer.ending == Ending::NoBug);
         is_clean && !self.is_stale && Faults::NAMES.iter().all(is_tried)
+    }
+
+    /// Returns the code and the data behind the current sentence, while the room is at its moment and the code is the same.
+    pub(crate) fn detail(&self) -> Option<&Detail> {
+        let (case, index) = (self.case.as_ref()?, self.current?);
+        let (_, at) = case.sentences().nth(index)?;
+        case.bug
+            .details
+            .get(index)
+            .filter(|_| at == self.now && !self.is_stale)
     }
 
     /// Returns whether no search has begun.
@@ -336,6 +346,10 @@ impl BugHunt {
         let now = now.or(chosen).or(bug.map(|bug| bug.at));
         let now = now.unwrap_or(SimTime::ZERO);
         let chosen = self.sentence.filter(|_| chosen == Some(now));
+        let decisive = bug.filter(|bug| bug.line.is_some()).and_then(|bug| {
+            let mut sentences = bug.details.iter().zip(times);
+            sentences.position(|(detail, at)| detail.line == bug.line && *at == now)
+        });
         let is_searched =
             |code| matches!(&self.subject, Some(Subject::Script(searched)) if searched == code);
         HuntView {
@@ -345,7 +359,9 @@ impl BugHunt {
             case: self.case.clone(),
             answer: self.answer.clone(),
             now,
-            current: chosen.or_else(|| times.iter().rposition(|time| *time <= now)),
+            current: chosen
+                .or(decisive)
+                .or_else(|| times.iter().rposition(|time| *time <= now)),
             is_stale: code.is_some_and(|code| !is_searched(code)),
         }
     }

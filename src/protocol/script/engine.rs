@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::BTreeSet;
 use std::fmt;
 use std::rc::Rc;
 
@@ -27,7 +26,7 @@ use variables::ConstantsAndCaptures;
 pub(super) use functions::invalid_receiver_mistake;
 pub(super) use question::{AnswerCall, ON_REQUEST};
 pub(crate) use tokens::{Token, Tokens};
-pub(crate) use trace::{CallTrace, ConditionResult};
+pub(crate) use trace::{CallTrace, ConditionResult, TraceEvent, Write};
 
 mod bounded;
 mod foreign_idioms;
@@ -182,10 +181,10 @@ pub struct CallState {
     pub(super) growth_bytes: u64,
     /// The first expectation of an exercise that was not met.
     pub unmet: Option<UnmetExpectation>,
-    /// The numbers of the lines that ran, if the call is [traced](trace).
-    pub(super) executed_lines: BTreeSet<usize>,
-    /// The conditions that were evaluated, if the call is traced.
-    pub(super) conditions: Vec<ConditionResult>,
+    /// What has happened, if the call is [traced](trace).
+    pub(super) events: Vec<TraceEvent>,
+    /// The number of events after which a traced call is stopped.
+    pub(super) events_max: Option<usize>,
     /// The condition that gets the opposite result.
     pub(super) reversed_condition: Option<ConditionResult>,
     /// The work that it took; see [`meter`].
@@ -439,7 +438,7 @@ impl Program {
         if let reversed @ Some(_) = self.reversed_condition.get()
             && let Some(traced) = self.traced_copy()
         {
-            return traced.call(
+            let (call_state, result) = traced.call(
                 function,
                 arguments,
                 state,
@@ -448,6 +447,9 @@ impl Program {
                     ..call_state
                 },
             );
+            self.unreported_steps
+                .set(self.unreported_steps.get() + call_state.work / STEP_WORK);
+            return (call_state, result);
         }
         let saved_field = self
             .kept_field

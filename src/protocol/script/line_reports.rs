@@ -49,7 +49,7 @@ fn begins_line_with_statement(tokens: &Tokens<'_>, index: usize) -> bool {
         && matches!(previous.text, "{" | ";" | "}")
         && can_begin_statement
         && !KEYWORDS_AFTER_BLOCK.contains(&token.text)
-        && rest_of_line.all(|later| later.text != "=>")
+        && rest_of_line.all(|later| later.text != "=>" || later.depth > token.depth)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The explanation of news that never reaches a node.
 //!
-//! It follows one favourite to a peer of that node. Then it names the [condition](super::critical_condition) of the script that stops it
+//! It follows one favourite to a peer of that node. Then it names the [lines](super::backwards) of the script that stop it
 //! there, or else says what the two nodes [keep doing](super::steady_state).
 
 use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition, Slot};
@@ -12,8 +12,8 @@ use crate::message::NodeId;
 use crate::search::fairness::living_nodes;
 use crate::search::replay::{Replay, SentMessage, Step};
 use crate::search::report::rough_duration;
-use crate::search::shortfall::Shortfall;
 use crate::search::tables::News;
+use crate::search::witness::Witness;
 use crate::simulation::Simulation;
 
 /// News that a node lacks, and a peer that has it.
@@ -29,10 +29,10 @@ impl Gap {
         simulation.holds_newest(self.lacking_node, self.news.origin)
     }
 
-    fn shortfall(self, replay: &Replay) -> Shortfall<'_> {
+    fn witness(self, replay: &Replay) -> Witness<'_> {
         let mut steps = replay.steps.iter();
         let held_since = steps.position(|step| self.is_news_learned_in(self.holder, step));
-        Shortfall::of_favourite(
+        Witness::of_favourite(
             replay,
             self.news,
             self.lacking_node,
@@ -152,7 +152,7 @@ impl<'a> Explainer<'a> {
             .rposition(|step| gap.is_news_learned_in(gap.lacking_node, step));
         let first_lacking_step = learning_step.map(|index| self.narrate_forgetting(gap, index));
         if self.try_narrate_own_row_overwritten(gap.news) {
-            self.narrate_exchange(&gap.shortfall(replay));
+            self.narrate_wrong_value(gap.news.origin, &gap.news.origin.to_string());
         } else {
             // Before the last interception, any change would also change which messages the commands hit.
             let earliest_steps = [
@@ -184,19 +184,19 @@ impl<'a> Explainer<'a> {
             news, lacking_node, ..
         } = missing.first_gap();
         let first_calm_step = replay.last_fault_step().max(first_step);
-        // A slow link may matter far from where the news stops. Then come the steps after the faults, and last those before.
+        // A slow link may matter far from where the news stops.
         let slow_arrivals = replay
             .messages_on_slow_links()
             .filter(|message| replay.carries_or_teaches(message, news))
             .filter_map(SentMessage::arrival_step);
-        let steps_at_gap = (first_calm_step..steps.len())
-            .chain((first_step..first_calm_step).rev())
+        let steps_at_gap = self
+            .calm_steps_first(missing.first_holding_step(steps).unwrap_or(0))
             .filter(|index| missing.concerns(&steps[*index], replay));
-        let condition = self.find_critical_condition(
-            &missing.first_gap().shortfall(replay),
-            slow_arrivals.chain(steps_at_gap),
+        let trail = self.trail_of_missing_value(
+            &missing.first_gap().witness(replay),
+            &mut slow_arrivals.chain(steps_at_gap),
         );
-        let critical_step = condition.as_ref().map(|condition| condition.step_index);
+        let critical_step = trail.causes.first().map(|fact| fact.step_index);
         let undelivered = self
             .messages_with_news(news, lacking_node)
             .find(|message| message.is_undelivered());
@@ -218,21 +218,11 @@ impl<'a> Explainer<'a> {
         }
         self.narrate_stale_reply(gap, critical_step);
 
-        // A condition only shows where the news stops. If an earlier message has made it so, that is the cause.
-        let first_candidate_step = undelivered.map_or(replay.last_interception_step(), |message| {
-            first_step.max(message.sending_step + 1)
-        });
-        let candidate_steps = (first_candidate_step..steps.len())
-            .filter(|index| missing.concerns(&steps[*index], replay));
-        let shortfall = gap.shortfall(replay);
-        if !self.try_narrate_harmful_change(&shortfall, candidate_steps, critical_step) {
-            match condition {
-                Some(condition) => self.narrate_critical_condition(&shortfall, &condition),
-                None => self.narrate_steady_state(gap, first_calm_step),
-            }
+        if critical_step.is_none() {
+            self.narrate_steady_state(gap, first_calm_step);
+            self.narrate_wrong_row(gap);
         }
-        self.narrate_wrong_row(gap);
-        self.narrate_exchange(&shortfall);
+        self.narrate_missing_value(&gap.witness(replay), &trail);
     }
 
     /// Returns the last sentence about a favourite that is missing so long after the last fault.
@@ -341,7 +331,7 @@ impl<'a> Explainer<'a> {
             return learning_step + 1;
         };
         let lead_up_clause = self.narrate_lead_up(step_index, lacking_node, 1);
-        let citation = self.blame_line(self.changing_line(&steps[step_index], "books"), ", at");
+        let citation = self.blame_line(self.line_that_changes_books(step_index), ", at");
         let (name, title) = (self.node_name(lacking_node), self.title_with_origin(news));
         self.sentences.insert(
             Slot::Effect.in_step(step_index),
@@ -414,7 +404,7 @@ impl<'a> Explainer<'a> {
             return false;
         }
         let lead_up_clause = self.narrate_lead_up(step_index, news.origin, 1);
-        let citation = self.blame_line(self.changing_line(&steps[step_index], "books"), ", at");
+        let citation = self.blame_line(self.line_that_changes_books(step_index), ", at");
         let (name, title) = (self.node_name(news.origin), self.versioned_title(news));
         let sentence = format!(
             "{lead_up_clause}, {name}'s own row goes back from {title} to version {next_version}{citation}."

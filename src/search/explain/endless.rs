@@ -47,7 +47,7 @@ impl<'a> Explainer<'a> {
                 .replay
                 .original_message(message.flight.number)
                 .unwrap_or(message);
-            let prefix = if index > 0 { "Because of that, " } else { "" };
+            let prefix = if index > 0 { "In response, " } else { "" };
             let fault = self.fault_clause(message, 0).unwrap_or_default();
             let sentence = format!("{prefix}{}{fault}.", self.sending_clause(message));
             self.sentences
@@ -58,6 +58,9 @@ impl<'a> Explainer<'a> {
             .last()
             .and_then(|message| self.sending_line_of(message));
         let citation = self.blame_line(line, ", by");
+        if let Some(last) = chain.last() {
+            self.narrate_why_sent(last);
+        }
         format!(
             "So it goes on{citation}: the first of these messages alone causes more than {} others.",
             grouped(caused_count - 1)
@@ -103,6 +106,9 @@ impl<'a> Explainer<'a> {
             self.blame_line(line, ", by"),
             counted(message_count, "message"),
         );
+        if let Some((last, _)) = example {
+            self.narrate_why_sent(last);
+        }
         format!(
             "The nodes send more and more{citation}: after {at} there are {counted_messages} {where_phrase}."
         )
@@ -133,15 +139,15 @@ impl<'a> Explainer<'a> {
         match (replay.reply_to(first), first.arrival_step()) {
             (Some(reply), _) => self.narrate_message(reply.flight.number, 0),
             (None, Some(step)) if self.is_kind_ever_replied_to(first) => {
-                let reason = self.blame_silence(step, first.from);
-                self.sentences.insert(
-                    Slot::Effect.in_step(step),
-                    format!("{to} does not answer{reason}."),
-                );
-                self.decisive_step = step;
+                self.sentences
+                    .insert(Slot::Effect.in_step(step), format!("{to} does not answer."));
+                // The line that does not answer is likelier than the one that asks.
+                (self.decisive_step, self.blamed_line) = (step, None);
             }
             (None, _) => {}
         }
+        self.narrate_why_sent(first);
+        self.blamed_line = self.blamed_line.or(self.sending_line_of(first));
         format!(
             "{from} sends it again and again{citation}, even after {} without a fault. A small room that was tried without faults \
              fell silent.",
@@ -181,14 +187,6 @@ impl<'a> Explainer<'a> {
         messages.any(|other| {
             kind_and_is_reply(other) == kind_and_is_reply(message)
                 && replay.reply_to(other).is_some()
-        })
-    }
-
-    /// Returns `, because the condition in line 13 is true`, if one keeps a step from sending a node anything.
-    pub(super) fn blame_silence(&mut self, step_index: usize, to: NodeId) -> String {
-        let condition = self.what_if.silencing_condition(step_index, to);
-        condition.map_or(String::new(), |condition| {
-            format!(", because {}", self.blame_condition(condition, step_index))
         })
     }
 }

@@ -139,6 +139,7 @@ impl Explainer<'_> {
             self.node_name(node),
         );
         let citation = self.blame_line(self.sending_line_of(forwarded), ", at");
+        self.narrate_why_sent(forwarded);
         format!(
             "{lead_up_clause}, {name} passes it on {manner}{citation}. That breaks a rule of flooding, which the script claims."
         )
@@ -169,8 +170,9 @@ impl Explainer<'_> {
                 self.narrate_message(message.flight.number, 0);
             }
         }
-        let line = last_step.and_then(|step| self.changing_line(step, "books"));
+        let line = self.line_that_changes_books(self.decisive_step);
         let citation = self.blame_line(line, " at");
+        self.narrate_wrong_value(node, &older_news.origin.to_string());
         let (newer_title, older_title) = (
             self.title_with_origin(newer_news),
             self.versioned_title(older_news),

@@ -319,7 +319,7 @@ impl<'a> Explainer<'a> {
         });
         let sentence = match wrong_row {
             Some(stored) => {
-                let citation = self.blame_line(self.changing_line(step, "books"), ", at");
+                let citation = self.blame_line(self.line_that_changes_books(arrival_step), ", at");
                 format!(
                     "{lead_up_clause}, {name} stores instead that {}{citation}.",
                     self.likes_clause(stored)
@@ -363,10 +363,11 @@ impl<'a> Explainer<'a> {
         if !is_ttl_spent && !replay.messages.values().any(is_forwarded_message) {
             return false;
         }
-        let mut reason = self.blame_silence(arrival_step, gap.lacking_node);
-        if is_ttl_spent && reason.is_empty() {
-            reason += ", because its TTL is used up";
-        }
+        let reason = if is_ttl_spent {
+            ": its TTL is used up"
+        } else {
+            ""
+        };
         let again = if replay
             .learned_from(message)
             .any(|learned| learned == gap.news)

@@ -63,9 +63,8 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
         &[("wake(500, \"timeout\");", "")],
         "new 2; message 1 of 8002 -> 8001 drop",
         &[
-            "When on_wake runs at Ivo, this.busy becomes true, at line 6 (`this.busy = true;`).",
-            "Ivo does not send Kiran \"digest\", because the condition in line 5 (`if this.busy { return; }`) is true: \
-             this.busy stays true.",
+            "line 6 (`this.busy = true;`) writes `true` into `this.busy`.",
+            "line 5 (`if this.busy { return; }`) is true, which skips a `send`. If it were false, ",
         ],
     );
 }
@@ -77,7 +76,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
         &[("version > (m.have[key] ?? 0)", "version == 1")],
         ONE_NEW_FAVOURITE,
         &[
-            "Kiran leaves Emma (version 2) out of the \"rows\" for Ivo, because the condition in line 16 ",
+            "rows[key] = this.books[key]; }`) is false. If it were true, Ivo would learn Kiran's Emma (version 2).",
         ],
     );
     assert_explains(
@@ -85,7 +84,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
         &[("version > known.version", "version > known.version + 1")],
         ONE_NEW_FAVOURITE,
         &[
-            "Ivo ignores it, because the condition in line 24 (`if known == () || m.rows[key].version > known.version + 1`) is false.",
+            "the condition in line 24 (`if known == () || m.rows[key].version > known.version + 1`) is false.",
         ],
     );
 }
@@ -128,7 +127,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
             ),
         ],
         ONE_NEW_FAVOURITE,
-        &["because the condition in line 16 "],
+        &["condition in line 16 "],
     );
 }
 
@@ -215,7 +214,7 @@ fn an_old_answer_that_ends_the_repeats_is_explained() {
         &[
             "but the message is lost in the cut that follows.",
             "Only now Kiran gets \"ack\" from Ivo, the answer to the earlier message.",
-            "the condition in line 22 ",
+            "condition in line 22 ",
         ],
     );
 }
@@ -268,7 +267,7 @@ fn mistakes_wrong_rows_and_warnings_are_explained_with_their_lines() {
 fn a_ttl_that_is_too_short_is_explained() {
     let code = include_str!("../../../tests/bugs/ttl-falls-twice.rhai");
     let line_topology = "set peers 0; set topology line";
-    let expected = "does not pass it on to Sembene, because the condition in line 17 ";
+    let expected = "condition in line 17 ";
     assert_explains(code, &[], &format!("{line_topology}; new 6"), &[expected]);
     let short_ttl_verdict = Search::of_single_run(&format!("set ttl 1; {line_topology}; new 3"))
         .and_then(Search::find_bug);
@@ -278,7 +277,7 @@ fn a_ttl_that_is_too_short_is_explained() {
         .to_string();
     for part in [
         "2. The room has the setting `set ttl 1`.",
-        ", because its TTL is used up.",
+        ": its TTL is used up.",
     ] {
         assert!(explanation.contains(part), "{explanation}");
     }
@@ -287,7 +286,7 @@ fn a_ttl_that_is_too_short_is_explained() {
         code,
         &stop_at_ttl_6,
         &format!("{line_topology}; new 4"),
-        &["is true for TTL 6."],
+        &["is true for TTL 6"],
     );
 }
 
@@ -324,8 +323,8 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
         &[],
         &scenario,
         &[
-            "Ivo stores that Kiran likes Emma (version 2)",
-            "Ivo ignores it, because the condition in line ",
+            "writes `#{ book: \"Emma\", version: 2 }`",
+            "When Ivo gets that message from Kiran, the condition in line 15 ",
         ],
     );
 }
@@ -376,8 +375,8 @@ fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it
         &[],
         "new 2; message 1 of 8001 -> 8002 drop; book 8001 \"Emma\"",
         &[
-            "this.cursor becomes ",
-            "at line 25 (`this.cursor[from] = ",
+            " into `this.cursor[",
+            " 25 (`this.cursor[from] = ",
             "Without that change, ",
         ],
     );

@@ -6,10 +6,8 @@ use crate::base::english::{capital, counted};
 use crate::base::text::{joined, quoted};
 use crate::command::Command;
 use crate::message::{NodeId, Packet};
-use crate::protocol::script::ConditionResult;
 use crate::search::excerpt::excerpt;
 use crate::search::replay::{DeliveryOutcome, SentMessage, Step};
-use crate::search::shortfall::Wanted;
 use crate::search::tables::News;
 use crate::topology::Topology;
 
@@ -65,47 +63,25 @@ impl Explainer<'_> {
 
     /// Returns `Ada's Dune (version 2)`, or `Dune (version 2)` if Ada is the sender.
     pub(super) fn title_as_sent_by(&self, news: News, sender: NodeId) -> String {
-        self.value_phrase(&Wanted::Favourite(news), Some(sender))
-    }
-
-    /// Returns the words for what a node lacks, as it is in a message of `sender` if there is one.
-    pub(super) fn value_phrase(&self, wanted: &Wanted, sender: Option<NodeId>) -> String {
-        match *wanted {
-            Wanted::Favourite(news) if sender == Some(news.origin) => self.versioned_title(news),
-            Wanted::Favourite(news) => self.title_with_origin(news),
-            Wanted::Value(value) => format!("the value {value}"),
-            Wanted::Member(node) => format!("the news that {} is alive", self.node_name(node)),
-            Wanted::Death(node) => format!("the news that {} is dead", self.node_name(node)),
-            Wanted::SumAbove(_) => "the missing count".to_owned(),
-            Wanted::Answer(_) => "the other answer".to_owned(),
+        if sender == news.origin {
+            self.versioned_title(news)
+        } else {
+            self.title_with_origin(news)
         }
     }
 
-    /// Notes the line of a condition in a step, and returns `the condition in line 13 is true`.
-    pub(super) fn blame_condition(
-        &mut self,
-        ConditionResult { line, is_true, .. }: ConditionResult,
-        step_index: usize,
-    ) -> String {
-        self.blamed_line = Some(line);
-        let Some(source) = &self.source else {
-            return String::new();
-        };
-        let arrived_message = self.replay.arrived_in(&self.replay.steps[step_index]);
-        let rumor = arrived_message.and_then(|message| message.flight.packet.rumor());
-        let ttl_phrase = rumor
-            .filter(|_| source.condition_reads_ttl(line))
-            .map(|rumor| format!(" for TTL {}", rumor.ttl));
-        format!(
-            "the condition in {} is {is_true}{}",
-            source.cite_condition(line),
-            ttl_phrase.unwrap_or_default()
-        )
+    /// Returns ` for TTL 2`, if the condition in a line reads the TTL of the rumor that arrives in a step.
+    pub(super) fn ttl_phrase(&self, line: usize, step_index: usize) -> String {
+        let message = self.replay.arrived_in(&self.replay.steps[step_index]);
+        let rumor = message.and_then(|message| message.flight.packet.rumor());
+        let rumor = rumor.filter(|_| self.source.is_some_and(|it| it.condition_reads_ttl(line)));
+        rumor.map_or(String::new(), |rumor| format!(" for TTL {}", rumor.ttl))
     }
 
     /// Notes the line that is to blame, in place of any earlier one, and cites it after a connective: `, at line 13`.
     pub(super) fn blame_line(&mut self, line: Option<usize>, connective: &str) -> String {
         self.blamed_line = line;
+        self.named_lines.extend(line);
         let citation = self
             .source
             .as_ref()

@@ -1,32 +1,34 @@
-//! Tests of the exchange that ends the explanation of a standstill, and of the lines that may be blamed for one.
+//! Tests of the lines and the table that explain a standstill.
 
 use super::{bug_in, check_scenario};
 
 const SAME_INSTANT: &str = "set gossip 1s; new 2; at 2s request 8001 5; at 2s request 8002 7";
 
-/// Asserts the blamed line of a script in a scenario, and parts of the last sentence.
+const HEARTBEAT: &str = include_str!("../../../protocols/heartbeat.rhai");
+const PLUMTREE: &str = include_str!("../../../protocols/plumtree.rhai");
+
+/// Asserts the best line of a script in a scenario, and a part of the explanation, in which one space stands for any number.
 #[track_caller]
-fn assert_shows(code: &str, scenario: &str, line: Option<usize>, parts: &[&str]) -> String {
+fn assert_shows(code: &str, scenario: &str, line: usize, part: &str) {
     let bug = bug_in(code, scenario);
-    let last = bug.explanation().last().expect("a sentence");
+    let text = Vec::from_iter(bug.to_string().split_whitespace()).join(" ");
     assert!(
-        bug.line == line && parts.iter().all(|part| last.contains(part)),
+        bug.line == Some(line) && text.contains(part),
         "{:?}\n{bug}",
         bug.line
     );
     assert!(bug.times.is_sorted(), "{:?}", bug.times);
-    bug.to_string()
+    assert!(
+        bug.explanation.iter().all(|it| it.chars().count() <= 240),
+        "{bug}"
+    );
+    assert!(text.to_lowercase().matches("line ").count() <= 4, "{bug}");
 }
 
 #[test]
-fn a_tie_is_shown_and_the_refusal_of_an_empty_message_is_not_blamed() {
+fn a_tie_is_shown_in_the_table() {
     let code = include_str!("../../../tests/bugs/clock-tie.rhai");
-    let both = [
-        "`this.r = #{ by: \"8002\", t: 2000, v: 7 }`, and sends Kiran",
-        "`this.r = #{ by: \"8001\", t: 2000, v: 5 }`, before and after.",
-    ];
-    let explanation = assert_shows(code, SAME_INSTANT, Some(8), &both);
-    assert!(!explanation.contains("t: -1"), "{explanation}");
+    assert_shows(code, SAME_INSTANT, 8, "r.t 2000 2000 2000 2000");
     let mended = code.replace(
         "m.t > this.r.t",
         "m.t > this.r.t || m.t == this.r.t && m.by > this.r.by",
@@ -35,43 +37,65 @@ fn a_tie_is_shown_and_the_refusal_of_an_empty_message_is_not_blamed() {
 }
 
 #[test]
-fn an_equal_field_that_decides_is_shown() {
-    let code = r#"const QUESTION = "same";
-        fn on_start(book) { this.version = 0; this.value = 0; }
-        fn answer() { this.value }
-        fn on_request(request) { this.version += 1; this.value = request.value; }
-        fn on_timer() { send(this.peers[0], #{ at: this.version, value: this.value }); }
-        fn on_message(m, from) {
-            if m.at == 0 { return; }
-            if m.at > this.version { this.version = m.at; this.value = m.value; }
-        }"#;
+fn the_line_that_writes_a_wrong_count_is_named() {
+    let code = include_str!("../../../tests/scripts/counter/counts.rhai").replace("max(", "min(");
     assert_shows(
-        code,
+        &code,
+        "set gossip 1s; new 2; request 8001 1",
+        15,
+        "writes `0` into `this.counts[\"8001\"]`",
+    );
+    assert_shows(
+        include_str!("../../../tests/bugs/slot-zero.rhai"),
         SAME_INSTANT,
-        Some(8),
-        &["Kiran holds `this.value = 5` and `this.version = 1`, before and after."],
+        8,
+        "c[\"0\"] 7 7 5 7",
     );
 }
 
 #[test]
-fn counts_that_replace_each_other_are_shown_and_no_line_is_blamed() {
-    let code = include_str!("../../../tests/bugs/slot-zero.rhai");
+fn the_conditions_that_remove_a_living_member_or_revive_a_dead_one_are_named() {
+    let forgets = HEARTBEAT.replace("silent > CLEANUP", "silent != CLEANUP");
+    assert_shows(
+        &forgets,
+        "set gossip 1s; new 2",
+        33,
+        "is true, and it removes `this.members[",
+    );
+    let hearsay = HEARTBEAT.replace("m.beats[port] > ", "m.beats[port] >= ");
+    assert_shows(
+        &hearsay,
+        "set gossip 1s; new 3; kill ivo",
+        49,
+        "If it were false, Kiran would drop Ivo.",
+    );
+}
+
+#[test]
+fn the_return_that_ends_a_repair_is_named() {
+    let scenario = "new 2; message 1 of ivo -> kiran duplicate";
+    let never_grafts = PLUMTREE.replace("if id !in", "if id in");
+    assert_shows(&never_grafts, scenario, 62, "is true, which skips a `send`");
+    let refuses = PLUMTREE.replace("if from == ()", "if m.kind == \"ihave\" && m.id.len() > 3");
+    assert_shows(&refuses, scenario, 43, "kind \"ihave\" id \"");
+}
+
+#[test]
+fn a_shortcut_that_skips_a_removal_is_named() {
+    let code = r#"const QUESTION = "same";
+        fn on_start(book) { this.clock = 0; this.items = []; }
+        fn answer() { this.items }
+        fn on_request(r) { if r.value == 1 { this.items.clear(); } else { this.clock += 1; this.items.push(r.value); } }
+        fn on_timer() { if this.port == "8001" { send("8002", #{ clock: this.clock, items: this.items }); } }
+        fn on_message(m, from) {
+            if m.clock <= this.clock { return; }
+            this.clock = m.clock; this.items = m.items;
+        }"#;
     assert_shows(
         code,
-        SAME_INSTANT,
-        None,
-        &["`this.c = #{ \"0\": 5 }`", "`this.c = #{ \"0\": 7 }`"],
-    );
-    let by_time = code.replace(
-        "let me = \"0\"; this.c[me] = (this.c[me] ?? 0) +",
-        "this.c[`${now()}`] =",
-    );
-    let one_node = SAME_INSTANT.replace("8002", "8001");
-    assert_shows(
-        &by_time,
-        &one_node,
-        None,
-        &["`this.c = #{ \"2000\": 5 }` before, and `this.c = #{ \"2000\": 7 }` after."],
+        "set gossip 1s; new 2; request 8001 2; at 3s request 8001 1",
+        7,
+        "items [] [] [2] [2] clock 1 1 1 1",
     );
 }
 
@@ -79,30 +103,12 @@ fn counts_that_replace_each_other_are_shown_and_no_line_is_blamed() {
 fn the_line_that_leaves_a_value_out_is_blamed() {
     let code = include_str!("../../../tests/bugs/short-cache.rhai");
     let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 61; at 40s heal";
-    let explanation = assert_shows(
-        code,
-        scenario,
-        Some(10),
-        &["Kiran holds `this.v = [61]`", "sends Ivo `#{ v: [] }`."],
-    );
-    assert!(
-        explanation.contains("leaves the value 61 out of the message for Ivo"),
-        "{explanation}"
-    );
+    assert_shows(code, scenario, 10, "Ivo would have the value 61.");
 }
 
 #[test]
 fn a_cursor_under_a_computed_name_is_blamed_with_its_line() {
     let code = include_str!("../../../tests/bugs/split-batch.rhai");
     let scenario = "set gossip 1s; new 2; request 8001 29; at 200ms request 8001 33";
-    let explanation = assert_shows(
-        code,
-        scenario,
-        Some(11),
-        &["sends Kiran `#{ after: 0 }`", "and does not answer."],
-    );
-    assert!(
-        explanation.contains("this[\"8001\"] becomes 0, at line 11"),
-        "{explanation}"
-    );
+    assert_shows(code, scenario, 11, "writes `0` into `this[\"8001\"]`");
 }

@@ -1,5 +1,6 @@
 //! "Find a bug": the choice of faults, the progress, and the result in numbered sentences.
 
+use serde_json::{Value, json};
 use yew::prelude::*;
 
 use super::case_diagram::CaseDiagram;
@@ -210,6 +211,7 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
                     { " " }
                     <span>{ text_with_code_spans(sentence) }</span>
                 </button>
+                if let Some(detail) = case.bug.details.get(index) { { states_table(&detail.table) } }
             </li>
         }
     });
@@ -230,4 +232,36 @@ fn case_report(dispatch: &Callback<Action>, view: &HuntView, case: &Case) -> Htm
             if view.is_stale { { paragraph("note", "The code has changed since.") } }
         </div>
     }
+}
+
+/// The fields that differ, below a sentence.
+fn states_table(table: &[Vec<String>]) -> Html {
+    let Some((headings, rows)) = table.split_first() else {
+        return Html::default();
+    };
+    let cell = |(column, text): (usize, &String)| match column {
+        0 => html! { <th scope="row"><code>{ text }</code></th> },
+        _ => html! { <td>{ text }</td> },
+    };
+    html! {
+        <table class="bug-states" aria-label="The fields that differ">
+            <thead><tr>{ for headings.iter().map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
+            <tbody>{ for rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }</tbody>
+        </table>
+    }
+}
+
+/// Returns the editor's attribute `notes`: what each line did in the step of the current sentence, and the lines that are named.
+pub(super) fn editor_notes(view: &HuntView) -> Option<String> {
+    let case = view
+        .case
+        .as_ref()
+        .filter(|case| case.fixed_scenario.is_none() && !view.is_stale)?;
+    let notes = view.detail().map_or(&[][..], |detail| &detail.notes);
+    let notes = notes
+        .iter()
+        .map(|(line, text)| json!({ "line": line, "kind": "note", "text": text }));
+    let suspects = case.bug.details.iter().filter_map(|detail| detail.line);
+    let suspects = suspects.map(|line| json!({ "line": line, "kind": "suspect" }));
+    Some(Value::from_iter(notes.chain(suspects)).to_string())
 }

@@ -22,6 +22,10 @@ pub(super) struct EditorProps {
     pub(super) code: String,
     /// The marks on the code's lines, in the format of the element's attribute `marks`.
     pub(super) marks: String,
+    /// The marks of a bug's explanation, in the same format.
+    pub(super) notes: Option<String>,
+    /// The line that its current sentence names, which is kept in sight.
+    pub(super) named_line: Option<usize>,
     pub(super) scroll_request: ScrollRequest,
 }
 
@@ -54,6 +58,15 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
             scroll_to_lines(&editor, request.first, request.last);
         }
     });
+    let editor = editor_ref.clone();
+    use_effect_with(
+        (props.named_line, props.scroll_request),
+        move |(line, _)| {
+            if let Some(line) = *line {
+                scroll_to_lines(&editor, line, line);
+            }
+        },
+    );
     let edit_action = |text| Action::Write(WriteAction::Edit(text));
     let (editor, on_edit) = (editor_ref.clone(), props.dispatch.reform(edit_action));
     use_effect_with((), move |()| {
@@ -70,7 +83,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
     let oninput =
         (props.dispatch).reform(move |event: InputEvent| edit_action(target_value(&event)));
     html! {
-        <code-editor ref={editor_ref} marks={props.marks.clone()} label="Your protocol">
+        <code-editor ref={editor_ref} marks={props.marks.clone()} notes={props.notes.clone()} label="Your protocol">
             <p class="no-editor">
                 { "The code editor could not be loaded, so this is a plain text field. Reload the page to try again." }
             </p>

@@ -10,7 +10,7 @@ use rhai::packages::{
 use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 
 use super::meter::Meter;
-use super::trace::REPORT_CONDITION_FUNCTION;
+use super::trace::register_trace_reports;
 use super::variables::ConstantsAndCaptures;
 use super::{
     CALL_DEPTH_MAX, CallState, IdSource, Mistake, NESTING_MAX, OUTPUTS_MAX, RhaiResult, STEPS_MAX,
@@ -21,7 +21,6 @@ use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
-use crate::protocol::script::line_reports::REPORT_LINE_FUNCTION;
 use crate::protocol::script::values::{
     describe_for_error, json_text, map_of, port_of, port_text, to_json,
 };
@@ -308,23 +307,6 @@ fn register_contains(engine: &mut Engine, meter: Rc<Meter>) {
         }
         RhaiResult::Ok(false)
     });
-}
-
-/// Registers the functions with which the [traced](super::trace) copy of a script reports its lines and conditions.
-fn register_trace_reports(engine: &mut Engine, call_state: SharedCallState) {
-    let line_call_state = Rc::clone(&call_state);
-    engine.register_fn(REPORT_LINE_FUNCTION, move |line: i64| {
-        let line = usize::try_from(line).unwrap_or_default();
-        line_call_state.borrow_mut().executed_lines.insert(line);
-    });
-    engine.register_fn(
-        REPORT_CONDITION_FUNCTION,
-        move |condition_number: i64, line: i64, is_true: bool| {
-            call_state
-                .borrow_mut()
-                .record_and_maybe_reverse(condition_number, line, is_true)
-        },
-    );
 }
 
 /// Registers `sent()`, with which the check of an exercise takes the messages that were sent so far.

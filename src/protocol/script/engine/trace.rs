@@ -1,32 +1,81 @@
-//! Repeats a call in a copy of its script that reports its lines and conditions, and in which a condition can be reversed.
+//! Repeats a call in a copy of its script that reports its lines, conditions and variables, and in which a condition can be reversed.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
+use rhai::{Dynamic, Engine, EvalAltResult, Position};
 use serde_json::Value;
 
 use super::tokens::Tokens;
-use super::{Call, CallState, Program};
-use crate::protocol::script::line_reports::with_line_reports;
+use super::{Call, CallState, Program, RhaiResult};
+use crate::base::sort;
+use crate::protocol::script::line_reports::{REPORT_LINE_FUNCTION, with_line_reports};
 use crate::protocol::script::values::{port_of, to_json};
 
 /// The function around each condition. The engine has it for all scripts, and only such copies call it.
-pub(super) const REPORT_CONDITION_FUNCTION: &str = "__if";
+const REPORT_CONDITION_FUNCTION: &str = "__if";
+/// The function after each `let`, and at the beginning of the block of each `for`.
+const REPORT_VARIABLE_FUNCTION: &str = "__let";
+/// The number of writes of one call after which no more are looked for.
+const WRITES_MAX: usize = 32;
 
-/// The condition of an `if`, with its result.
+/// The condition of an `if` or a `filter`, with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ConditionResult {
-    /// Its number among the conditions of the script, from 1.
-    number: i64,
+    /// The index of that word among the tokens of the script.
+    pub(crate) token_index: usize,
     pub(crate) line: usize,
     pub(crate) is_true: bool,
+}
+
+impl ConditionResult {
+    pub(crate) fn opposite(self) -> Self {
+        Self {
+            is_true: !self.is_true,
+            ..self
+        }
+    }
+}
+
+/// A report of a traced call.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum TraceEvent {
+    /// This line begins.
+    Line(usize),
+    Condition(ConditionResult),
+    /// A `let` or a `for` has set a variable.
+    Variable {
+        line: usize,
+        name: String,
+        value: Value,
+    },
+}
+
+impl TraceEvent {
+    pub(crate) fn line(&self) -> usize {
+        match self {
+            Self::Line(line) | Self::Variable { line, .. } => *line,
+            Self::Condition(condition) => condition.line,
+        }
+    }
+}
+
+/// A change of a part of `this`. A missing part is null.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Write {
+    /// The index of the last event before it.
+    pub(crate) event_index: usize,
+    /// The field, and the keys inside it.
+    pub(crate) path: Vec<String>,
+    pub(crate) before: Value,
+    pub(crate) after: Value,
 }
 
 /// What happens in a call.
 #[derive(Debug, Default)]
 pub(crate) struct CallTrace {
-    pub(crate) executed_lines: BTreeSet<usize>,
-    /// Each condition with each of its results, the latest first.
-    pub(crate) conditions: Vec<ConditionResult>,
+    pub(crate) events: Vec<TraceEvent>,
     /// The messages that it sends, in order.
     pub(crate) sends: Vec<TracedSend>,
     /// The line of the last timer that it sets.
@@ -43,23 +92,96 @@ pub(crate) struct TracedSend {
     pub(crate) line: usize,
 }
 
+impl CallTrace {
+    /// Returns the conditions in order, each with the index of its event.
+    pub(crate) fn conditions(&self) -> impl DoubleEndedIterator<Item = (usize, ConditionResult)> {
+        let events = self.events.iter().enumerate();
+        events.filter_map(|(index, event)| match event {
+            TraceEvent::Condition(condition) => Some((index, *condition)),
+            _ => None,
+        })
+    }
+}
+
 impl CallState {
-    /// Notes the result of a condition. Returns that result, or the opposite if this is the reversed condition.
-    pub(super) fn record_and_maybe_reverse(
-        &mut self,
-        number: i64,
-        line: i64,
-        is_true: bool,
-    ) -> bool {
-        let line = usize::try_from(line).unwrap_or_default();
-        let condition = ConditionResult {
-            number,
-            line,
-            is_true,
-        };
-        self.conditions.retain(|earlier| *earlier != condition);
-        self.conditions.insert(0, condition);
-        is_true != (self.reversed_condition == Some(condition))
+    /// Notes an event, or ends the call if it has had its events. A call with a reversed condition notes none.
+    fn record(&mut self, event: impl FnOnce() -> TraceEvent) -> RhaiResult<()> {
+        if self.events_max == Some(self.events.len()) {
+            return Err(EvalAltResult::Exit(Dynamic::UNIT, Position::NONE).into());
+        }
+        if self.reversed_condition.is_none() {
+            self.events.push(event());
+        }
+        Ok(())
+    }
+}
+
+/// Registers the functions with which the traced copy of a script reports its events.
+pub(super) fn register_trace_reports(engine: &mut Engine, call_state: Rc<RefCell<CallState>>) {
+    let unsigned = |number: i64| usize::try_from(number).unwrap_or_default();
+
+    let state = Rc::clone(&call_state);
+    engine.register_fn(REPORT_LINE_FUNCTION, move |line: i64| {
+        state
+            .borrow_mut()
+            .record(|| TraceEvent::Line(unsigned(line)))
+    });
+
+    let state = Rc::clone(&call_state);
+    engine.register_fn(
+        REPORT_VARIABLE_FUNCTION,
+        move |line: i64, name: &str, value: Dynamic| {
+            state.borrow_mut().record(|| TraceEvent::Variable {
+                line: unsigned(line),
+                name: name.to_owned(),
+                value: to_json(&value),
+            })
+        },
+    );
+
+    engine.register_fn(
+        REPORT_CONDITION_FUNCTION,
+        move |index: i64, line: i64, result: Dynamic| -> RhaiResult<Dynamic> {
+            let Ok(is_true) = result.as_bool() else {
+                return Ok(result);
+            };
+            let condition = ConditionResult {
+                token_index: unsigned(index),
+                line: unsigned(line),
+                is_true,
+            };
+            let mut state = call_state.borrow_mut();
+            state.record(|| TraceEvent::Condition(condition))?;
+            Ok((is_true != (state.reversed_condition == Some(condition))).into())
+        },
+    );
+}
+
+/// Adds a write for each part in which two values at a path differ.
+fn add_writes(
+    writes: &mut Vec<Write>,
+    event_index: usize,
+    path: &[String],
+    before: &Value,
+    after: &Value,
+) {
+    if let (Value::Object(old), Value::Object(new)) = (before, after) {
+        let removed = old.keys().filter(|key| !new.contains_key(*key));
+        for key in new
+            .keys()
+            .chain(removed)
+            .filter(|key| before[key] != after[key])
+        {
+            let path = [path, std::slice::from_ref(key)].concat();
+            add_writes(writes, event_index, &path, &before[key], &after[key]);
+        }
+    } else if !path.is_empty() {
+        writes.push(Write {
+            event_index,
+            path: path.to_vec(),
+            before: before.clone(),
+            after: after.clone(),
+        });
     }
 }
 
@@ -85,21 +207,51 @@ impl Program {
         };
         // If the conditions cannot be rewritten, the lines are still reported.
         let build_with_fallback =
-            || build(&with_condition_reports(&self.source)).or_else(|| build(&self.source));
+            || build(&with_value_reports(&self.source)).or_else(|| build(&self.source));
         self.traced_copy.get_or_init(build_with_fallback).as_deref()
     }
 
     /// Repeats a call, and returns the numbers of the lines that run in it.
     #[must_use]
     pub fn executed_lines(&self, call: &Call) -> BTreeSet<usize> {
-        self.trace(call).executed_lines
+        let events = self.trace(call).events.into_iter();
+        events
+            .filter(|event| matches!(event, TraceEvent::Line(_)))
+            .map(|event| event.line())
+            .collect()
+    }
+
+    /// Returns the writes of a call in order. It bisects the events: a call that is stopped early leaves `this` as it was then.
+    pub(crate) fn writes(&self, call: &Call, trace: &CallTrace) -> Vec<Write> {
+        let mut writes = Vec::new();
+        let mut spans = vec![(
+            0..trace.events.len(),
+            call.state_before(),
+            trace.state_after.clone(),
+        )];
+        while let Some((events, before, after)) = spans.pop() {
+            if before == after || events.is_empty() || writes.len() >= WRITES_MAX {
+                continue;
+            }
+            if events.len() == 1 {
+                add_writes(&mut writes, events.start, &[], &before, &after);
+                continue;
+            }
+
+            let (middle, mut stopped) = (events.start.midpoint(events.end), call.clone());
+            stopped.call_state.events_max = Some(middle);
+            let between = self.trace(&stopped).state_after;
+            spans.push((middle..events.end, between.clone(), after));
+            spans.push((events.start..middle, before, between));
+        }
+        writes
     }
 
     /// Repeats a call, and returns what happens in it.
     pub(crate) fn trace(&self, call: &Call) -> CallTrace {
         let Some(traced_copy) = self.traced_copy() else {
             return CallTrace {
-                executed_lines: BTreeSet::from([self.function_place(&call.function).line]),
+                events: vec![TraceEvent::Line(self.function_place(&call.function).line)],
                 ..CallTrace::default()
             };
         };
@@ -119,8 +271,7 @@ impl Program {
                     line: outgoing.place.line,
                 })
                 .collect(),
-            executed_lines: call_state.executed_lines,
-            conditions: call_state.conditions,
+            events: call_state.events,
             last_timer_line: call_state.timers.last().map(|timer| timer.place.line),
             state_after: to_json(&call.state),
         }
@@ -150,12 +301,12 @@ impl Program {
 /// A field of `this` before a call.
 pub(super) struct SavedField {
     name: rhai::Identifier,
-    value: Option<rhai::Dynamic>,
+    value: Option<Dynamic>,
 }
 
 impl SavedField {
     /// Saves a field of a state.
-    pub(super) fn save(name: rhai::Identifier, state: &rhai::Dynamic) -> Self {
+    pub(super) fn save(name: rhai::Identifier, state: &Dynamic) -> Self {
         let value = state
             .as_map_ref()
             .ok()
@@ -164,7 +315,7 @@ impl SavedField {
     }
 
     /// Puts the saved value back, or removes the field if it did not exist.
-    pub(super) fn restore(self, state: &mut rhai::Dynamic) {
+    pub(super) fn restore(self, state: &mut Dynamic) {
         let Ok(mut state) = state.as_map_mut() else {
             return;
         };
@@ -175,37 +326,64 @@ impl SavedField {
     }
 }
 
-/// Returns a script with a call of [`REPORT_CONDITION_FUNCTION`] around each condition. Its lines keep their numbers.
-fn with_condition_reports(source: &str) -> String {
+/// Returns a script that reports its conditions and variables. Its lines keep their numbers.
+fn with_value_reports(source: &str) -> String {
     let tokens = Tokens::new(source);
-    let mut rewritten = String::new();
-    let (mut copied_up_to, mut number) = (0, 0);
-    // The depths of the conditions that have begun.
-    let mut open_depths = Vec::new();
-    for token in &tokens.all {
-        let ends_condition =
-            matches!(token.text, "{" | "=>") && open_depths.last() == Some(&token.depth);
-        if ends_condition {
-            open_depths.pop();
-            rewritten = rewritten + &source[copied_up_to..token.offset] + ")";
-            copied_up_to = token.offset;
-        } else if token.text == "if" {
-            open_depths.push(token.depth);
-            number += 1;
-            let condition_prefix = format!(
-                "if {REPORT_CONDITION_FUNCTION}({number}, {},",
-                token.place.line
-            );
-            rewritten = rewritten + &source[copied_up_to..token.offset] + &condition_prefix;
-            copied_up_to = token.offset + token.text.len();
+    let mut insertions = Vec::new();
+    for (index, token) in tokens.all.iter().enumerate() {
+        let line = token.place.line;
+        let next = |start: usize, depth: usize, texts: &[&str]| {
+            let mut later = tokens
+                .all
+                .iter()
+                .skip(start)
+                .take_while(|it| it.depth >= depth);
+            later
+                .find(|it| it.depth == depth && texts.contains(&it.text))
+                .map(|it| it.offset)
+        };
+        let end_at = |texts: &[&str]| next(index, token.depth, texts);
+        let condition = match token.text {
+            "if" => Some(token.offset + token.text.len()).zip(end_at(&["{", "=>"])),
+            "filter" if tokens.text(index + 2) == "|" => {
+                let bar = next(index + 3, token.depth + 1, &["|"]);
+                bar.map(|offset| offset + 1).zip(end_at(&[")"]))
+            }
+            _ => None,
+        };
+        if let Some((start, end)) = condition {
+            insertions.push((
+                start,
+                format!(" {REPORT_CONDITION_FUNCTION}({index}, {line},"),
+            ));
+            insertions.push((end, ")".to_owned()));
+        }
+
+        let name = tokens.text(index + 1 + usize::from(tokens.text(index + 1) == "("));
+        let end = match token.text {
+            "let" => end_at(&[";"]),
+            "for" => end_at(&["{"]),
+            _ => None,
+        };
+        if let Some(end) = end {
+            insertions.push((
+                end + 1,
+                format!("{REPORT_VARIABLE_FUNCTION}({line}, \"{name}\", {name});"),
+            ));
         }
     }
-    rewritten + &source[copied_up_to..]
+
+    sort::sort_by_key(&mut insertions, |(offset, _)| *offset);
+    let mut rewritten = source.to_owned();
+    for (offset, text) in insertions.iter().rev() {
+        rewritten.insert_str(*offset, text);
+    }
+    rewritten
 }
 
 #[cfg(test)]
 mod tests {
-    use rhai::{Dynamic, Map};
+    use rhai::Map;
 
     use super::*;
 
@@ -230,22 +408,21 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_has_each_result_of_each_condition() {
+    fn a_trace_has_conditions_and_writes_in_order() {
         let program = Program::compile("mine", SOURCE).expect("a script");
         let (_, calls) = sum_and_calls(&program);
         let trace = program.trace(&calls[0]);
-        let conditions = trace
-            .conditions
-            .iter()
-            .map(|condition| (condition.number, condition.line, condition.is_true));
-        let expected = [
-            (4, 7, false),
-            (3, 5, true),
-            (1, 4, false),
-            (2, 4, false),
-            (1, 4, true),
-        ];
-        assert_eq!(conditions.collect::<Vec<_>>(), expected);
+        let true_lines = trace
+            .conditions()
+            .filter(|(_, it)| it.is_true)
+            .map(|(_, it)| it.line);
+        assert_eq!(
+            (Vec::from_iter(true_lines), trace.conditions().count()),
+            (vec![4, 5], 7)
+        );
+        let writes = program.writes(&calls[0], &trace).into_iter();
+        let writes = writes.map(|it| (trace.events[it.event_index].line(), it.after));
+        assert_eq!(Vec::from_iter(writes), [(5, 1.into()), (5, 31.into())]);
         assert_eq!(
             (trace.sends, &trace.state_after["sum"]),
             (vec![], &31.into())
@@ -255,16 +432,14 @@ mod tests {
     #[test]
     fn a_condition_is_reversed_only_where_it_has_that_result() {
         let program = Program::compile("mine", SOURCE).expect("a script");
-        let (number, line, is_true) = (1, 4, true);
-        let (reversed_sum, _) = program.with_reversed_condition(
-            ConditionResult {
-                number,
-                line,
-                is_true,
-            },
-            || sum_and_calls(&program),
-        );
-        let (plain_sum, _) = sum_and_calls(&program);
+        let (plain_sum, calls) = sum_and_calls(&program);
+        let trace = program.trace(&calls[0]);
+        let (_, condition) = trace
+            .conditions()
+            .find(|(_, it)| it.is_true)
+            .expect("n is 2");
+        let (reversed_sum, _) =
+            program.with_reversed_condition(condition, || sum_and_calls(&program));
         // Without its `continue`, the second iteration adds 2.
         assert_eq!((reversed_sum, plain_sum), (33, 31));
     }

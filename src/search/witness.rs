@@ -1,13 +1,11 @@
-//! The value that a node lacks at the end of a failed run: who holds it, which messages carry it, and the exchange that should have
-//! brought it. This is the evidence without which no line of a script is blamed.
+//! The node that lacks a value at the end of a failed run, the node that holds it and since when, and the messages that carry it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::replay::{Replay, SentMessage, Step};
+use super::replay::{AnswerChange, Replay, SentMessage, Step};
 use super::tables::News;
-use super::what_if::CriticalCondition;
 use crate::base::sort;
 use crate::command::Command;
 use crate::message::NodeId;
@@ -36,11 +34,6 @@ impl Wanted {
     /// Returns what one answer lacks that another has.
     fn between(lacking: &Answer, other: &Answer, flaw: Option<&Flaw>) -> Option<Self> {
         let wanted = match (lacking, other, flaw) {
-            (_, _, Some(Flaw::Members { missing, extra })) => {
-                let deaths = extra.iter().copied().map(Self::Death);
-                let members = missing.iter().copied().map(Self::Member);
-                deaths.chain(members).find(|wanted| wanted.is_in(other))?
-            }
             (_, _, Some(Flaw::Missing(values))) => values
                 .iter()
                 .copied()
@@ -77,28 +70,10 @@ impl Wanted {
             _ => false,
         }
     }
-
-    fn is_held_after(&self, step: &Step) -> bool {
-        match self {
-            Self::Favourite(news) => step.learned_news().any(|learned| learned == *news),
-            _ => step.answer.as_ref().is_some_and(|it| self.is_in(it)),
-        }
-    }
-}
-
-/// What a condition has done to the value.
-#[derive(Clone, Copy)]
-pub(super) enum Blame<'a> {
-    /// The node that lacks the value gets it, and does not keep it.
-    Refuses,
-    /// A node does not send this message, which has the value or asks for it.
-    Omits(&'a SentMessage),
-    /// A node throws away the copy that it could have sent.
-    Discards,
 }
 
 /// A value that one node lacks and another holds, or held until it vanished.
-pub(super) struct Shortfall<'a> {
+pub(super) struct Witness<'a> {
     replay: &'a Replay,
     pub(super) wanted: Wanted,
     /// The text of the number, text or key by which the value shows in a script's data.
@@ -113,11 +88,16 @@ pub(super) struct Shortfall<'a> {
     bookkeeping_fields: BTreeSet<String>,
 }
 
-impl<'a> Shortfall<'a> {
+impl<'a> Witness<'a> {
     fn new(replay: &'a Replay, wanted: Wanted, lacking_node: NodeId, holder: NodeId) -> Self {
-        let mut changes = replay.answer_changes(holder);
-        let gain =
-            changes.find(|change| !wanted.is_in(change.before) && wanted.is_in(change.after));
+        let steps = replay.steps.iter().enumerate().rev();
+        let holding_steps = steps
+            .filter(|(_, step)| step.node == Some(holder))
+            .take_while(|(_, step)| step.answer.as_ref().is_none_or(|it| wanted.is_in(it)));
+        let held_since = match wanted {
+            Wanted::Death(node) => replay.last_crash_step(node),
+            _ => holding_steps.last().map(|(index, _)| index),
+        };
         let mark = match &wanted {
             Wanted::Favourite(news) => replay.room.directory().title(news.book).to_string(),
             Wanted::Value(value) => value.to_string(),
@@ -139,7 +119,7 @@ impl<'a> Shortfall<'a> {
         }
         Self {
             replay,
-            held_since: gain.map_or(0, |change| change.step_index),
+            held_since: held_since.unwrap_or(0),
             wanted,
             mark,
             lacking_node,
@@ -168,18 +148,27 @@ impl<'a> Shortfall<'a> {
         wrong: &WrongAnswer,
         is_answer_field: &dyn Fn(&str) -> bool,
     ) -> Self {
-        let mut shortfall =
-            Self::between_nodes(replay).unwrap_or_else(|| Self::of_vanished_value(replay, wrong));
-        let step_index = shortfall.vanishing_step.unwrap_or(replay.steps.len());
-        let difference = match (
-            &shortfall.wanted,
-            replay.room.answer(shortfall.lacking_node),
-        ) {
+        match Wanted::from_flaw(&wrong.flaw) {
+            Some(wanted @ Wanted::Member(node)) => {
+                return Self::new(replay, wanted, wrong.node, node);
+            }
+            Some(wanted @ Wanted::Death(_)) => {
+                return Self::new(replay, wanted, wrong.node, wrong.node);
+            }
+            _ => {}
+        }
+
+        let is_lost_at_once =
+            first_uncounted_step(replay).is_some_and(|it| replay.steps[it].command.is_some());
+        let between_nodes = Self::between_nodes(replay).filter(|_| !is_lost_at_once);
+        let mut witness = between_nodes.unwrap_or_else(|| Self::of_vanished_value(replay, wrong));
+        let step_index = witness.vanishing_step.unwrap_or(replay.steps.len());
+        let difference = match (&witness.wanted, replay.room.answer(witness.lacking_node)) {
             (Wanted::Answer(Answer::Any(held)), Some(Answer::Any(own))) => {
                 first_difference(held, &own)
             }
             (Wanted::SumAbove(_), _) => {
-                let [held, own] = [shortfall.holder, shortfall.lacking_node]
+                let [held, own] = [witness.holder, witness.lacking_node]
                     .map(|node| replay.state_before(node, step_index));
                 // A total is in no message, if the counts that it is made of are.
                 let mut fields = Vec::from_iter(held.as_object().into_iter().flatten());
@@ -188,14 +177,14 @@ impl<'a> Shortfall<'a> {
                     (it.is_number(), !is_answer_field(field))
                 });
                 let mut fields = fields.into_iter().filter(|(field, _)| {
-                    shortfall.vanishing_step.is_none() || is_answer_field(field)
+                    witness.vanishing_step.is_none() || is_answer_field(field)
                 });
                 fields.find_map(|(field, value)| first_difference(value, &own[field]))
             }
             _ => None,
         };
-        shortfall.mark = difference.unwrap_or(shortfall.mark);
-        shortfall
+        witness.mark = difference.unwrap_or(witness.mark);
+        witness
     }
 
     /// Returns something that a node has in its answer and another lacks. It prefers nodes that talk, and the latest request.
@@ -219,7 +208,7 @@ impl<'a> Shortfall<'a> {
             (
                 !links.contains(&(*holder, *lacking)) && !links.contains(&(*lacking, *holder)),
                 !room.can_tell(*holder, *lacking),
-                std::cmp::Reverse(request_index),
+                std::cmp::Reverse(request_index), std::cmp::Reverse(replay.answer_changes(*holder).last().map(|it| it.step_index)),
             )
         })?;
         Some(Self::new(replay, wanted, lacking_node, holder))
@@ -240,13 +229,6 @@ impl<'a> Shortfall<'a> {
                 .map(|change| change.step_index)
                 .max()
                 .or(steps.iter().position(|it| requested(it) == Some(*value))),
-            (Wanted::Death(_) | Wanted::Member(_), _) => steps.iter().rposition(|step| {
-                step.node == Some(wrong.node)
-                    && replay
-                        .arrived_in(step)
-                        .is_some_and(|it| wanted != Wanted::Death(it.from))
-                    && step.at > steps[replay.last_intervention_step()].at
-            }),
             (_, Flaw::TooLow { .. }) => first_uncounted_step(replay),
             _ => changes()
                 .map(|change| change.step_index)
@@ -270,12 +252,10 @@ impl<'a> Shortfall<'a> {
     pub(super) fn is_made_up_in(&self, room: &Room) -> bool {
         match &self.wanted {
             Wanted::Favourite(news) => room.holds_newest(self.lacking_node, news.origin),
-            // A later request raises the sum too.
-            Wanted::SumAbove(_) if self.vanishing_step.is_some() => {
-                room.answer(self.lacking_node).and_then(|it| it.number())
-                    > (self.replay.room.answer(self.lacking_node)).and_then(|it| it.number())
-                    && room.first_bug().is_none()
+            Wanted::Answer(_) | Wanted::SumAbove(_) if self.vanishing_step.is_some() => {
+                matches!(room.judge(), Some(Judgement::AllRight))
             }
+            Wanted::Answer(_) => room.answer(self.lacking_node) == room.answer(self.holder),
             wanted => {
                 let answer = room.answer(self.lacking_node);
                 answer.is_some_and(|answer| wanted.is_in(&answer))
@@ -287,13 +267,14 @@ impl<'a> Shortfall<'a> {
         }
     }
 
-    /// Returns whether a message of the run, or of a fork, has the value.
-    pub(super) fn is_carried_by(&self, run: &Replay, message: &SentMessage) -> bool {
-        match (&self.wanted, run.data_of(message)) {
-            (Wanted::Favourite(news), _) => run.carries_or_teaches(message, *news),
+    /// Returns whether a message has the value.
+    pub(super) fn is_carried_by(&self, message: &SentMessage) -> bool {
+        match (&self.wanted, self.replay.data_of(message)) {
+            (Wanted::Favourite(news), _) => self.replay.carries_or_teaches(message, *news),
+            _ if message.sending_step < self.held_since => false,
             (Wanted::Member(node), _) if message.from == *node => true,
             // Equal counts leave no difference to look for.
-            (Wanted::SumAbove(_), _) if self.mark.is_empty() => true,
+            _ if self.mark.is_empty() => message.from == self.holder,
             (_, Value::Object(fields)) => fields.iter().any(|(field, value)| {
                 !self.bookkeeping_fields.contains(field) && has_mark(field, value, &self.mark)
             }),
@@ -301,133 +282,38 @@ impl<'a> Shortfall<'a> {
         }
     }
 
-    /// Returns whether the value comes to the node that lacks it after a step.
-    pub(super) fn arrives_after(&self, step_index: usize) -> bool {
-        self.replay.messages.values().any(|message| {
-            message.flight.to == self.lacking_node
-                && message.sending_step >= self.held_since
-                && message.arrival_step() > Some(step_index)
-                && self.is_carried_by(self.replay, message)
-        })
+    /// Returns the messages that have the value, and are for the node that lacks it.
+    pub(super) fn carriers(&self) -> impl Iterator<Item = &'a SentMessage> {
+        let messages = self.replay.messages.values();
+        messages.filter(|it| it.flight.to == self.lacking_node && self.is_carried_by(it))
     }
 
-    /// Returns what a condition has done to the value. `None` if nothing, however much its other result may help.
-    pub(super) fn blame<'b>(&'b self, critical: &'b CriticalCondition) -> Option<Blame<'b>> {
-        let (replay, fork) = (self.replay, &critical.fork);
-        let step = &replay.steps[critical.step_index];
-        let is_at_lacking_node = step.node == Some(self.lacking_node);
-        let has_come = match (replay.arrived_in(step), &self.wanted) {
-            // A timer may store what has arrived before.
-            (_, Wanted::Favourite(_)) | (None, Wanted::Value(_)) => true,
-            (None, _) => false,
-            (Some(it), _) => it.sending_step >= self.held_since && self.is_carried_by(replay, it),
+    /// Returns the step in which the node has lost the value, or has failed to count it.
+    pub(super) fn losing_step(&self) -> Option<usize> {
+        // A node that has never listed a dead member is right to believe the first news of it.
+        let is_first_news = |it: &AnswerChange<'_>| {
+            matches!(self.wanted, Wanted::Death(_)) && self.wanted.is_in(it.before)
         };
-        if is_at_lacking_node && has_come && self.wanted.is_held_after(fork.steps.first()?) {
-            return Some(Blame::Refuses);
-        }
-        if critical.confuses_message_kinds()
-            || matches!(self.wanted, Wanted::Death(_))
-            || self.arrives_after(critical.step_index)
-        {
-            return None;
-        }
-        let is_omitted = |unsent: &&SentMessage| {
-            let is_alike = |real: &SentMessage| fork.shape_of(unsent) == replay.shape_of(real);
-            let on_link = |real: &&SentMessage| real.link() == unsent.link();
-            if is_at_lacking_node {
-                // It is a request that nodes do make, and this one no longer does.
-                let mut alike = replay.messages.values().filter(|real| is_alike(real));
-                alike.clone().next().is_some()
-                    && !alike.any(|real| on_link(&real) && real.sending_step >= critical.step_index)
-            } else {
-                let mut sent = replay.sent_in(step).filter(on_link);
-                self.is_carried_by(fork, unsent) && !sent.any(|it| self.is_carried_by(replay, it))
-            }
-        };
-        let omitted = critical.new_messages(replay).filter(is_omitted);
-        if let Some(unsent) = omitted.min_by_key(|it| it.flight.to != self.lacking_node) {
-            return Some(Blame::Omits(unsent));
-        }
-        let (script, call) = (replay.room.script()?, step.call.as_ref()?);
-        let state_after = || script.trace(call).state_after;
-        let (real, forked) = (
-            state_after(),
-            script.with_reversed_condition(critical.condition, state_after),
-        );
-        let has_value = |state: &Value, field: &str| has_mark("", &state[field], &self.mark);
-        let is_kept = |field: &String| {
-            call.field_before(field).as_ref() == Some(&forked[field])
-                && has_value(&forked, field)
-                && !has_value(&real, field)
-        };
-        (!is_at_lacking_node && forked.as_object()?.keys().any(is_kept)).then_some(Blame::Discards)
+        let changes = self
+            .replay
+            .answer_changes(self.lacking_node)
+            .skip_while(is_first_news);
+        let losses =
+            changes.filter(|it| self.wanted.is_in(it.before) && !self.wanted.is_in(it.after));
+        let loss = losses
+            .map(|it| it.step_index)
+            .find(|it| *it >= self.held_since);
+        self.vanishing_step
+            .or(loss)
+            .filter(|it| *it < self.replay.steps.len())
     }
 
-    /// Returns the message between the two nodes that should have helped most. A line was blamed in `blamed_step`.
-    pub(super) fn telling_message(&self, blamed_step: Option<usize>) -> Option<&'a SentMessage> {
-        let replay = self.replay;
-        if let Some(step_index) = self.vanishing_step {
-            return replay.arrived_in(replay.steps.get(step_index)?);
+    /// Returns the mark of the value in `this`. A row of the table of books shows by its port, also where it has another book.
+    pub(super) fn state_mark(&self) -> String {
+        match self.wanted {
+            Wanted::Favourite(news) => news.origin.to_string(),
+            _ => self.mark.clone(),
         }
-        let nodes = replay.room.members().ids().iter();
-        let changes = nodes.flat_map(|node| replay.answer_changes(*node));
-        let learning_steps = (changes.map(|change| &replay.steps[change.step_index]))
-            .chain(replay.steps.iter().filter(|it| !it.row_changes.is_empty()));
-        // The shapes of the messages that have taught a node something, and of those that have asked for them.
-        let (mut teaching_shapes, mut asking_shapes) = (BTreeSet::new(), BTreeSet::new());
-        for message in learning_steps.filter_map(|step| replay.arrived_in(step)) {
-            teaching_shapes.insert(replay.shape_of(message));
-            asking_shapes.extend(
-                replay
-                    .message_replied_to(message)
-                    .map(|it| replay.shape_of(it)),
-            );
-        }
-        let carriers = replay
-            .messages
-            .values()
-            .filter(|it| it.from == self.holder && it.is_undelivered());
-        teaching_shapes.extend(
-            carriers
-                .filter(|it| self.is_carried_by(replay, it))
-                .map(|it| replay.shape_of(it)),
-        );
-        let last_intervention_step = replay.last_intervention_step();
-        let rank = |message: &SentMessage| {
-            let is_from_holder = message.link() == (self.holder, self.lacking_node);
-            let has_arrived = message.arrival_step().is_some();
-            let is_calm = message.sending_step > last_intervention_step;
-            let is_between = is_from_holder || message.link() == (self.lacking_node, self.holder);
-            let is_blamed = is_between && has_arrived && message.arrival_step() == blamed_step;
-            let blamed_rank = is_blamed.then_some(4);
-            if !is_between || message.sending_step < self.held_since || message.delivery.is_none() {
-                return blamed_rank;
-            }
-            let shape = replay.shape_of(message);
-            Some(
-                match is_from_holder && self.is_carried_by(replay, message) {
-                    true if has_arrived => u8::from(!is_calm),
-                    true => 5,
-                    // A rumor is about one favourite, so that about another could not have helped.
-                    _ if !has_arrived || !is_calm || message.flight.packet.rumor().is_some() => {
-                        return blamed_rank;
-                    }
-                    _ if is_from_holder && teaching_shapes.contains(&shape) => 2,
-                    _ if !is_from_holder && asking_shapes.contains(&shape) => 3,
-                    _ if is_blamed => 4,
-                    _ if is_from_holder && replay.message_replied_to(message).is_some() => 6,
-                    _ => 7 + u8::from(!is_from_holder),
-                },
-            )
-        };
-        let ranked = replay
-            .messages
-            .values()
-            .filter_map(|it| Some((rank(it)?, it)));
-        let (_, message) = ranked.min_by_key(|(rank, _)| *rank)?;
-        let reply = replay.reply_to(message);
-        let reply = reply.filter(|it| message.from == self.lacking_node && it.delivery.is_some());
-        Some(reply.unwrap_or(message))
     }
 }
 

@@ -1,0 +1,426 @@
+//! What the lines of a script did in a run, and which earlier lines each of them depends on.
+
+use std::cell::OnceCell;
+
+use serde_json::Value;
+
+use crate::message::NodeId;
+use crate::protocol::script::{CallTrace, ConditionResult, Token, TraceEvent, Write};
+use crate::search::replay::{Replay, SentMessage};
+use crate::search::source::{ScriptSource, calls, change_of, computes, fields_of_this};
+use crate::search::witness::has_mark;
+
+/// The most calls of a node that are searched for the writes to a field.
+const EARLIER_CALLS_MAX: usize = 400;
+/// The most of them that change the field.
+const WRITING_CALLS_MAX: usize = 8;
+
+/// What one line did in one step.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Fact {
+    pub(super) step_index: usize,
+    /// Its place in the trace of that step.
+    pub(super) event_index: usize,
+    pub(super) line: usize,
+    pub(super) kind: FactKind,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum FactKind {
+    Condition(ConditionResult),
+    EmptyLoop,
+    Write(Write),
+    /// It could have changed this field, and has not.
+    IdleWrite(String),
+    /// It has set a variable to this value.
+    Variable(String, Value),
+    /// It has a part in the value of this variable or function.
+    Computes(String),
+    /// It gives this function its arguments.
+    Calls(String),
+    /// It gives a constant or a field its first value.
+    Defines(String),
+    Send(NodeId),
+    /// The same, where only the content of the message matters.
+    Message(NodeId),
+}
+
+impl Fact {
+    pub(super) fn write(&self) -> Option<&Write> {
+        match &self.kind {
+            FactKind::Write(write) => Some(write),
+            _ => None,
+        }
+    }
+
+    fn beside(&self, line: usize, kind: FactKind) -> Self {
+        Self {
+            line,
+            kind,
+            ..*self
+        }
+    }
+}
+
+/// The facts of a run. Each call is repeated when it is first asked about.
+pub(super) struct Facts<'a> {
+    replay: &'a Replay,
+    pub(super) source: &'a ScriptSource<'a>,
+    traces: Vec<OnceCell<CallTrace>>,
+    writes: Vec<OnceCell<Vec<Fact>>>,
+}
+
+impl<'a> Facts<'a> {
+    pub(super) fn new(replay: &'a Replay, source: &'a ScriptSource<'a>) -> Self {
+        let traces = replay.steps.iter().map(|_| OnceCell::new()).collect();
+        Self {
+            replay,
+            source,
+            traces,
+            writes: vec![OnceCell::new(); replay.steps.len()],
+        }
+    }
+
+    pub(super) fn trace(&self, step_index: usize) -> &CallTrace {
+        let call = self.replay.steps[step_index].call.as_ref();
+        self.traces[step_index].get_or_init(|| {
+            call.map(|call| self.source.program.trace(call))
+                .unwrap_or_default()
+        })
+    }
+
+    /// Returns the writes of a step to `this`, in order.
+    pub(super) fn writes(&self, step_index: usize) -> &[Fact] {
+        let trace = self.trace(step_index);
+        let fact = |write: Write| {
+            // In `this.a = f()`, the lines of `f` are the last that began.
+            let mut lines = trace.events[..=write.event_index]
+                .iter()
+                .map(TraceEvent::line);
+            let last = trace.events[write.event_index].line();
+            let line = lines.rfind(|line| {
+                let code = self.source.tokens_of_line(*line);
+                change_of(code, "this").is_some()
+                    && (*line == last
+                        || calls(
+                            &self.source.with_callees(code),
+                            self.source.function_at(last).0,
+                        ))
+            });
+            let line = line.unwrap_or(last);
+            Fact {
+                step_index,
+                event_index: write.event_index,
+                line,
+                kind: FactKind::Write(write),
+            }
+        };
+        let calls = self.replay.steps[step_index].call.iter();
+        self.writes[step_index].get_or_init(|| {
+            calls
+                .flat_map(|call| self.source.program.writes(call, trace))
+                .map(fact)
+                .collect()
+        })
+    }
+
+    /// Returns the writes of a step to some fields, the latest first. With a mark, only those that have it.
+    pub(super) fn writes_to(&self, step_index: usize, fields: &[&str], mark: &str) -> Vec<Fact> {
+        let is_wanted = |write: &Write| {
+            fields.contains(&&*write.path[0]) && (mark.is_empty() || is_about(write, mark))
+        };
+        let writes = self.writes(step_index).iter().rev();
+        writes
+            .filter(|it| it.write().is_some_and(is_wanted))
+            .cloned()
+            .collect()
+    }
+
+    /// Returns the last line of a step that has assigned to one of these fields without changing anything.
+    pub(super) fn idle_write(&self, step_index: usize, fields: &[&str]) -> Option<Fact> {
+        let others = [
+            &self.obstacles(step_index, fields)[..],
+            self.writes(step_index),
+        ]
+        .concat();
+        let mut events = self.trace(step_index).events.iter().enumerate().rev();
+        events.find_map(|(event_index, event)| {
+            let (line, code) = (event.line(), self.source.tokens_of_line(event.line()));
+            let field = fields_of_this(code)
+                .find(|it| fields.contains(it) && change_of(code, it).is_some())?;
+            let kind = FactKind::IdleWrite(field.to_owned());
+            others.iter().all(|it| it.line != line).then_some(Fact {
+                step_index,
+                event_index,
+                line,
+                kind,
+            })
+        })
+    }
+
+    /// Returns the conditions and the empty loops of a step, each result once and the latest first.
+    pub(super) fn branches(&self, step_index: usize) -> Vec<Fact> {
+        let (events, mut facts) = (&self.trace(step_index).events, Vec::<Fact>::new());
+        let has_items = |at: usize| {
+            events
+                .iter()
+                .any(|it| matches!(it, TraceEvent::Variable { line, .. } if *line == at))
+        };
+        for (event_index, event) in events.iter().enumerate().rev() {
+            let kind = match *event {
+                TraceEvent::Condition(condition) => FactKind::Condition(condition),
+                TraceEvent::Line(line)
+                    if self.source.loop_block(line).is_some() && !has_items(line) =>
+                {
+                    FactKind::EmptyLoop
+                }
+                _ => continue,
+            };
+            if facts
+                .iter()
+                .all(|it| it.line != event.line() || it.kind != kind)
+            {
+                facts.push(Fact {
+                    step_index,
+                    event_index,
+                    line: event.line(),
+                    kind,
+                });
+            }
+        }
+        facts
+    }
+
+    /// Returns the code that a branch has kept from running, with the functions that it calls.
+    pub(super) fn skipped_by(&self, branch: &Fact) -> Vec<Token<'a>> {
+        self.source.with_callees(&match branch.kind {
+            FactKind::Condition(condition) => self.source.skipped_code(condition),
+            _ => self
+                .source
+                .loop_block(branch.line)
+                .unwrap_or_default()
+                .to_vec(),
+        })
+    }
+
+    /// Returns the branches of a step that have kept one of these fields or variables from being changed.
+    pub(super) fn obstacles(&self, step_index: usize, names: &[&str]) -> Vec<Fact> {
+        let mut branches = self.branches(step_index);
+        branches.retain(|branch| {
+            let skipped = self.skipped_by(branch);
+            names.iter().any(|name| change_of(&skipped, name).is_some())
+        });
+        branches
+    }
+
+    /// Returns the conditions that have led to a fact, the nearest first.
+    pub(super) fn guards(&self, fact: &Fact) -> Vec<Fact> {
+        let (mut seen, mut guards) = (Vec::new(), Vec::new());
+        for (event_index, condition) in self.trace(fact.step_index).conditions().rev() {
+            if event_index > fact.event_index || seen.contains(&condition.token_index) {
+                continue;
+            }
+            seen.push(condition.token_index);
+
+            let enabled = self
+                .source
+                .with_callees(&self.source.skipped_code(condition.opposite()));
+            if enabled.iter().any(|token| token.place.line == fact.line) {
+                guards.push(Fact {
+                    event_index,
+                    ..fact.beside(condition.line, FactKind::Condition(condition))
+                });
+            }
+        }
+        guards
+    }
+
+    pub(super) fn sending(&self, message: &SentMessage) -> Option<Fact> {
+        let message = self.replay.original_message(message.flight.number)?;
+        let (step_index, to) = (message.sending_step, message.flight.to);
+        let mut sent = self
+            .replay
+            .sent_in(&self.replay.steps[step_index])
+            .filter(|it| it.flight.to == to);
+        let number = sent.position(|it| it.flight.number == message.flight.number)?;
+        let trace = self.trace(step_index);
+        let line = trace
+            .sends
+            .iter()
+            .filter(|it| it.port == to.port())
+            .nth(number)?
+            .line;
+        let event_index = trace.events.iter().rposition(|it| it.line() == line)?;
+        Some(Fact {
+            step_index,
+            event_index,
+            line,
+            kind: FactKind::Send(to),
+        })
+    }
+
+    /// Returns the lines of a function as facts after a step, the last first.
+    pub(super) fn result_of(&self, function: &str, step_index: usize) -> Vec<Fact> {
+        let code = self.source.function(function).iter().rev();
+        let mut lines = Vec::from_iter(code.filter(|it| it.is_name()).map(|it| it.place.line));
+        lines.dedup();
+        let fact = |line| Fact {
+            step_index,
+            event_index: usize::MAX,
+            line,
+            kind: FactKind::Computes(format!("{function}()")),
+        };
+        lines.into_iter().map(fact).collect()
+    }
+
+    /// Returns the code whose values a fact has used.
+    pub(super) fn code_of(&self, fact: &Fact) -> &'a [Token<'a>] {
+        let line = self.source.tokens_of_line(fact.line);
+        match fact.kind {
+            FactKind::Condition(condition) => self.source.tested_code(condition),
+            FactKind::Message(_) => {
+                let call = &line[line.iter().position(|it| it.text == "send").unwrap_or(0)..];
+                &call[call.iter().position(|it| it.text == ",").unwrap_or(0)..]
+            }
+            _ => line,
+        }
+    }
+
+    /// Returns the facts that have made what a fact reads: constants, variables, functions, fields, and last the message.
+    pub(super) fn inputs(&self, fact: &Fact, mark: &str) -> Vec<Fact> {
+        if matches!(fact.kind, FactKind::Defines(_)) {
+            return Vec::new();
+        }
+
+        let (code, mut inputs) = (self.code_of(fact), Vec::new());
+        for (index, name) in code
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| it.is_name() && it.text != "this" && it.depth > 0)
+        {
+            if let Some(line) = self.source.line_of_constant(name.text) {
+                inputs.insert(
+                    0,
+                    fact.beside(line, FactKind::Defines(name.text.to_owned())),
+                );
+            } else if calls(code, name.text) {
+                if change_of(self.source.function(name.text), "this").is_none() {
+                    let lines = self.result_of(name.text, fact.step_index).into_iter();
+                    inputs.extend(lines.map(|it| fact.beside(it.line, it.kind)));
+                }
+            } else if index == 0 || !code[index - 1].is_dot() {
+                inputs.extend(self.assignments(fact, name.text));
+            }
+        }
+        for field in fields_of_this(code).filter(|it| !matches!(*it, "port" | "peers")) {
+            inputs.extend(self.last_writes(fact, field, mark));
+        }
+
+        let (function, parameter) = self.source.function_at(fact.line);
+        if function == "on_message" && code.iter().any(|it| it.is_name() && it.text == parameter) {
+            let message = self.replay.arrived_in(&self.replay.steps[fact.step_index]);
+            inputs.extend(message.and_then(|it| {
+                Some(Fact {
+                    kind: FactKind::Message(it.flight.to),
+                    ..self.sending(it)?
+                })
+            }));
+        }
+        inputs
+    }
+
+    /// Returns the lines that have set or changed a variable before a fact, or have kept it from being changed.
+    fn assignments(&self, fact: &Fact, variable: &str) -> Vec<Fact> {
+        let function = self.source.function_at(fact.line);
+        let mut facts = self.obstacles(fact.step_index, &[variable]);
+        facts.retain(|it| {
+            it.event_index < fact.event_index && self.source.function_at(it.line) == function
+        });
+        let events = self.trace(fact.step_index).events.iter().enumerate();
+        for (event_index, event) in events.take(fact.event_index).rev() {
+            if self.source.function_at(event.line()) != function
+                && calls(self.source.tokens_of_line(event.line()), function.0)
+            {
+                // It is a parameter.
+                facts.push(Fact {
+                    event_index,
+                    ..fact.beside(event.line(), FactKind::Calls(function.0.to_owned()))
+                });
+                break;
+            }
+
+            let kind = match event {
+                TraceEvent::Variable { name, value, .. } if name == variable => {
+                    FactKind::Variable(name.clone(), value.clone())
+                }
+                TraceEvent::Line(line)
+                    if *line != fact.line
+                        && change_of(self.source.tokens_of_line(*line), variable).is_some() =>
+                {
+                    FactKind::Computes(variable.to_owned())
+                }
+                _ => continue,
+            };
+            if self.source.function_at(event.line()) == function {
+                facts.push(Fact {
+                    event_index,
+                    ..fact.beside(event.line(), kind)
+                });
+                if matches!(event, TraceEvent::Variable { .. }) {
+                    break;
+                }
+            }
+        }
+        facts
+    }
+
+    /// Returns the latest writes to a field before a fact, or else its first value. If some have the mark, it returns only those.
+    pub(super) fn last_writes(&self, fact: &Fact, field: &str, mark: &str) -> Vec<Fact> {
+        let steps = &self.replay.steps;
+        let changes_field = |index: &usize| {
+            let call = steps[*index].call.as_ref();
+            call.is_some_and(|call| {
+                call.field_before(field).as_ref() != self.trace(*index).state_after.get(field)
+            })
+        };
+        let earlier = (0..=fact.step_index)
+            .rev()
+            .filter(|it| steps[*it].node == steps[fact.step_index].node);
+        let writing = earlier
+            .clone()
+            .take(EARLIER_CALLS_MAX)
+            .filter(changes_field)
+            .take(WRITING_CALLS_MAX);
+        let mut writes =
+            Vec::from_iter(writing.flat_map(|index| self.writes_to(index, &[field], "")));
+        writes.retain(|it| (it.step_index, it.event_index) < (fact.step_index, fact.event_index));
+        writes.retain(|it| self.source.function_at(it.line).0 != "on_start");
+
+        let is_marked = |it: &Fact| it.write().is_some_and(|write| is_about(write, mark));
+        if writes.iter().any(is_marked) {
+            writes.retain(is_marked);
+        }
+
+        let idle = earlier
+            .take(WRITING_CALLS_MAX)
+            .find_map(|index| self.idle_write(index, &[field]));
+        writes.extend(idle.filter(|it| {
+            computes(self.code_of(it)) && self.source.function_at(it.line).0 != "on_start"
+        }));
+
+        let start = self.source.function("on_start");
+        if let Some(index) = change_of(start, field).filter(|_| writes.is_empty()) {
+            writes.push(fact.beside(
+                start[index].place.line,
+                FactKind::Defines(format!("this.{field}")),
+            ));
+        }
+        writes
+    }
+}
+
+/// Returns whether a write is at a mark, or adds or removes it.
+pub(super) fn is_about(write: &Write, mark: &str) -> bool {
+    write.path.iter().any(|key| key == mark)
+        || has_mark("", &write.before, mark) != has_mark("", &write.after, mark)
+}
