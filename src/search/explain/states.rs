@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::Explainer;
-use super::facts::{Fact, Facts};
+use super::facts::{Fact, FactKind, Facts};
 use crate::base::sort;
 use crate::base::text::printable;
 use crate::search::excerpt::{excerpt, path_text, shortened};
@@ -34,7 +34,12 @@ impl Explainer<'_> {
         ];
         let states = states.map(|(node, index)| replay.state_before(node, index));
         let (data, code) = (replay.data_of(message), facts.code_of(fact));
-        let read = Vec::from_iter(fields_of_this(code));
+        let mut read = Vec::from_iter(fields_of_this(code));
+        for input in facts.inputs(fact, mark) {
+            if matches!(input.kind, FactKind::Variable(..)) {
+                read.extend(fields_of_this(facts.code_of(&input)));
+            }
+        }
 
         let mut rows = Table::new();
         for path in self.differing_paths(&states, &read, mark) {
