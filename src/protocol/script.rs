@@ -439,7 +439,7 @@ impl Script {
         let (mut prepared, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
         for outgoing in outgoing_messages {
             let exceeded_here = LimitExceeded::at(Some(outgoing.place));
-            let message = prepare_message(outgoing, &mut latest_rumor, cx);
+            let message = prepare_message(outgoing, &mut latest_rumor, &self.program, cx);
             // Most calls send copies of one rumor, so only the first is examined.
             if prepared.is_empty() && matches!(message, Ok((_, MessageContent::Rumor(_)))) {
                 add_warnings(Vec::from_iter(extra_field_warning(outgoing)), cx);

@@ -31,6 +31,7 @@ pub(crate) use trace::{CallTrace, ConditionResult, TraceEvent, Write};
 mod bounded;
 mod foreign_idioms;
 mod functions;
+mod lost_changes;
 mod meter;
 mod mistakes;
 mod probes;

@@ -53,6 +53,7 @@ pub(super) fn rumor_to_map(rumor: &Message, directory: &Directory, program: &Pro
 pub(super) fn prepare_message<'a>(
     unchecked: &'a UncheckedMessage,
     conversion_cache: &mut Option<(&'a Dynamic, Message)>,
+    program: &Program,
     cx: &Context<'_>,
 ) -> Result<(NodeId, MessageContent), Mistake> {
     let UncheckedMessage { to, message, place } = unchecked;
@@ -69,6 +70,10 @@ pub(super) fn prepare_message<'a>(
     }
     let rumor = match conversion_cache {
         Some((cached_value, rumor)) if are_equal_flat_maps(message, cached_value) => Some(*rumor),
+        // A script with a question spreads no books, so it may have a `payload` of its own.
+        _ if program.question().is_some() => {
+            read_rumor(message, cx.around.directory).unwrap_or_default()
+        }
         _ => read_rumor(message, cx.around.directory).map_err(mistake_here)?,
     };
     *conversion_cache = rumor.map(|rumor| (message, rumor));
@@ -122,7 +127,7 @@ fn read_rumor(value: &Dynamic, directory: &Directory) -> Result<Option<Message>,
     };
     let required_field = |key: &str| {
         let value = map.get(key).filter(|value| !value.is_unit());
-        value.ok_or_else(|| format!("the message has no {key}"))
+        value.ok_or_else(|| format!("the message has no {key}, which one with a payload needs; add it, or rename payload"))
     };
     let number_field = |key: &str, max: u64| {
         let value = required_field(key)?;

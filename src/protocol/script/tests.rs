@@ -281,7 +281,7 @@ fn mistakes_are_explained_with_their_place() {
         ),
         (
             "send(this.peers[0], #{ payload: \"x\" });",
-            "the message has no port (column 17)",
+            "the message has no port, which one with a payload needs; add it, or rename payload (column 17)",
         ),
         (
             "let s = \"ab\"; loop { s += s; }",

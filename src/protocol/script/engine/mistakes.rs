@@ -16,7 +16,7 @@ use crate::message::Place;
 /// The most characters of a mistake. A script can throw a text of any length.
 const SENTENCE_CHARS_MAX: usize = 300;
 /// Rhai's name for each type, and the words for it in our sentences.
-const TYPE_WORDS: [(&str, &str); 8] = [
+const TYPE_WORDS: [(&str, &str); 13] = [
     ("()", "nothing"),
     ("i64", "a number"),
     ("string", "a text"),
@@ -25,7 +25,13 @@ const TYPE_WORDS: [(&str, &str); 8] = [
     ("array", "a list"),
     ("bool", "true or false"),
     ("Fn", "a function"),
+    ("char", "a letter"),
+    ("range", RANGE_WORDS),
+    ("range=", RANGE_WORDS),
+    ("core::ops::range::Range<i64>", RANGE_WORDS),
+    ("core::ops::range::RangeInclusive<i64>", RANGE_WORDS),
 ];
+const RANGE_WORDS: &str = "a range";
 /// Rhai's name for the type of a text in the signature of a function.
 const TEXT_TYPE_IN_SIGNATURE: &str = "&str | ImmutableString | String";
 /// An example of a call for each function of a node.
@@ -148,6 +154,11 @@ pub(super) fn explain_runtime_error(
                 ])
             })
         }
+        Error::ErrorMismatchDataType(expected, actual, _)
+            if expected == "i64" && type_in_words(actual) == RANGE_WORDS =>
+        {
+            site.explain_foreign_idiom(&["range"])
+        }
         Error::ErrorFor(_) => site
             .explain_misspelt_field("for")
             .or_else(|| site.explain_foreign_idiom(&["loop"])),
@@ -174,6 +185,40 @@ impl<'a> ErrorSite<'a> {
     /// Explains the code here if it is JavaScript or Python, by these sections of the table of [`foreign_idioms`].
     fn explain_foreign_idiom(&self, sections: &[&str]) -> Option<Mistake> {
         foreign_idioms::explain(self.tokens, self.token_index, sections)
+    }
+
+    /// Explains a key in `#{ … }` that is more than a name or a plain text.
+    fn explain_computed_key(&self) -> Option<Mistake> {
+        let (tokens, index) = (self.tokens, self.token_index);
+        let depth = tokens.all.get(index)?.depth;
+        let opening = (0..index).rfind(|earlier| tokens.all[*earlier].depth < depth)?;
+        // Rhai stumbles over the key's first token or its second.
+        let start = (index - 1..=index)
+            .find(|start| *start > opening && matches!(tokens.text_before(*start), "#{" | ","))?;
+        let is_end = |later: &usize| {
+            tokens.all[*later].depth <= depth && matches!(tokens.text(*later), ":" | "," | "}")
+        };
+        let end = (start..tokens.all.len()).find(is_end)?;
+
+        let is_computed = tokens.text(start).starts_with(['`', '[', '('])
+            || matches!(tokens.text(start + 1), "." | "[" | "(" | "+");
+        if tokens.text(opening) != "#{" || !is_computed {
+            return None;
+        }
+
+        let key = tokens.source_text(start..end);
+        let sentence = if tokens.text(end) == ":" {
+            let key = key
+                .strip_prefix('[')
+                .and_then(|key| key.strip_suffix(']'))
+                .unwrap_or(key);
+            format!(
+                "a key in #{{ }} is a fixed name; set this one afterwards, like let map = #{{}}; map[{key}] = …;"
+            )
+        } else {
+            format!("each field needs a name, like #{{ name: {key} }}")
+        };
+        Some(Mistake::new(tokens.all[start].place, &sentence))
     }
 
     /// Explains `value.field` for a value that has no fields. Rhai's `message` names the field and the type, each in single quotes.
@@ -536,7 +581,10 @@ pub(super) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mi
         _ if is_top_level => &["outside", "syntax"],
         _ => &["syntax"],
     };
-    if let Some(mistake) = site.explain_foreign_idiom(sections) {
+    if let Some(mistake) = site
+        .explain_foreign_idiom(sections)
+        .or_else(|| site.explain_computed_key())
+    {
         return mistake;
     }
     if let ParseErrorType::VariableUndefined(name) = error.err_type() {

@@ -1,6 +1,7 @@
 //! Warnings about code that runs, but probably does not do what was meant; and the words for missing values and misspelt names, which
 //! errors use too.
 
+use super::lost_changes::{CHANGING_METHODS, lost_change_warning};
 use super::tokens::{Token, Tokens};
 use super::{HOOKS, Mistake, SCRIPT_START};
 
@@ -48,6 +49,7 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
         ("this", ".", "peers") if is_changed(tokens, index) => Some(
             "a change to this.peers has no effect on the node's peers; keep a list of your own, like this.members".to_owned(),
         ),
+        (_, _, "??") => loose_default_warning(tokens, index),
         (_, "fn", _) => misspelt_hook_warning(tokens, text),
         (_, ".", "for_each") if tokens.text(index + 2) == "|" => {
             let call_tokens = &tokens.all[index..tokens.index_after_group(index + 1)?];
@@ -72,10 +74,6 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
 
 /// Returns whether the list with the name at that index gets other items.
 fn is_changed(tokens: &Tokens<'_>, name_index: usize) -> bool {
-    const CHANGING_METHODS: [&str; 12] = [
-        "push", "append", "insert", "remove", "pop", "shift", "clear", "retain", "drain",
-        "truncate", "chop", "splice",
-    ];
     let next = match tokens.text(name_index + 1) {
         "." => return CHANGING_METHODS.contains(&tokens.text(name_index + 2)),
         "[" => tokens.index_after_group(name_index + 1),
@@ -102,48 +100,27 @@ fn misspelt_hook_warning(tokens: &Tokens<'_>, function: &str) -> Option<String> 
         .then(|| format!("nothing calls this function: write {hook} instead of {function}"))
 }
 
-/// Returns the warning for a statement that changes a copy of a part of `this`, which nothing reads afterwards.
-fn lost_change_warning(tokens: &Tokens<'_>, statement_start: usize) -> Option<String> {
-    let (name, target_end) = (
-        tokens.text(statement_start),
-        tokens.chain_ends(statement_start).pop()?,
-    );
-    let is_change = match tokens.text(target_end) {
-        "=" | "+=" | "-=" => target_end > statement_start + 1,
-        _ => tokens.text(statement_start + 1) == "." && tokens.text(statement_start + 2) == "push",
+/// Returns the warning for a `??` that takes in a calculation, where it was probably meant for one operand.
+fn loose_default_warning(tokens: &Tokens<'_>, index: usize) -> Option<String> {
+    let is_arithmetic = |sign: &str| matches!(sign, "+" | "-" | "*" | "/" | "%");
+    let start = (index.saturating_sub(NEARBY_TOKENS_MAX)..index)
+        .find(|start| tokens.chain_ends(*start).last() == Some(&index))?;
+    let default_start = index + 1 + usize::from(tokens.text(index + 1) == "-");
+    let end = tokens.chain_ends(default_start).pop()?;
+
+    // A default like `60 * 1000` or `now() + 500` may well be meant.
+    let is_loose_after = match tokens.source_text(default_start..end) {
+        "0" | "1" | "[]" | "#{}" => is_arithmetic(tokens.text(end)),
+        _ => tokens.all[default_start].is_number() && matches!(tokens.text(end), "+" | "-"),
     };
-    if !is_change {
-        return None;
-    }
-    // In a loop or a closure, earlier lines can see the change.
-    let is_straight_line_code = |index: &usize| {
-        !matches!(
-            tokens.text(*index),
-            "fn" | "for" | "while" | "loop" | "do" | "|"
-        )
+    let sign = if is_loose_after {
+        tokens.text(end)
+    } else {
+        tokens.text_before(start)
     };
-    let earlier_indices =
-        (statement_start.saturating_sub(NEARBY_TOKENS_MAX)..statement_start).rev();
-    let mut earlier_indices = earlier_indices.take_while(is_straight_line_code);
-    let declaration_index = earlier_indices
-        .find(|index| tokens.text(*index) == name && tokens.text_before(*index) == "let")?;
-    let value_range = declaration_index + 2..tokens.chain_ends(declaration_index + 2).pop()?;
-    let is_plain_copy = tokens.text(value_range.end) == ";";
-    let copied_path = tokens.source_text(value_range);
-    if !is_plain_copy || !copied_path.starts_with("this.") || copied_path.contains('(') {
-        return None;
-    }
-    let depth = tokens.all[statement_start].depth;
-    let mut rest_of_function = tokens.all[statement_start..]
-        .iter()
-        .skip_while(|token| token.depth >= depth && token.text != ";")
-        .take_while(|token| token.depth > 0);
-    let is_read = rest_of_function.any(|token| {
-        token.text == name || token.text.starts_with('`') && token.text.contains(name)
-    });
-    (!is_read).then(|| {
-        format!("this changes only a copy; store it afterwards, with {copied_path} = {name};")
-    })
+    let code = tokens.source_text(start..end);
+    is_arithmetic(sign)
+        .then(|| format!("the sign {sign} is applied before ??: write ({code}) instead of {code}"))
 }
 
 /// Returns whether a closure nearby uses the declared variable, and gets a function of the same name in its place.

@@ -102,6 +102,12 @@ fn a_changed_copy_that_is_used_gives_no_warning() {
         r#"ids.push("b"); this.seen = ids;"#,
         r#"if n == 0 { ids[0] = "b" } r = `${ids}`;"#,
         r#"for x in xs { n += ids.len(); ids.push("b"); }"#,
+        "while ids.len() > 0 { n += 1; ids.pop(); }",
+        "for x in xs { if x !in ids { ids.push(x); n += 1; } }",
+        "for x in xs { x += 1; n += x; }",
+        "let count = || ids.len(); ids.clear(); r = count.call();",
+        "r = if n == 0 { ids.pop() };",
+        "for n in xs { } n = 1;",
         r#"let ids = []; ids.push("b");"#,
     ] {
         let result = value_of_r(&script_with_line(&format!("let ids = this.seen; {rest}")));
@@ -123,4 +129,13 @@ fn a_truncated_case_reports_its_mistake_on_line_one() {
             }
         }
     }
+}
+
+#[test]
+fn a_default_that_is_calculated_on_purpose_gives_no_warning() {
+    let line = "r = [known ?? 60 * 1000, known ?? n + 5, 1 + (known ?? 0) + 1, known ?? -1];";
+    assert_eq!(
+        value_of_r(&script_with_line(line)),
+        Ok("[60000, 5, 2, -1]".to_owned())
+    );
 }
