@@ -19,10 +19,12 @@ use case::Case;
 use plan::Plan;
 use report::Criterion;
 use shrink::{ShrinkResult, Shrinker};
-use trial::{Patience, Trial};
+use subject::Patience;
+use trial::Trial;
 use verdict::Verdict;
 
 pub(crate) use expectation::NoBugExpectation;
+pub(crate) use extremes::Extreme;
 pub use faults::Faults;
 pub(crate) use report::Detail;
 #[cfg(any(test, not(target_arch = "wasm32")))]
@@ -39,6 +41,7 @@ mod excerpt;
 mod expectation;
 mod explain;
 mod export;
+mod extremes;
 mod fairness;
 mod faults;
 
@@ -114,6 +117,8 @@ pub struct Search {
     subject: Subject,
     /// The scenario as it is, if it is to be checked.
     plan_to_check: Option<Plan>,
+    /// The cases of the first runs, before the random ones.
+    extreme_cases: Vec<Case>,
     /// The number of pieces merged.
     merged_piece_count: u64,
     failed_run: Option<FailedRun>,
@@ -234,6 +239,15 @@ impl Search {
         Self::of_single_run_with_subject(Subject::default(), "", text)
     }
 
+    /// The same for a scenario that is known to fail. It waits only briefly for agreement, and not for silence.
+    pub(crate) fn of_failed_run(text: &str) -> Result<Self, String> {
+        let subject = Subject {
+            patience: Patience::Short(1),
+            ..Subject::default()
+        };
+        Self::of_single_run_with_subject(subject, "", text)
+    }
+
     /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
     pub(crate) fn of_single_run_with_subject(
         subject: Subject,
@@ -277,6 +291,7 @@ impl Search {
             subject,
             plan_to_check: is_checking.then(|| Plan::from_file(file)).transpose()?,
             parameters,
+            extreme_cases: Vec::new(),
             merged_piece_count: 0,
             failed_run: None,
             tried: Tried::default(),
@@ -323,6 +338,14 @@ impl Search {
     pub(crate) fn with_lasting_agreement_after(mut self, time_limit: Span) -> Self {
         self.subject.must_agreement_last = true;
         self.with_time_limit(time_limit)
+    }
+
+    /// Returns the search with the rooms of these extremes before its runs. A worker is not told of this either.
+    pub(crate) fn beginning_with(mut self, extremes: &[Extreme]) -> Self {
+        let cases = extremes.iter().flat_map(|it| it.cases(&self.subject));
+        self.extreme_cases = cases.collect();
+        self.parameters.runs.end += self.extreme_cases.len() as u64;
+        self
     }
 
     /// Returns the name of the protocol.
@@ -405,12 +428,13 @@ impl Search {
     }
 
     fn case(&self, run_number: u64) -> Case {
-        generator::case_of_run(
-            &self.subject,
-            self.parameters.faults,
-            self.parameters.seed,
-            run_number,
-        )
+        let index = (run_number - self.parameters.runs.start) as usize;
+        if let Some(case) = self.extreme_cases.get(index) {
+            return case.clone();
+        }
+        let Parameters { faults, seed, .. } = self.parameters;
+        let random_number = run_number - self.extreme_cases.len() as u64;
+        generator::case_of_run(&self.subject, faults, seed, random_number)
     }
 }
 
@@ -455,13 +479,16 @@ impl JobSpec for Search {
     fn begin(&self, number: u64) -> Piece {
         let subject = &self.subject;
         if let Stage::Shrinking(failed) = self.parameters.stage {
-            let shrinker = Shrinker::new(subject, self.parameters.faults, self.case(failed.number));
+            let case = self.case(failed.number);
+            let is_random = !self.extreme_cases.contains(&case);
+            let shrinker = Shrinker::new(subject, self.parameters.faults, case, is_random);
             return Piece(PieceState::Shrink(Box::new(shrinker)));
         }
         let random_plan = || self.case(self.parameters.runs.start + number).plan(subject);
         let plan = self.plan_to_check.clone().unwrap_or_else(random_plan);
-        let mut trial = Trial::new(subject, plan, Patience::Full);
-        if !number.is_multiple_of(RUNS_PER_WATCHED_RUN) {
+        let mut trial = Trial::new(subject, plan, subject.patience);
+        let random_number = number.checked_sub(self.extreme_cases.len() as u64);
+        if !random_number.is_some_and(|it| it.is_multiple_of(RUNS_PER_WATCHED_RUN)) {
             trial.skip_watch();
         }
         Piece(PieceState::Run(Box::new(trial)))

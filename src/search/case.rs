@@ -2,6 +2,7 @@
 
 use super::plan::Plan;
 use super::subject::Subject;
+use crate::base::ratio::Ratio;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -9,7 +10,7 @@ use crate::command::{
     Command, FIRST_PORT, LinkRef, Memory, MessageAction, NodeRef, Scope, Setting, Target,
 };
 use crate::message::NodeId;
-use crate::network::{Latency, LinkSetting};
+use crate::network::{Latency, LinkSetting, Loss};
 use crate::scenario::file::SEED;
 use crate::settings::{REPICK, period};
 use crate::topology::Topology;
@@ -85,6 +86,8 @@ pub(super) enum CaseAction {
     Partition(u64),
     Cut(NodeIndex, NodeIndex),
     Heal,
+    /// All links lose this share of their messages from now on.
+    Loss(Ratio),
     Intercept(MessageFault),
 }
 
@@ -149,7 +152,7 @@ impl CaseAction {
         new_index: &dyn Fn(NodeIndex) -> Option<NodeIndex>,
     ) -> Option<Self> {
         Some(match self {
-            Self::Repick(_) | Self::Heal => self,
+            Self::Repick(_) | Self::Heal | Self::Loss(_) => self,
             Self::Join(peer) => Self::Join(new_index(peer)?),
             Self::Request(node, value) => Self::Request(new_index(node)?, value),
             Self::SlowLink((from, to), latency_ms) => {
@@ -290,6 +293,10 @@ impl Case {
             }
             CaseAction::Cut(from, to) => Command::Cut(link_ref((from, to))),
             CaseAction::Heal => Command::Heal(None),
+            CaseAction::Loss(share) => Command::Links(
+                LinkSetting::Loss(Some(Loss::Each(share))),
+                Scope::Everywhere,
+            ),
             CaseAction::Intercept(fault) => Command::Intercept {
                 messages: (fault.first_ordinal, fault.first_ordinal + fault.count - 1),
                 link: link_ref(fault.link),
@@ -354,6 +361,13 @@ impl Case {
             scope,
         );
         new_link.into_iter().chain([set_latency]).collect()
+    }
+
+    /// Returns whether it has a steady loss that never ends.
+    pub(super) fn ends_with_loss(&self) -> bool {
+        let mut actions = self.actions.iter().map(|timed| timed.action);
+        let last = actions.rfind(|action| matches!(action, CaseAction::Loss(_)));
+        last.is_some_and(|last| last != CaseAction::Loss(Ratio::NONE))
     }
 
     /// Returns whether its faults of messages are short. A membership protocol must take a long silence for a crash.

@@ -12,8 +12,8 @@ use super::faults::{FaultKind, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
 use super::report::BugKind;
-use super::subject::Subject;
-use super::trial::{Patience, Trial};
+use super::subject::{Patience, Subject};
+use super::trial::Trial;
 use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
 use mutation::random_candidate;
@@ -71,6 +71,8 @@ pub(super) struct Shrinker {
     subject: Subject,
     fault_kinds: Vec<FaultKind>,
     original: Case,
+    /// A case that is not random has no accidents for random changes to remove.
+    is_random: bool,
     /// The smallest case that has failed so far.
     best: Option<FailedCase>,
     /// How many times longer than usual a run waits for agreement.
@@ -162,8 +164,12 @@ impl Size {
 
 impl Attempt {
     fn new(subject: &Subject, case: Case, patience: Patience) -> Self {
+        let mut trial = Trial::new(subject, case.plan(subject), patience);
+        if patience == Patience::Full {
+            trial.allow_overtime();
+        }
         Self {
-            trial: Trial::new(subject, case.plan(subject), patience),
+            trial,
             case,
             is_final: patience == Patience::Full,
         }
@@ -171,11 +177,12 @@ impl Attempt {
 }
 
 impl Shrinker {
-    pub(super) fn new(subject: &Subject, faults: Faults, case: Case) -> Self {
+    pub(super) fn new(subject: &Subject, faults: Faults, case: Case, is_random: bool) -> Self {
         Self {
             subject: subject.clone(),
             fault_kinds: faults.kinds().collect(),
             original: case.clone(),
+            is_random,
             best: None,
             patience_factor: 1,
             next_pass_index: 0,
@@ -288,7 +295,9 @@ impl Shrinker {
                 case.sort_actions();
                 let is_fair = !self.subject.has_members_question()
                     || case.has_only_brief_message_faults(self.subject.round_ms);
-                if is_fair && self.tried_cases.insert(case.clone()) {
+                let is_endless =
+                    case.ends_with_loss() && !self.best.as_ref()?.case.ends_with_loss();
+                if is_fair && !is_endless && self.tried_cases.insert(case.clone()) {
                     return Some(case);
                 }
             }
@@ -314,7 +323,8 @@ impl Shrinker {
     fn may_mutate(&self, best: &Case) -> bool {
         let excess_part_count =
             (best.removable_line_count() + usize::from(best.node_count)).saturating_sub(PARTS_MIN);
-        self.effort.total <= COSTLY_PASSES_CUTOFF
+        self.is_random
+            && self.effort.total <= COSTLY_PASSES_CUTOFF
             && self.effort.on_mutations < MUTATION_EFFORT_MAX
             && self.effort.on_mutations_since_success
                 < MUTATION_EFFORT_PER_PART * excess_part_count.min(MUTATION_PARTS_MAX) as u64

@@ -48,6 +48,16 @@ pub(super) struct RoundsToSilence {
     pub(super) with_three_nodes: Option<u64>,
 }
 
+/// How long a trial waits for agreement.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Patience {
+    /// Until it suspects that the nodes never agree: for so many times the usual rounds to suspicion.
+    Short(u64),
+    /// Until that is as good as certain.
+    #[default]
+    Full,
+}
+
 /// What all runs of a search have in common.
 #[derive(Clone, Default)]
 pub(crate) struct Subject {
@@ -62,6 +72,7 @@ pub(crate) struct Subject {
     pub(super) agreement_time_limit: Option<Span>,
     /// Whether a run goes on after that time, to see that they stay right.
     pub(super) must_agreement_last: bool,
+    pub(super) patience: Patience,
     /// What the runs are judged by, if the protocol is a script.
     pub(super) criterion: Option<Criterion>,
     /// The script's question.
@@ -156,7 +167,7 @@ impl Subject {
 
     /// Runs a few rooms without faults, to learn whether the protocol falls silent. A failure detector cannot.
     pub(super) fn probe_for_silence(&mut self) {
-        if self.has_members_question() {
+        if self.has_members_question() || self.patience != Patience::Full {
             return;
         }
         // A panic shows again in the first run.

@@ -407,7 +407,7 @@ fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
         .to_vec(),
         earliest_end_ms: 12_000,
     };
-    let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case);
+    let mut shrinker = Shrinker::new(&subject, Faults::parse("none").expect("none"), case, true);
     let Some(ShrinkResult::Smallest(plan, _)) = std::iter::repeat_with(|| shrinker.advance())
         .flatten()
         .next()

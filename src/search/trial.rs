@@ -9,7 +9,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use super::fairness::is_fair_to_introducer;
 use super::plan::Plan;
 use super::report::BugKind;
-use super::subject::Subject;
+use super::subject::{Patience, Subject};
 use super::tables::TableSnapshots;
 use super::verdict::{Failure, Symptom, Verdict};
 use crate::base::time::{SimTime, Span};
@@ -19,6 +19,7 @@ use crate::network::Flight;
 use crate::scenario::room::Room;
 use chains::Chains;
 use ending::WaitState;
+use lateness::Overtime;
 
 mod chains;
 mod ending;
@@ -35,15 +36,6 @@ const WORK_PER_SLICE: u64 = 2_000;
 const RUN_MESSAGES_MAX: u64 = 5_000_000;
 /// The work after which any run ends: some ten seconds of a usual machine.
 const RUN_WORK_MAX: u64 = 60_000_000;
-
-/// How long a trial waits for agreement.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Patience {
-    /// Until it suspects that the nodes never agree: for so many times the usual rounds to suspicion.
-    Short(u64),
-    /// Until that is as good as certain.
-    Full,
-}
 
 /// A run in progress.
 #[derive(Debug)]
@@ -64,6 +56,7 @@ pub(super) struct Trial {
     wait_state: WaitState,
     /// The latest command, lost or duplicated message, or arrival of a delayed one, which may be still to come.
     last_disturbance_at: SimTime,
+    overtime: Overtime,
 }
 
 /// How far time has passed in a slice.
@@ -89,11 +82,17 @@ impl Trial {
             round_ends_at: SimTime::ZERO + Span::from_millis(subject.round_ms),
             wait_state: WaitState::default(),
             last_disturbance_at: SimTime::ZERO,
+            overtime: Overtime::Forbidden,
         }
     }
 
     /// Runs a short slice; returns the verdict once there is one.
     pub(super) fn advance(&mut self) -> Option<Verdict> {
+        let verdict = self.judge_slice()?;
+        self.verdict_after_overtime(verdict)
+    }
+
+    fn judge_slice(&mut self) -> Option<Verdict> {
         let slice_result = catch_unwind(AssertUnwindSafe(|| self.run_slice()));
         let verdict = slice_result.unwrap_or_else(|panic| {
             let symptom = Symptom::Panic(panic_text(&*panic).to_owned());

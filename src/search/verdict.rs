@@ -68,6 +68,12 @@ impl Symptom {
     }
 }
 
+impl BugKind {
+    pub(crate) fn is_standstill(self) -> bool {
+        matches!(self, Self::Disagreement | Self::WrongAnswers)
+    }
+}
+
 impl Failure {
     pub(super) fn kind(&self) -> BugKind {
         match self.symptom {

@@ -12,6 +12,7 @@ use crate::command::{Command, Setting, Statement, parse, statements};
 use crate::protocol::Question;
 use crate::protocol::script::{Mistake, Program, Tokens};
 use crate::scenario::file::ScenarioFile;
+use crate::search::Extreme;
 use challenges::Challenge;
 
 pub use reader::is_exercise;
@@ -24,6 +25,7 @@ mod forwarding;
 #[allow(dead_code, reason = "the page and the terminal each use a part")]
 pub(crate) mod grading;
 mod hints;
+mod inquiry;
 mod reader;
 mod room;
 mod search;
@@ -62,6 +64,8 @@ struct GradedSearch {
     title: String,
     /// The time after the last fault or request from which on every node has to be right.
     within: Span,
+    /// What its first rooms take to an extreme.
+    extremes: Vec<Extreme>,
 }
 
 /// A step of an exercise.

@@ -170,6 +170,9 @@ impl Explainer<'_> {
             ) if link.both_ways => {
                 format!("The link between {names} is slow: its messages take {latency}.")
             }
+            (Command::Links(LinkSetting::Loss(Some(loss)), Scope::Everywhere), _) => {
+                format!("From now on the loss of messages is {loss}.")
+            }
             (Command::Freeze(_), [_]) => format!("{names} freezes."),
             (Command::Thaw(_), [_]) => {
                 let after_phrase = self.outage_duration_phrase(step_index, |earlier| {

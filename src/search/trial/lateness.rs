@@ -3,13 +3,39 @@
 use super::{Trial, is_delayed};
 use crate::base::time::SimTime;
 use crate::search::fairness::is_agreement_expected;
-use crate::search::verdict::{Failure, Symptom};
+use crate::search::report::BugKind;
+use crate::search::verdict::{Failure, Symptom, Verdict};
 use crate::simulation::question::POLL_PERIOD;
 
 /// A run that watches whether the answers stay right does so for this many rounds, divided by the square of the number of its nodes.
 const WATCHED_PAIR_ROUNDS: u64 = 800;
 
+/// Whether a run goes on after a missed deadline, to tell nodes that are slow from those that never agree.
+#[derive(Debug)]
+pub(super) enum Overtime {
+    Forbidden,
+    Allowed,
+    Begun(Failure),
+}
+
 impl Trial {
+    pub(in crate::search) fn allow_overtime(&mut self) {
+        self.overtime = Overtime::Allowed;
+    }
+
+    /// Holds the verdict on a missed deadline back. It stands in the end, unless the nodes never agree.
+    pub(super) fn verdict_after_overtime(&mut self, verdict: Verdict) -> Option<Verdict> {
+        match (&self.overtime, verdict) {
+            (Overtime::Allowed, Verdict::Failed(late)) if late.kind() == BugKind::Late => {
+                (self.overtime, self.subject.agreement_time_limit) = (Overtime::Begun(late), None);
+                None
+            }
+            (_, Verdict::Failed(it)) if it.kind().is_standstill() => Some(Verdict::Failed(it)),
+            (Overtime::Begun(late), _) => Some(Verdict::Failed(late.clone())),
+            (_, verdict) => Some(verdict),
+        }
+    }
+
     /// Lets the run end once the nodes agree, without watching whether that lasts.
     pub(in crate::search) fn skip_watch(&mut self) {
         self.subject.must_agreement_last = false;

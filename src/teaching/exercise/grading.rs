@@ -1,5 +1,6 @@
 //! Grades a protocol: runs every check and room of an exercise and its search for bugs, and collects the results as they come in.
 
+use super::inquiry::Inquiry;
 pub(crate) use super::room::RequestCost;
 use super::room::{FailureKind, RoomAttempt, RoomFailure};
 use super::search::{RUN_COUNT, SearchAttempt, SearchFailure};
@@ -100,6 +101,8 @@ pub(crate) struct Grading {
     waiting_rooms: Vec<WaitingRoom>,
     /// The run of the next room with its current seed.
     attempt: Option<RoomAttempt>,
+    /// The next room instead, once it has failed.
+    failed_room: Option<FailedRoom>,
     /// Whether the last item is a search that is not over. It follows the rooms.
     is_search_waiting: bool,
     search: Option<SearchAttempt>,
@@ -111,6 +114,35 @@ struct WaitingRoom {
     /// The index of its item.
     item_index: usize,
     room: TestRoom,
+}
+
+/// A room whose failure is being explained.
+#[derive(Debug)]
+struct FailedRoom {
+    inquiry: Inquiry,
+    /// What went wrong, without any hint.
+    facts: FailureReport,
+    /// The report if the inquiry finds nothing.
+    stock_report: FailureReport,
+}
+
+impl FailedRoom {
+    fn into_report(self) -> FailureReport {
+        match self.inquiry.finding() {
+            Some(bug) => FailureReport {
+                run: self.stock_report.run,
+                ..self.facts.explained_by(bug)
+            },
+            None => self.stock_report,
+        }
+    }
+}
+
+/// Returns the number of slices of a search that take about so much work.
+fn slice_count(work_max: u64) -> u64 {
+    work_max
+        .div_ceil(WORK_PER_SEARCH_SLICE)
+        .min(SEARCH_SLICES_MAX)
 }
 
 impl Scope {
@@ -140,6 +172,7 @@ impl Grading {
             compile_error: program.err(),
             waiting_rooms: Vec::new(),
             attempt: None,
+            failed_room: None,
             is_search_waiting: false,
             search: None,
         };
@@ -231,6 +264,15 @@ impl Grading {
     ///
     /// A room ends with the first seed that fails. The other rooms are still tried.
     pub(crate) fn advance(&mut self, work_max: u64) -> bool {
+        if let Some(mut failed) = self.failed_room.take() {
+            if (0..slice_count(work_max)).any(|_| failed.inquiry.advance()) {
+                self.end_failed_room(failed);
+            } else {
+                self.failed_room = Some(failed);
+            }
+            return self.is_over();
+        }
+
         let Some(WaitingRoom { item_index, room }) = self.waiting_rooms.last() else {
             self.advance_search(work_max);
             return self.is_over();
@@ -241,7 +283,7 @@ impl Grading {
             Some(attempt) => Ok(attempt),
             None => self.exercise.attempt(room, &self.code, seed),
         };
-        let mut warnings = Vec::new();
+        let (mut warnings, mut inquiry) = (Vec::new(), None);
         let result = match attempt {
             Ok(mut attempt) => {
                 let Some(result) = attempt.advance_with_details(work_max) else {
@@ -249,6 +291,11 @@ impl Grading {
                     return false;
                 };
                 (warnings, item.cost) = (attempt.warnings(), attempt.request_cost());
+                if let Err(failure) = &result {
+                    let scenario = self.exercise.scenario_text(room, &self.code, seed);
+                    let facts = FailureReport::from_description(failure.description(), &warnings);
+                    inquiry = attempt.inquire(failure, scenario).map(|it| (it, facts));
+                }
                 result.map_err(|failure| FailureReport {
                     run: Some(FailedRun::new(&attempt, seed, &failure)),
                     ..FailureReport::from_room_failure(failure, room, &warnings)
@@ -256,12 +303,38 @@ impl Grading {
             }
             Err(error) => Err(FailureReport::from_description(whole(&error), &[])),
         };
-        item.record_seed(result);
+        match (result, inquiry) {
+            (Err(stock_report), Some((inquiry, facts))) => {
+                self.failed_room = Some(FailedRoom {
+                    inquiry,
+                    facts,
+                    stock_report,
+                })
+            }
+            (result, _) => item.record_seed(result),
+        }
         if item.outcome != Outcome::Waiting {
             self.waiting_rooms.pop();
         }
         self.add_warnings(warnings);
         self.is_over()
+    }
+
+    /// Runs to the end as if no inquiry found anything.
+    #[cfg(test)]
+    pub(super) fn finish_with_stock_hints(mut self) -> Self {
+        while !self.advance(u64::MAX) {
+            if let Some(failed) = self.failed_room.take() {
+                self.end_failed_room(failed);
+            }
+        }
+        self
+    }
+
+    fn end_failed_room(&mut self, failed: FailedRoom) {
+        if let Some(waiting) = self.waiting_rooms.pop() {
+            self.items[waiting.item_index].outcome = Outcome::Failed(failed.into_report());
+        }
     }
 
     /// Runs the search for about `work_max` work, if it waits. It costs too much to be run for a point that is lost already.
@@ -285,10 +358,7 @@ impl Grading {
         };
         let result = match attempt {
             Ok(mut attempt) => {
-                let slice_count = work_max
-                    .div_ceil(WORK_PER_SEARCH_SLICE)
-                    .min(SEARCH_SLICES_MAX);
-                let result = (0..slice_count).find_map(|_| attempt.advance());
+                let result = (0..slice_count(work_max)).find_map(|_| attempt.advance());
                 item.seed_progress = Some(SeedProgress {
                     passed: attempt.passed_run_count(),
                     total: RUN_COUNT,
@@ -403,21 +473,28 @@ impl FailureReport {
 
     /// Returns the report of a bug that the search has found: what is wrong in the end, and then its story.
     fn from_bug(bug: &Bug) -> Self {
-        let line = bug.line.map(|line| format!(" Look at line {line}."));
-        let story = (1..).zip(bug.explanation());
+        let description = format!("{}: {}", bug.title(), bug.conclusion);
         Self {
-            explanation: format!(
-                "{}: {}{}",
-                bug.title(),
-                bug.conclusion,
-                line.unwrap_or_default()
-            ),
-            more: story
-                .map(|(number, sentence)| format!("({number}) {sentence}"))
-                .collect(),
-            mistake: None,
             run: FailedRun::of_bug(bug),
+            ..Self::from_description(description, &[]).explained_by(bug)
         }
+    }
+
+    /// Adds the line and the story of a bug.
+    fn explained_by(mut self, bug: &Bug) -> Self {
+        if let Some(line) = bug.line {
+            let mut sentences = bug.explanation().iter().zip(&bug.details);
+            let about_line = sentences
+                .find(|(text, detail)| detail.line == bug.line && **text != bug.conclusion);
+            let fact = about_line.map_or(String::new(), |(text, _)| format!(" {text}"));
+            self.explanation = format!("{} Look at line {line}.{fact}", self.explanation);
+        }
+
+        let story = (1..).zip(bug.explanation());
+        self.more = story
+            .map(|(number, sentence)| format!("({number}) {sentence}"))
+            .collect();
+        self
     }
 
     /// Returns a report that says what went wrong. A warning from the same run is the likely cause, and comes first.
@@ -450,19 +527,15 @@ impl FailureReport {
         }
     }
 
-    /// Returns the report of a room. The room's own hint is not about this solution, so it comes last.
+    /// Returns the report of a room with stock hints. The room's own hint is not about this solution, so it comes last.
     fn from_room_failure(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
-        let description = match failure.kind {
-            FailureKind::MissingFavourite { .. } => {
-                format!("When the time is over, {}.", failure.sentence)
-            }
-            FailureKind::Mistake(_) | FailureKind::BrokenRule | FailureKind::LateAnswer { .. } => {
-                whole(&failure.sentence)
-            }
-        };
+        let description = failure.description();
         let cause = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::from_mistake(mistake),
             FailureKind::BrokenRule => return Self::from_description(description, warnings),
+            FailureKind::ForbiddenAnswer { hint } => {
+                return Self::from_description(format!("{description} {hint}"), warnings);
+            }
             FailureKind::MissingFavourite { cause, .. } | FailureKind::LateAnswer { cause } => {
                 cause
             }
@@ -490,6 +563,7 @@ impl FailedRun {
                 FailureKind::MissingFavourite { origin, .. } => Some(origin),
                 FailureKind::Mistake(_)
                 | FailureKind::BrokenRule
+                | FailureKind::ForbiddenAnswer { .. }
                 | FailureKind::LateAnswer { .. } => None,
             },
         }

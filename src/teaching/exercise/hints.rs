@@ -1,4 +1,4 @@
-//! The hints for a room that ends without a favourite or a right answer: the diagnosis in words, and where to look in the script.
+//! The stock hints for a room that ends without a favourite or a right answer: the diagnosis in words, and where to look in the script.
 
 use super::answer_delays::{Decrease, OverdueAnswer};
 use crate::analysis::diagnosis::{Cause, Forgetting, Lack, Silence, Wording, diagnose};
@@ -105,7 +105,7 @@ mod tests {
     use crate::teaching::exercise::grading::{Grading, Scope};
 
     #[test]
-    fn the_grader_and_the_search_name_a_cause_alike() {
+    fn a_room_gets_the_line_that_the_search_names_and_else_the_diagnosis() {
         let flood =
             include_str!("../../../protocols/flooding.rhai").replace("const SAME_AS", "// ");
         let counter = include_str!("../../../tests/scripts/counter/counts.rhai");
@@ -152,17 +152,20 @@ mod tests {
             let file = format!(
                 "# A\n{question}\n# step: B\n# room: C, within 20 s -> {commands}\n# room seeds: 1\n"
             );
-            let mut grading = Grading::new(&Exercise::read(&file).expect(cause), &code, Scope::All);
+            let start = || Grading::new(&Exercise::read(&file).expect(cause), &code, Scope::All);
+            let text = |grading: Grading| grading.first_failure().expect(cause).1.full_text();
+            let stock_text = text(start().finish_with_stock_hints());
+            assert!(stock_text.to_lowercase().contains(cause), "{stock_text}");
+
+            let mut grading = start();
             while !grading.advance(u64::MAX) {}
             let search =
-                Search::of_single_run(&format!("script mine\n```\n{code}\n```\n{commands}"));
+                Search::of_failed_run(&format!("script mine\n```\n{code}\n```\n{commands}"));
             let bug = search.expect(cause).run_to_end().bug.expect(cause);
-            for text in [
-                grading.first_failure().expect(cause).1.full_text(),
-                bug.to_string(),
-            ] {
-                assert!(text.to_lowercase().contains(cause), "{cause}: {text}");
-            }
+            let expected = bug
+                .line
+                .map_or(stock_text, |line| format!("Look at line {line}."));
+            assert!(text(grading).contains(&expected), "{cause}: {expected}");
         }
     }
 }

@@ -4,14 +4,18 @@
 //! spelling, and a line that is nearly one of the format is an error. All other comments are the teacher's own.
 
 use super::{Check, Exercise, ExerciseStep, GradedSearch, TestRoom};
+use crate::base::ratio::Ratio;
 use crate::base::text::{is_blank, joined, printable};
 use crate::base::time::Span;
 use crate::command::{parse, statements};
 use crate::protocol::Question;
+use crate::search::Extreme;
 use crate::teaching::comments::split_at_arrow;
 
 /// The most seeds that an exercise can ask for.
 const SEED_COUNT_MAX: u64 = 1_000;
+/// The longest cut of a graded search.
+const EXTREME_CUT_MAX: Span = Span::from_secs(3_600);
 /// The indentation from which a line is code, whatever it says.
 const CODE_INDENT: usize = 5;
 const TAB_WIDTH: usize = 4;
@@ -392,15 +396,7 @@ impl Reader {
                     key.line_prefix()
                 ));
             }
-            Key::GradedSearch => {
-                let advice =
-                    "write a search like # graded search: Rooms with faults, all right within 60 s";
-                let room = parse_room(value)
-                    .ok()
-                    .filter(|room| room.commands.is_empty());
-                let TestRoom { title, within, .. } = room.ok_or(advice)?;
-                self.graded_search = Some(GradedSearch { title, within });
-            }
+            Key::GradedSearch => self.graded_search = Some(parse_graded_search(value)?),
         }
         Ok(())
     }
@@ -635,6 +631,42 @@ fn parse_room(text: &str) -> Result<TestRoom, String> {
         commands: commands.trim().to_owned(),
         ..TestRoom::default()
     })
+}
+
+/// Reads a search: its title, `within` a time, and its extremes after an arrow.
+fn parse_graded_search(text: &str) -> Result<GradedSearch, String> {
+    let advice = "write a search like # graded search: Rooms with faults, all right within 60 s";
+    let (title, extremes) = split_at_arrow(text).unwrap_or((text, ""));
+    let TestRoom { title, within, .. } = parse_room(title).ok().ok_or(advice)?;
+
+    let extremes = extremes
+        .split([';', ','])
+        .map(single_spaced)
+        .filter(|text| !text.is_empty());
+    let extremes = extremes.map(|text| {
+        parse_extreme(&text).ok_or_else(|| {
+            format!("a search cannot begin with {}; write loss 30%, cut 10m (at most {EXTREME_CUT_MAX}) or small values", printable(&text))
+        })
+    });
+    Ok(GradedSearch {
+        title,
+        within,
+        extremes: extremes.collect::<Result<_, _>>()?,
+    })
+}
+
+fn parse_extreme(text: &str) -> Option<Extreme> {
+    let text = text.to_lowercase();
+    let (word, amount) = text.split_once(' ')?;
+    match (word, amount.replace(' ', "").as_str()) {
+        ("loss", share) => Ratio::parse(share).ok().map(Extreme::Loss),
+        ("cut", span) => Span::parse(span)
+            .ok()
+            .filter(|span| *span <= EXTREME_CUT_MAX)
+            .map(Extreme::Cut),
+        ("small", "values") => Some(Extreme::SmallValues),
+        _ => None,
+    }
 }
 
 /// Reads a number above 0, like `15,000`.

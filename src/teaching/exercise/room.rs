@@ -3,8 +3,9 @@
 use super::TestRoom;
 use super::forwarding::{ForwardingChecker, RuleViolation};
 use super::hints;
+use super::inquiry::Inquiry;
 use super::traffic::TrafficWatch;
-use crate::base::english::grouped;
+use crate::base::english::{grouped, whole};
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::Moment;
 use crate::journal::EventKind;
@@ -70,6 +71,8 @@ pub(super) enum FailureKind {
     Mistake(Mistake),
     /// A rule or a limit was broken; the sentence says which.
     BrokenRule,
+    /// A node has given an answer that it may never give.
+    ForbiddenAnswer { hint: String },
     /// A node's answer was not right in time, for that `cause` if it is known.
     LateAnswer { cause: Option<String> },
     /// The favourite of `origin` did not arrive in time, for that `cause` if it is known.
@@ -109,7 +112,12 @@ impl RoomAttempt {
     pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
         Some(
             self.advance_with_details(work_max)?
-                .map_err(|failure| failure.sentence),
+                .map_err(|failure| match failure.kind {
+                    FailureKind::ForbiddenAnswer { hint } => {
+                        format!("{}. {hint}", failure.sentence)
+                    }
+                    _ => failure.sentence,
+                }),
         )
     }
 
@@ -138,6 +146,14 @@ impl RoomAttempt {
         Recording {
             end: Moment::end_of(failure.at.unwrap_or(self.scheduled_run.simulation.now())),
             ..self.scheduled_run.recording()
+        }
+    }
+
+    /// Starts to look for the line behind a failure, unless that says itself what the script has done.
+    pub(super) fn inquire(&self, failure: &RoomFailure, scenario: String) -> Option<Inquiry> {
+        match failure.kind {
+            FailureKind::Mistake(_) | FailureKind::BrokenRule => None,
+            _ => Inquiry::start(scenario, &self.scheduled_run.simulation),
         }
     }
 
@@ -293,6 +309,16 @@ impl RoomAttempt {
 }
 
 impl RoomFailure {
+    /// Returns what happened, as a whole sentence.
+    pub(super) fn description(&self) -> String {
+        match self.kind {
+            FailureKind::MissingFavourite { .. } => {
+                format!("When the time is over, {}.", self.sentence)
+            }
+            _ => whole(&self.sentence),
+        }
+    }
+
     /// Returns the failure of a broken rule or limit.
     fn broken_rule(sentence: String, node: Option<NodeId>) -> Self {
         Self {

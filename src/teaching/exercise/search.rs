@@ -46,15 +46,21 @@ impl SearchAttempt {
         )?;
         let search = search.with_runs(RUNS).with_nodes_max(NODES_MAX)?;
         Ok(Self {
-            search: search.with_lasting_agreement_after(graded.within),
+            search: search
+                .with_lasting_agreement_after(graded.within)
+                .beginning_with(&graded.extremes),
             piece: None,
         })
     }
 
-    /// Returns the number of runs that have passed.
+    /// Returns the number of random runs that have passed.
     pub(super) fn passed_run_count(&self) -> u64 {
         let has_failed = self.search.is_shrinking() || self.search.bug.is_some();
-        self.search.tried.runs() - u64::from(has_failed)
+        let extreme_count = self.search.run_count() - RUN_COUNT;
+        self.search
+            .tried
+            .runs()
+            .saturating_sub(extreme_count + u64::from(has_failed))
     }
 
     /// Goes on for a short slice. Returns the result once there is one.
@@ -85,5 +91,38 @@ impl SearchAttempt {
             None if tried.is_conclusive() => Ok(()),
             None => Err(SearchFailure::CannotTell(tried.sentences().join(" "))),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::teaching::exercise::challenges::Challenge;
+
+    fn passes_extreme_rooms(name: &str, code: &str) -> bool {
+        let exercise = Exercise::read(Challenge::named(name).expect(name).text).expect(name);
+        let graded = exercise.graded_search.as_ref().expect(name);
+        let mut attempt = SearchAttempt::start(&exercise, graded, code).expect(name);
+        while attempt.passed_run_count() == 0 && !attempt.search.is_shrinking() {
+            attempt.advance();
+        }
+        assert_eq!(attempt.search.tried.unclear, 0, "{code}");
+        !attempt.search.is_shrinking()
+    }
+
+    #[test]
+    fn steady_loss_shows_misses_that_add_up() {
+        let code = include_str!("../../../tests/scripts/wrong/alive-misses-add-up.rhai");
+        let forgiving = code.replace("this.meet(from);", "this.misses[from] = 0;");
+        assert!(!passes_extreme_rooms("alive", code));
+        assert!(passes_extreme_rooms("alive", &forgiving));
+    }
+
+    #[test]
+    fn a_long_cut_shows_a_backoff_without_a_bound() {
+        let code = include_str!("../../../tests/scripts/wrong/broadcast-endless-backoff.rhai");
+        let bounded = code.replace("*= 2", "= min(2 * it.pause, 16000)");
+        assert!(!passes_extreme_rooms("broadcast", code));
+        assert!(passes_extreme_rooms("broadcast", &bounded));
     }
 }

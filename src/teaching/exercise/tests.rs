@@ -43,9 +43,7 @@ fn changed_solution(changes: &[(&str, &str)]) -> String {
 }
 
 fn grade_fully(exercise: &Exercise, code: &str, scope: Scope) -> Grading {
-    let mut grading = Grading::new(exercise, code, scope);
-    while !grading.advance(u64::MAX) {}
-    grading
+    Grading::new(exercise, code, scope).finish_with_stock_hints()
 }
 
 /// Returns the step of the first failure, from 1, and its explanation.

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::time::Span;
+use crate::search::Extreme;
 use crate::teaching::exercise::Exercise;
 use crate::teaching::exercise::grading::{Grading, Scope};
 
@@ -62,7 +63,7 @@ struct WrongSolution {
     replacement: &'static str,
     /// The step that it fails, from 1.
     failing_step_number: usize,
-    /// Texts that the explanation of the failure has to contain.
+    /// Texts that the failure with its stock hints has to contain.
     explanation_parts: [&'static str; 2],
 }
 
@@ -78,7 +79,8 @@ fn assert_all_fail(name: &str, solutions: &[WrongSolution]) {
             assert!(base_code.contains(original), "{original}");
             let mut exercise = shortened_challenge(name);
             exercise.steps = vec![exercise.steps.swap_remove(failing_step_number - 1)];
-            let grading = grade_fully(&exercise, &base_code.replacen(original, replacement, 1));
+            let code = base_code.replacen(original, replacement, 1);
+            let grading = Grading::new(&exercise, &code, Scope::All).finish_with_stock_hints();
             let explanation = grading
                 .first_failure()
                 .map_or("it passes".to_owned(), |(_, report)| report.full_text());
@@ -171,7 +173,7 @@ fn a_bug_that_the_rooms_miss_costs_the_last_point_and_is_its_hint() {
                 "this.counts[this.port] = (this.counts[this.port] ?? 0) +",
                 "this.counts[`${this.port}@${now()}`] =",
             ),
-            "answers 2, but the sum is 7",
+            "answers 1, but the sum is 2",
         ),
         (
             "counter",
@@ -474,4 +476,68 @@ fn lines_about_questions_are_refused_where_they_have_no_effect() {
         )
         .is_ok()
     );
+}
+
+/// Returns why a solution fails first.
+fn first_explanation(exercise: &Exercise, code: &str) -> String {
+    let grading = grade_fully(exercise, code);
+    grading.first_failure().expect(code).1.full_text()
+}
+
+#[test]
+fn nodes_that_never_agree_are_not_called_slow() {
+    let [code] = solutions!("wrong": "counter-equal-totals");
+    let text = first_explanation(&search_of_challenge("counter"), code);
+    assert!(
+        text.starts_with("The answers never become right") && text.contains("Look at line 8."),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_failed_room_names_the_line_instead_of_stock_hints() {
+    let [code] = solutions!("wrong": "counter-second-stamps");
+    let mut exercise = shortened_challenge("counter");
+    exercise.steps.truncate(2);
+    exercise.steps[1].rooms[0].seed_count = Some(2);
+    let text = first_explanation(&exercise, code);
+    assert!(
+        text.contains("Look at line 12.") && !text.contains("usual slips"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_counter_may_call_a_field_payload() {
+    let code = COUNTER_SOLUTIONS[0]
+        .replace("counts: ", "payload: ")
+        .replace("m.counts", "m.payload");
+    assert_eq!(
+        grade_fully(&shortened_challenge("counter"), &code).first_failure(),
+        None
+    );
+}
+
+#[test]
+fn a_search_has_only_the_extremes_that_its_file_names() {
+    let extremes = |rest: &str| {
+        let file = format!(
+            "# A\nnew 2\n# step: B\n# room: C, within 5 s\n# graded search: D, within 9 s{rest}\n"
+        );
+        Exercise::read(&file).map(|it| it.graded_search.expect(rest).extremes)
+    };
+    assert_eq!(extremes(""), Ok(Vec::new()));
+    assert_eq!(
+        extremes(" -> Cut 90 s, small values"),
+        Ok(vec![
+            Extreme::Cut(Span::from_secs(90)),
+            Extreme::SmallValues
+        ])
+    );
+    for rest in [" -> kill 8001", " -> cut 2h", " -> loss", " -> loss 120%"] {
+        assert!(
+            extremes(rest).is_err_and(|why| why.contains("write loss 30%")),
+            "{rest}"
+        );
+    }
 }

@@ -166,8 +166,8 @@ impl Judge {
                 Some(since) => format!("No message has come to {name} since {}. Who should have told it?", tenths(since)),
                 None => format!("Does fresh news of every node keep coming, and does {name} wait long enough for it?"),
             };
-            let sentence = format!("at {}, {name} dropped {dropped}, who is alive. {hint}", tenths(entry.at));
-            Err(RoomFailure { at: Some(entry.at), ..RoomFailure::broken_rule(sentence, Some(entry.node)) })
+            let sentence = format!("at {}, {name} dropped {dropped}, who is alive", tenths(entry.at));
+            Err(RoomFailure { sentence, kind: FailureKind::ForbiddenAnswer { hint }, node: Some(entry.node), at: Some(entry.at) })
         })
     }
 
@@ -238,9 +238,13 @@ fn impossible_answer_failure(run: &Simulation, at: SimTime, wrong: &WrongAnswer)
         Flaw::TooHigh { .. } => "Is a request counted again when the same news arrives twice?",
         _ => "Does answer() return only values that came from request.value?",
     };
-    let sentence = format!("at {}, {}. {hint}", tenths(at), describe(run, wrong));
+    let sentence = format!("at {}, {}", tenths(at), describe(run, wrong));
     RoomFailure {
+        sentence,
+        kind: FailureKind::ForbiddenAnswer {
+            hint: hint.to_owned(),
+        },
+        node: Some(wrong.node),
         at: Some(at),
-        ..RoomFailure::broken_rule(sentence, Some(wrong.node))
     }
 }
