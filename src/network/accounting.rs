@@ -4,11 +4,56 @@
 //! counted at the port of its sender and at that of its receiver, so the sums stay exact.
 
 use super::ledger::{End, Faults, Link, Number};
-use super::{Account, Amount, Flight, Multicast, Network, PortTally, Tally};
+use super::{Account, Amount, Flight, Multicast, Network};
 use crate::message::NodeId;
 
 /// The flag of a message on a link without an account. The other bits are the receiver that it was sent to.
 const OTHER: Number = 1 << 31;
+
+/// Message counts of one port.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PortTally {
+    /// Messages sent from it.
+    pub sent: u64,
+    /// Messages delivered to it.
+    pub delivered: u64,
+    /// Messages sent from it that a cut stopped.
+    pub cut: u64,
+}
+
+/// The outcomes of all messages so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Tally {
+    /// Sent by nodes or injected by a person.
+    pub sent: u64,
+    /// Duplicates made in transit.
+    pub duplicated: u64,
+    /// Delivered to the receiver.
+    pub delivered: u64,
+    /// Lost in transit, at random.
+    pub lost: u64,
+    /// Stopped by a cut, an isolation or a partition.
+    pub cut: u64,
+    /// Arrived at a node that was killed or never existed.
+    pub dead: u64,
+    /// Dropped at a bound, such as [`IN_FLIGHT_MAX`](super::IN_FLIGHT_MAX) or [`WAITING_MAX`](super::WAITING_MAX), or by a person.
+    pub dropped: u64,
+}
+
+impl Tally {
+    /// Returns whether every message is accounted for, given the number in flight.
+    #[must_use]
+    pub fn is_balanced(self, in_flight: u64) -> bool {
+        let (made, ended) = (self.sent + self.duplicated, self.ended());
+        made == ended + in_flight
+    }
+
+    /// Returns the number of messages that are no longer in flight.
+    #[must_use]
+    pub fn ended(self) -> u64 {
+        self.delivered + self.lost + self.cut + self.dead + self.dropped
+    }
+}
 
 /// What is needed to count a message.
 #[derive(Clone, Copy, Debug)]

@@ -76,6 +76,18 @@ pub struct OutgoingMessage {
     pub hops: u32,
 }
 
+impl OutgoingMessage {
+    pub(super) fn without_receiver(&self) -> Multicast<'_> {
+        Multicast {
+            parent: self.parent,
+            from: self.from,
+            packet: &self.packet,
+            bytes: self.bytes,
+            hops: self.hops,
+        }
+    }
+}
+
 /// A message for any number of receivers: an [`OutgoingMessage`] without one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Multicast<'a> {

@@ -69,6 +69,11 @@ impl Flight {
 }
 
 impl<W: Clone> Network<W> {
+    #[inline(always)]
+    pub(super) fn has_holds(&self) -> bool {
+        !self.holds.is_empty() || !self.held_by.is_empty()
+    }
+
     // -- held links --
 
     /// Returns the links held by a person, in order.

@@ -7,7 +7,7 @@
 use uuid::Uuid;
 
 use super::queue::{Due, Queue};
-use super::{DeliveryOutcome, Flight, FlightStage, Network, Pending};
+use super::{DeliveryOutcome, Flight, FlightStage, HeldMessage, Network, Pending, Port};
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::mix;
 use crate::base::time::SimTime;
@@ -328,6 +328,20 @@ impl<W: Clone> Packed<W> {
 }
 
 impl<W: Clone> Network<W> {
+    /// Returns the memory in bytes of a snapshot whose messages in flight were [taken out](Self::take_flights). Data shared
+    /// with `other` is not counted.
+    #[must_use]
+    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+        let ports = self.ports.values().map(Port::bytes);
+        self.ledger
+            .heap_bytes_beside(other.map(|other| &other.ledger))
+            + self
+                .link_states
+                .heap_bytes_beside(other.map(|other| &other.link_states))
+            + self.held.len() * size_of::<(u32, HeldMessage)>()
+            + ports.sum::<usize>()
+    }
+
     /// Takes out everything in flight, so that the rest can be copied without it. Until it is put back, the accounts of
     /// links count it as delivered.
     #[must_use]

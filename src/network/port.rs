@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use super::ledger::{End, Faults, Number};
 use super::slow::PortQueue;
-use super::{Amount, Flight, Network, Pending};
+use super::{Amount, Flight, FlightStage, Network, NetworkEvent, Pending, WAITING_MAX};
 use crate::base::time::Span;
 use crate::message::NodeId;
 
@@ -108,6 +108,21 @@ impl<W: Clone> Network<W> {
     /// Pauses an open port: arriving messages wait.
     pub fn pause(&mut self, id: NodeId) {
         self.port(id).state = PortState::Paused;
+    }
+
+    /// Lets a message wait at a paused port, if there is room.
+    #[cold]
+    pub(super) fn wait_at(&mut self, id: NodeId, slot: u32, is_served: bool) -> NetworkEvent<W> {
+        let waiting = &mut self.extra(id).waiting;
+        if !is_served && waiting.len() >= WAITING_MAX {
+            return NetworkEvent::Dropped(self.finish(slot, End::Dropped));
+        }
+        waiting.push_back(slot);
+        let flight = self.flight_mut(slot);
+        if !is_served {
+            flight.stage = FlightStage::Crossed;
+        }
+        NetworkEvent::Waits(flight.clone())
     }
 
     /// Opens a paused port again: waiting messages and timers arrive now, in their original order.

@@ -3,36 +3,12 @@
 use super::ledger::{End, Number};
 use super::{
     Amount, DeliveryOutcome, Flight, FlightStage, IN_FLIGHT_MAX, Mishap, Multicast, Network,
-    NetworkEvent, OutgoingMessage, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
+    NetworkEvent, Pending, SECOND_COPY, SendOutcome, Transmission, ends_early,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Packet};
 
 impl<W: Clone> Network<W> {
-    /// Sends a message. Returns side effects that the caller must log.
-    pub fn send(&mut self, message: OutgoingMessage) -> Vec<SendOutcome> {
-        let OutgoingMessage {
-            parent,
-            from,
-            to,
-            ref packet,
-            bytes,
-            hops,
-        } = message;
-        let message = Multicast {
-            parent,
-            from,
-            packet,
-            bytes,
-            hops,
-        };
-        let mut outcomes = Vec::new();
-        if !self.try_fast_send(&message, &[to]) {
-            self.send_with_effects(message, to, &mut outcomes);
-        }
-        outcomes
-    }
-
     /// Sends a message to each receiver if nothing can happen to it but latency, loss and cuts. Returns whether it did.
     #[inline(always)]
     pub(crate) fn try_fast_send(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) -> bool {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::rng::{Purpose, Stream};
+use crate::base::time::Span;
 use crate::message::Packet;
 use crate::protocol::packets::{LIST, REQUEST};
 

@@ -9,14 +9,14 @@ impl Node {
     #[inline(always)]
     pub(crate) fn is_idle(&self, timer: Timer, choice: &ProtocolConfig) -> bool {
         timer == Timer::Gossip(self.gossip_token)
-            && !self.me.has_lost()
-            && self.membership.is_idle(choice)
-            && self.dissemination.is_idle(choice)
+            && !self.state.has_lost()
+            && self.membership.protocol.is_idle(choice)
+            && self.dissemination.protocol.is_idle(choice)
     }
 
     /// Handles the timer of an [idle](Self::is_idle) round. The caller sets it again.
     pub(crate) fn pass_idle_round(&mut self) {
-        self.me.begin_round();
+        self.state.begin_round();
     }
 
     /// Returns whether a packet is a plain rumor that it is known to have seen.

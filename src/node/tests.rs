@@ -5,7 +5,9 @@ use std::rc::Rc;
 use uuid::{Builder, Uuid};
 
 use super::*;
+use crate::base::names::SHELF;
 use crate::base::rng::Seed;
+use crate::base::rng::{Purpose, Stream};
 use crate::directory::Directory;
 use crate::message::{Message, VERSION_MAX};
 use crate::protocol::packets::{LIST, REQUEST};
@@ -59,7 +61,7 @@ impl TestNode {
             hops: 3,
             copy: 0,
         };
-        self.node.me.books.put(origin, row);
+        self.node.state.books.put(origin, row);
         self
     }
 

@@ -1,0 +1,88 @@
+//! Timers: setting them, and firing them at an open port.
+
+use super::{Due, Network, NetworkEvent, Pending, PortState};
+use crate::base::time::{SimTime, Span};
+use crate::message::NodeId;
+
+impl<W: Clone> Network<W> {
+    /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
+    /// time.
+    pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {
+        if let Some(slot) = self.put_timer(node, after, payload) {
+            self.enqueue(self.now.after(after), slot);
+        }
+    }
+
+    /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
+    /// number. Ignores the node's clock drift.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub fn set_aligned_timer(&mut self, node: NodeId, after: Span, payload: W) {
+        if let Some(slot) = self.put_timer(node, after, payload) {
+            let (at, sequence) = (self.now.after(after), node.0.into());
+            self.queue.push(Due { at, sequence, slot });
+        }
+    }
+
+    #[inline(always)]
+    fn put_timer(&mut self, node: NodeId, after: Span, payload: W) -> Option<u32> {
+        // A periodic timer must not fire forever at the last instant.
+        if after > SimTime::MAX.since(self.now) {
+            return None;
+        }
+        let incarnation = self.incarnation(node);
+        Some(self.put(
+            #[inline(always)]
+            || Pending::Timer {
+                node,
+                incarnation,
+                payload,
+            },
+        ))
+    }
+
+    /// Fires the timer in a slot. Returns `None` if it is void, or has to wait at a paused port.
+    #[inline(always)]
+    pub(super) fn fire_timer(&mut self, slot: u32) -> Option<NetworkEvent<W>> {
+        let Some(Pending::Timer {
+            node,
+            incarnation,
+            payload,
+        }) = &self.pending[slot as usize]
+        else {
+            unreachable!("BUG: an event happens twice");
+        };
+
+        let port = self
+            .ports
+            .get_mut(*node)
+            .filter(|port| port.takes(*incarnation));
+        let fired = match port {
+            Some(port) if port.state == PortState::Paused => {
+                port.extra().waiting.push_back(slot);
+                return None;
+            }
+            Some(_) => Some((*node, payload.clone())),
+            None => None,
+        };
+
+        self.vacate(slot);
+        fired.map(|(node, payload)| NetworkEvent::Woken(node, payload))
+    }
+
+    /// Returns the timers of a node with their times, unordered.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn timers(&self, of: NodeId) -> impl Iterator<Item = (SimTime, &W)> {
+        self.queue
+            .all()
+            .filter_map(move |due| match self.pending.get(due.slot as usize)? {
+                Some(Pending::Timer {
+                    node,
+                    incarnation,
+                    payload,
+                }) if (*node, *incarnation) == (of, self.incarnation(of)) => {
+                    Some((due.at, payload))
+                }
+                _ => None,
+            })
+    }
+}

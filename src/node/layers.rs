@@ -1,0 +1,188 @@
+//! A node's two protocols: how they are started, called and replaced, and what one hears of the other.
+
+use super::{Node, NodeState, Output, ProtocolTimer, Step, Timer};
+use crate::base::time::Span;
+use crate::message::NodeId;
+use crate::protocol::{Context, Dissemination, Membership};
+
+/// A protocol as one node runs it.
+#[derive(Clone, Debug)]
+pub(super) struct Layer<P> {
+    pub(super) protocol: P,
+    /// The number by which packets and timers name the protocol.
+    pub(super) number: u8,
+    /// How often the node had started protocols when this one began. Timers of earlier starts are void.
+    start_count: u32,
+}
+
+impl Layer<Dissemination> {
+    /// Returns the dissemination protocol with this index, in its initial state.
+    pub(super) fn dissemination(index: u8, start_count: u32) -> Self {
+        Self {
+            protocol: Dissemination::new(index),
+            number: index,
+            start_count,
+        }
+    }
+}
+
+impl Layer<Membership> {
+    /// Returns the membership protocol with this index, in its initial state.
+    pub(super) fn membership(index: u8, start_count: u32) -> Self {
+        Self {
+            protocol: Membership::new(index),
+            number: Membership::FIRST + index,
+            start_count,
+        }
+    }
+}
+
+impl<P> Layer<P> {
+    /// Returns the protocol's access to its node for one call.
+    #[inline(always)]
+    pub(super) fn context<'a>(
+        &self,
+        state: &'a mut NodeState,
+        step: &'a mut Step<'_>,
+    ) -> Context<'a> {
+        Context::new(
+            state,
+            (self.number, self.start_count),
+            step.now,
+            step.env,
+            step.out,
+        )
+    }
+
+    /// Returns whether the protocol has set this timer since it began.
+    pub(super) fn has_set(&self, timer: ProtocolTimer) -> bool {
+        timer.protocol == self.number && timer.begun == self.start_count
+    }
+
+    fn timer(&self, what: u8, about: NodeId, nth: u32) -> ProtocolTimer {
+        ProtocolTimer {
+            protocol: self.number,
+            what,
+            about,
+            nth,
+            begun: self.start_count,
+        }
+    }
+}
+
+impl Node {
+    /// Calls a hook of the dissemination protocol.
+    #[inline(always)]
+    pub(super) fn call_dissemination(
+        &mut self,
+        step: &mut Step<'_>,
+        hook: impl FnOnce(&mut Dissemination, &mut Context<'_>),
+    ) {
+        let mut cx = self.dissemination.context(&mut self.state, step);
+        hook(&mut self.dissemination.protocol, &mut cx);
+    }
+
+    /// Calls a hook of the membership protocol.
+    #[inline(always)]
+    pub(super) fn call_membership(
+        &mut self,
+        step: &mut Step<'_>,
+        hook: impl FnOnce(&mut Membership, &mut Context<'_>),
+    ) {
+        let mut cx = self.membership.context(&mut self.state, step);
+        hook(&mut self.membership.protocol, &mut cx);
+    }
+
+    /// Replaces both protocols with those of the run, not yet started.
+    pub(super) fn reset_protocols(&mut self, step: &Step<'_>) {
+        let (dissemination, membership) = step.env.choice.numbers();
+        let start_count = self.state.begin_protocols(step.now);
+
+        self.dissemination = Layer::dissemination(dissemination, start_count);
+        self.membership = Layer::membership(membership, start_count);
+    }
+
+    /// Switches protocols and keeps everything else. Dissemination is started by a timer, which waits while the node is frozen.
+    #[inline(never)]
+    pub(super) fn change_protocols(&mut self, step: &mut Step<'_>) {
+        // A script's table of books ends with the script.
+        if let Some(believed) = self.state.believed.take() {
+            for (origin, _) in believed.iter().chain(self.state.books().iter()) {
+                step.out
+                    .event_report()
+                    .note_row_change(origin, believed.get(origin).copied());
+            }
+        }
+
+        let (dissemination, membership) = step.env.choice.numbers();
+        let start_count = self.state.begin_protocols(step.now);
+        self.dissemination = Layer::dissemination(dissemination, start_count);
+        if Membership::FIRST + membership != self.membership.number {
+            self.membership = Layer::membership(membership, start_count);
+        }
+
+        self.protocol_token += 1;
+        self.is_about_to_start = true;
+        step.out.push(Output::Wake {
+            after: Span::ZERO,
+            timer: Timer::Protocol(self.protocol_token),
+        });
+    }
+
+    pub(super) fn start_dissemination(&mut self, step: &mut Step<'_>) {
+        self.is_about_to_start = false;
+        self.call_dissemination(step, Dissemination::start);
+    }
+
+    /// Returns whether the run has switched to a protocol that has not started at this node yet.
+    pub(crate) fn is_about_to_start(&self) -> bool {
+        self.is_about_to_start
+    }
+
+    /// Tells the dissemination protocol which peers the node has lost.
+    #[inline(always)]
+    pub(super) fn report_lost_peers(&mut self, step: &mut Step<'_>) {
+        if self.state.has_lost() {
+            self.report_each_lost_peer(step);
+        }
+    }
+
+    #[cold]
+    fn report_each_lost_peer(&mut self, step: &mut Step<'_>) {
+        while let Some(peer) = self.state.next_lost() {
+            self.call_dissemination(step, |protocol, cx| protocol.linked(peer, false, cx));
+        }
+    }
+
+    /// Lets news travel with the packets that the membership protocol has just sent to peers.
+    #[inline(never)]
+    pub(super) fn piggyback(&mut self, step: &mut Step<'_>) {
+        let sent = step.out.iter().filter_map(|output| match output {
+            Output::Send { to, packet, .. } if packet.kind().protocol == self.membership.number => {
+                Some((*to, step.env.directory.wire_bytes(packet)))
+            }
+            _ => None,
+        });
+        let sent: Vec<(NodeId, u32)> = sent.collect();
+
+        for (to, used_bytes) in sent {
+            if self.peers().binary_search(&to).is_ok() {
+                self.call_dissemination(step, |protocol, cx| protocol.ride(to, used_bytes, cx));
+            }
+        }
+    }
+
+    /// Returns a timer of its current membership protocol, with its purpose and the node it is about.
+    #[must_use]
+    pub fn membership_timer(&self, what: u8, about: NodeId) -> ProtocolTimer {
+        self.membership.timer(what, about, 0)
+    }
+
+    /// Returns the timer that gives its script a request.
+    pub(crate) fn request_timer(&self, value: u32) -> Timer {
+        Timer::Own(
+            self.dissemination
+                .timer(ProtocolTimer::REQUEST, self.id(), value),
+        )
+    }
+}
