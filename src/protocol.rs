@@ -28,7 +28,7 @@ pub(crate) use mark::{Circumstances, Mark};
 pub use members::{Belief, MemberView, Reason};
 pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
 pub use question::{Answer, Question};
-pub(crate) use reach::{Peering, Retelling, Routes};
+pub(crate) use reach::{Peering, Reach, Retelling, Routes};
 pub use records::Records;
 pub use seen::{CACHE_MAX, SeenCache};
 
@@ -262,48 +262,6 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     /// Returns whether the node will still send favourites even if nothing new arrives.
     fn has_news(&self) -> bool {
         true
-    }
-
-    /// Dissemination: returns every way in which a node may hand news to others.
-    #[doc(hidden)]
-    fn routes(&self, _: &ProtocolConfig) -> Routes {
-        Routes::ALL
-    }
-
-    /// Dissemination: returns whether nodes pass on the news of others.
-    #[doc(hidden)]
-    fn forwards(&self) -> bool {
-        true
-    }
-
-    /// Dissemination: returns what the node will still do with the favourite of `origin` that it knows.
-    #[doc(hidden)]
-    fn retelling(&self, _origin: NodeId, at: Circumstances<'_>) -> Retelling {
-        Retelling::only_if(self.has_news(), self.routes(at.config))
-    }
-
-    /// Dissemination: returns whether the node will request an announced favourite of this origin, or of any if none is given.
-    #[doc(hidden)]
-    fn is_fetching(&self, _origin: Option<NodeId>) -> bool {
-        false
-    }
-
-    /// Returns whether a packet may draw such a favourite from a node that no longer tells it of its own accord.
-    #[doc(hidden)]
-    fn leads_to_copy(&self, _: &Packet, _origin: Option<NodeId>) -> bool {
-        false
-    }
-
-    /// Membership: returns which nodes may become peers without a command.
-    #[doc(hidden)]
-    fn peering(&self) -> Peering {
-        Peering::Hearsay
-    }
-
-    /// Membership: returns the nodes besides its peers that the node may still write to.
-    #[doc(hidden)]
-    fn contacts(&self, _: Circumstances<'_>) -> Vec<NodeId> {
-        Vec::new()
     }
 
     /// Returns the node's view of which others are alive, if the protocol detects failures.

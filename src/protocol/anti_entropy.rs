@@ -28,7 +28,7 @@ use std::rc::Rc;
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Circumstances, Context, DrawKey, KnownBook, Layer, NodeState, PacketKind, Protocol,
-    ProtocolConfig, ProtocolInfo, ProtocolOption, Report, Retelling, Routes,
+    ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retelling, Routes,
 };
 use crate::base::rng::mix;
 use crate::base::time::Span;
@@ -182,7 +182,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.dormant)
     }
+}
 
+impl Reach for State {
     fn routes(&self, config: &ProtocolConfig) -> Routes {
         let (way, _) = config.option(Layer::Dissemination, WAY);
         let (what, _) = config.option(Layer::Dissemination, WHAT);

@@ -32,7 +32,7 @@ use std::rc::Rc;
 use super::guide::{Guide, Options, Purpose};
 use super::{
     Answer, Circumstances, Context, Layer, NodeState, PacketKind, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolOption, Question, Records, Retelling, Routes, Verdict,
+    ProtocolInfo, ProtocolOption, Question, Reach, Records, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
@@ -253,7 +253,9 @@ impl Protocol for State {
             + size_of_val(&*self.others)
             + state.map(|all| size_of_val(&**all)).sum::<usize>()
     }
+}
 
+impl Reach for State {
     fn routes(&self, config: &ProtocolConfig) -> Routes {
         let (way, _) = config.option(Layer::Dissemination, WAY);
         Routes {

@@ -5,7 +5,7 @@ use super::host::Counts;
 use super::script::{Budget, Script};
 use super::{
     Context, CustomProtocol, Host, NodeEnv, NodeState, PacketKind, Protocol, ProtocolInfo,
-    ProtocolTimer,
+    ProtocolTimer, Reach,
 };
 use crate::base::time::SimTime;
 use crate::message::{CustomPacket, NodeId, Packet};
@@ -116,6 +116,8 @@ impl Protocol for State {
         protocol.map_or(0, |protocol| size_of_val(protocol) + protocol.heap_bytes())
     }
 }
+
+impl Reach for State {}
 
 impl super::Dissemination {
     /// Returns the node's copy of a protocol of another crate, once it has started.

@@ -21,7 +21,7 @@ use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
-    ProtocolInfo, ProtocolOption, Report,
+    ProtocolInfo, ProtocolOption, Reach, Report,
 };
 use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -144,7 +144,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.view) + size_of_val(&*self.sent)
     }
+}
 
+impl Reach for State {
     fn peering(&self) -> Peering {
         Peering::Swapping
     }

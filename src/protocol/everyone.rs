@@ -1,7 +1,7 @@
 //! Complete membership: every node knows all nodes in the room, without any messages.
 
 use super::guide::{Guide, Purpose};
-use super::{Peering, Protocol, ProtocolConfig, ProtocolInfo};
+use super::{Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
 #[derive(Clone, Debug, Default)]
@@ -29,7 +29,9 @@ impl Protocol for State {
     fn is_idle(&self, _: &ProtocolConfig) -> bool {
         true
     }
+}
 
+impl Reach for State {
     fn peering(&self) -> Peering {
         Peering::Fixed
     }

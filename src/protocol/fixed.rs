@@ -1,7 +1,7 @@
 //! Fixed membership: a node knows only the peers that it was given.
 
 use super::guide::{Guide, Purpose};
-use super::{Context, Peering, Protocol, ProtocolConfig, ProtocolInfo};
+use super::{Context, Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach};
 use crate::message::NodeId;
 
 /// The state, which is empty: the node itself stores its peers.
@@ -33,7 +33,9 @@ impl Protocol for State {
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         cx.link(introducer);
     }
+}
 
+impl Reach for State {
     fn peering(&self) -> Peering {
         Peering::Fixed
     }

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use super::guide::{Guide, Purpose, TeachingScript};
 use super::{
-    Circumstances, Context, Forwarding, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Report,
-    Retelling, Routes, Verdict,
+    Circumstances, Context, Forwarding, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Reach,
+    Report, Retelling, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
 
@@ -104,7 +104,9 @@ impl Protocol for State {
         let ttl = message.ttl - 1;
         cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

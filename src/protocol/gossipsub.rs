@@ -39,7 +39,7 @@ use super::records::Received;
 use super::records::only_origin;
 use super::{
     Circumstances, Context, NodeState, PacketKind, Profile, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolOption, Records, Report, Retelling, Routes, Verdict,
+    ProtocolOption, Reach, Records, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -326,7 +326,9 @@ impl Protocol for State {
             + size_of_val(&*self.unwanted)
             + self.cache.heap_bytes()
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

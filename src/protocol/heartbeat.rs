@@ -26,7 +26,7 @@ use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol,
-    ProtocolConfig, ProtocolInfo, ProtocolOption, Reason, Report,
+    ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Reason, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -202,7 +202,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         self.members.heap_bytes()
     }
+}
 
+impl Reach for State {
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let (calls_dead, _) = at.config.option(Layer::Membership, DEAD);
         let mut contacts = Vec::from_iter(at.me.introducer().filter(|_| self.beat == 0));

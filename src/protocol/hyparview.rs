@@ -29,7 +29,7 @@
 use super::guide::{Guide, Options, Purpose};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
-    Report,
+    Reach, Report,
 };
 use crate::base::english::counted;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -269,7 +269,9 @@ impl Protocol for State {
             + size_of_val(&*self.refused)
             + size_of_val(&*self.lost)
     }
+}
 
+impl Reach for State {
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let introducer = at.me.introducer().filter(|_| !self.has_begun);
         [&self.passive, &self.lost, introducer.as_slice()].concat()

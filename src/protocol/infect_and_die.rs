@@ -5,7 +5,7 @@
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
-    Circumstances, Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption,
+    Circumstances, Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach,
     Report, Retelling, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
@@ -95,7 +95,9 @@ impl Protocol for State {
     fn has_news(&self) -> bool {
         self.is_unsent
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

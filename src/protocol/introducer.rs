@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::guide::{self, Guide};
 use super::{
-    Context, PEERS_MAX, PacketKind, Peering, Protocol, ProtocolConfig, ProtocolInfo, Report,
+    Context, PEERS_MAX, PacketKind, Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach, Report,
 };
 use crate::base::rng::{Purpose, Stream};
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -78,7 +78,9 @@ impl Protocol for State {
             _ => {}
         }
     }
+}
 
+impl Reach for State {
     fn peering(&self) -> Peering {
         Peering::Fixed
     }

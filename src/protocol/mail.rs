@@ -10,8 +10,8 @@
 
 use super::guide::{Guide, Purpose};
 use super::{
-    Circumstances, Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Report, Retelling,
-    Routes,
+    Circumstances, Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Reach, Report,
+    Retelling, Routes,
 };
 use crate::message::{NodeId, Packet};
 
@@ -86,7 +86,9 @@ impl Protocol for State {
                 .then(|| ("has yet to send", "its favourite".to_owned())),
         )
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

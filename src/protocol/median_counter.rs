@@ -23,7 +23,7 @@
 use super::guide::{Guide, Purpose};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
-    ProtocolOption, Report, Retelling, Routes, Verdict,
+    ProtocolOption, Reach, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::time::SimTime;
@@ -177,7 +177,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.spreading)
     }
+}
 
+impl Reach for State {
     fn retelling(&self, origin: NodeId, _: Circumstances<'_>) -> Retelling {
         Retelling::only_if(
             self.spreading

@@ -30,7 +30,7 @@ use super::probing::{
 };
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
-    Protocol, ProtocolInfo, ProtocolOption, Reason, Report,
+    Protocol, ProtocolInfo, ProtocolOption, Reach, Reason, Report,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -367,7 +367,9 @@ impl Protocol for State {
             + self.suspicions.heap_bytes()
             + size_of_val(&*self.gone)
     }
+}
 
+impl Reach for State {
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let (_, reconnect_every) = at.config.option(Layer::Membership, RECONNECT);
         let (_, gossip_millis) = at.config.option(Layer::Membership, DEAD_GOSSIP);

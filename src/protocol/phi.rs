@@ -30,7 +30,7 @@ use super::guide::{self, Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Peering, Protocol,
-    ProtocolConfig, ProtocolInfo, ProtocolOption, Reason, Report, SuspicionHistory,
+    ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Reason, Report, SuspicionHistory,
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -273,7 +273,9 @@ impl Protocol for State {
         });
         self.members.heap_bytes() + size_of_val(&*self.heard) + of_each.sum::<usize>()
     }
+}
 
+impl Reach for State {
     fn peering(&self) -> Peering {
         Peering::Contacts
     }

@@ -17,7 +17,7 @@
 use super::guide::{Guide, Purpose};
 use super::{
     Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolOption, Report, Retelling, Routes, Verdict,
+    ProtocolOption, Reach, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -141,7 +141,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.news)
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

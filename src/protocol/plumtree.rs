@@ -30,7 +30,7 @@ use super::records::Received;
 use super::records::only_origin;
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolOption, Records, Report, Retelling, Routes, Verdict,
+    ProtocolInfo, ProtocolOption, Reach, Records, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -237,7 +237,9 @@ impl Protocol for State {
             + self.payloads.heap_bytes()
             + self.received.heap_bytes()
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::PUSH
     }

@@ -15,7 +15,7 @@ use super::books::number_of_books;
 use super::guide::{Guide, Options, Purpose};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
-    Question,
+    Question, Reach,
 };
 use crate::message::{Kind, Mass, NodeId, Packet};
 
@@ -158,6 +158,8 @@ impl Protocol for State {
         ]
     }
 }
+
+impl Reach for State {}
 
 fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
     Some(match number {

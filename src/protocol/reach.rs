@@ -1,10 +1,49 @@
 //! What a protocol says about the ways that its news can take. A run is called stuck only on these answers.
 
-use crate::message::NodeId;
+use super::{Circumstances, Protocol, ProtocolConfig};
+use crate::message::{NodeId, Packet};
+
+/// The questions that each built-in protocol answers. The default answers rule no way out.
+pub(crate) trait Reach: Protocol {
+    /// Dissemination: returns every way in which a node may hand news to others.
+    fn routes(&self, _: &ProtocolConfig) -> Routes {
+        Routes::ALL
+    }
+
+    /// Dissemination: returns whether nodes pass on the news of others.
+    fn forwards(&self) -> bool {
+        true
+    }
+
+    /// Dissemination: returns what the node will still do with the favourite of `origin` that it knows.
+    fn retelling(&self, _origin: NodeId, at: Circumstances<'_>) -> Retelling {
+        Retelling::only_if(self.has_news(), self.routes(at.config))
+    }
+
+    /// Dissemination: returns whether the node will request an announced favourite of this origin, or of any if none is given.
+    fn is_fetching(&self, _origin: Option<NodeId>) -> bool {
+        false
+    }
+
+    /// Returns whether a packet may draw such a favourite from a node that no longer tells it of its own accord.
+    fn leads_to_copy(&self, _: &Packet, _origin: Option<NodeId>) -> bool {
+        false
+    }
+
+    /// Membership: returns which nodes may become peers without a command.
+    fn peering(&self) -> Peering {
+        Peering::Hearsay
+    }
+
+    /// Membership: returns the nodes besides its peers that the node may still write to.
+    fn contacts(&self, _: Circumstances<'_>) -> Vec<NodeId> {
+        Vec::new()
+    }
+}
 
 /// The ways in which a node hands news to others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Routes {
+pub(crate) struct Routes {
     /// It sends news to its peers unasked, so one direction of a link is enough.
     pub(crate) pushes: bool,
     /// It offers news to its peers, and sends it when they reply.
@@ -42,7 +81,7 @@ impl Routes {
 
 /// What a node will still do with a favourite that it knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Retelling {
+pub(crate) enum Retelling {
     /// It tells it of its own accord.
     By(Routes),
     /// It would tell it, but its latest message had no room for news.
@@ -66,7 +105,7 @@ impl Retelling {
 
 /// The nodes that a membership protocol may make peers without a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Peering {
+pub(crate) enum Peering {
     /// None, once its messages have arrived.
     Fixed,
     /// Those that a node writes to, or that write to it.

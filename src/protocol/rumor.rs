@@ -25,7 +25,7 @@
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolOption, Report, Retelling, Routes, Verdict,
+    ProtocolInfo, ProtocolOption, Reach, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::time::SimTime;
@@ -244,7 +244,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.hot)
     }
+}
 
+impl Reach for State {
     fn routes(&self, config: &ProtocolConfig) -> Routes {
         let (way, _) = config.option(Layer::Dissemination, WAY);
         let (_, backed_every) = config.option(Layer::Dissemination, BACKED);

@@ -22,7 +22,7 @@
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolOption, Records, Retelling, Routes,
+    ProtocolOption, Reach, Records, Retelling, Routes,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -164,7 +164,9 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         self.slots.heap_bytes()
     }
+}
 
+impl Reach for State {
     fn routes(&self, _: &ProtocolConfig) -> Routes {
         Routes::COMPARE
     }

@@ -44,7 +44,7 @@ use super::probing::{
 };
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
-    ProtocolOption, Reason, Report,
+    ProtocolOption, Reach, Reason, Report,
 };
 use crate::base::time::Span;
 use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
@@ -319,7 +319,9 @@ impl Protocol for State {
             + self.relays.heap_bytes()
             + self.suspicions.heap_bytes()
     }
+}
 
+impl Reach for State {
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let (_, retry_every) = at.config.option(Layer::Membership, RETRY);
         let mut contacts = Vec::from_iter(self.probe.as_ref().map(|probe| probe.target));
