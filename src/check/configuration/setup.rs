@@ -182,7 +182,7 @@ pub(crate) fn numbers(name: &'static str, all: impl IntoIterator<Item = u8>) -> 
 pub(crate) enum Split {
     /// It heals by the rules of the system, within that time if they give one.
     Heals(Option<f64>),
-    /// One side is shut down on purpose, that long after it became unreachable.
+    /// One side is shut down on purpose, that long after the split began.
     Downs(f64),
     /// It stays, for that reason.
     Stays(String),

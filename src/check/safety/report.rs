@@ -164,6 +164,7 @@ impl Tried<'_> {
             let noun = if rate == "1" { "message" } else { "messages" };
             notes.push(format!("A node sends {rate} {noun} a second{bytes}."));
         }
+        notes.push("These figures hold if all nodes have these timers.".to_owned());
         notes
     }
 

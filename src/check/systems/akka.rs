@@ -132,6 +132,8 @@ impl Vendor for Akka {
             messages: Some(2.0 * f64::from(watchers) / period + 1.0),
             ..Deadline::default()
         };
+        // In a split, the resolver's wait begins anew with each node that becomes unreachable. The last has just sent a heartbeat.
+        let last_detection = deadline.grace.max(0.0) + deadline.check;
         let (unreachable, model) = (time(deadline.grace.max(0.0)), Model::Deadline(deadline));
         if wait.is_none() {
             return Ok(Setup::new(values, model, "marked unreachable"));
@@ -142,7 +144,7 @@ impl Vendor for Akka {
         let why = "with auto-down each side removes the other, and two clusters go on";
         setup.split = Split::Stays(why.to_owned());
         if let Some(stable) = stable {
-            setup.split = Split::Downs(stable);
+            setup.split = Split::Downs(last_detection + stable);
             weigh_patience(stable, &mut setup);
             if watchers < given.nodes - 1 {
                 weigh_late_watchers(stable, values.number("acceptable-pause"), &mut setup);
