@@ -24,7 +24,9 @@ impl Cause {
             Self::Frozen => "frozen",
             Self::Dead => "dead",
             Self::TellersDown(_) => "could tell it",
-            Self::Behind(_) | Self::CutOff(_) | Self::NoReply(_) => "cut off",
+            // Another way may be open, on which nobody tells the news any more.
+            Self::Behind(_) => "waiting",
+            Self::CutOff(_) | Self::NoReply(_) => "cut off",
             Self::NotForwarded(_) => "reaches only the peers",
             Self::NoRoom => "no room",
             Self::Outranked => "does not look newer",

@@ -136,7 +136,7 @@ fn it_tells_who_is_left_out_and_why_and_offers_the_remedy() {
         ),
         (
             "kill grace\nkill leslie",
-            "Solaris has stopped at 1 of 3. Grace and Leslie are dead. Edsger and Barbara are cut off behind Grace and Leslie. \
+            "Solaris has stopped at 1 of 3. Grace and Leslie are dead. Edsger and Barbara are waiting behind Grace and Leslie. \
             [Restart everyone]",
         ),
         (
@@ -240,7 +240,7 @@ fn a_dare_is_lost_or_won() {
     let won = visit.wait(20);
     assert!(
         won.starts_with("You kept ")
-            && won.contains(" from Barbara. Edsger is dead. Leslie is frozen. Barbara is cut off behind Edsger and Leslie."),
+            && won.contains(" from Barbara. Edsger is dead. Leslie is frozen. Barbara is waiting behind Edsger and Leslie."),
         "{won}"
     );
 }
@@ -358,7 +358,7 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
             format!("{LINE}new 3\nrun 5s\nbook 8001 Kim\nfreeze 8001"),
         ),
         (
-            "cut off behind",
+            "waiting behind",
             format!("{LINE}new 5\nrun 5s\nfreeze 8002\nbook 8001 Kim"),
         ),
         (
