@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, cards, isPlaying, playButton, view } from "./page.mjs";
+import { becomes, button, caption, cards, go, isPlaying, playButton, view } from "./page.mjs";
 
 /** An address without the first picture (see first-picture.test.mjs). */
 const PLAIN = "?view=both";
@@ -132,6 +132,56 @@ for (const [who, options] of Object.entries(VISITORS)) {
     await view(page, "Tree");
   });
 }
+
+/** What a student does first, by the address in the QR code. */
+const CLASSES = {
+  async "?lesson=ttl"(page) {
+    await button(page, "12").tap();
+    await page.locator(".lesson-verdict, .lesson-panel.playing").first().waitFor();
+  },
+  async "?lesson=narrow"(page) {
+    for (const port of [8006, 8007]) {
+      const { x, y, width, height } = await page.locator(`#disc-${port} .disc`).boundingBox();
+      await page.touchscreen.tap(x + width / 2, y + height / 2);
+      await button(page.locator(".thing-actions"), "Freeze").tap();
+    }
+    await button(page, "Play to the end").tap();
+    await page.locator(".puzzle-caption.won").waitFor();
+  },
+  async "?scenario=ping-ask-suspect"(page) {
+    await playButton(page).tap();
+    await becomes(() => caption(page), /Rule 2/);
+  },
+};
+
+test("loading: a phone plays a lesson, a puzzle and a protocol without the rest of the app", async ({
+  newPage,
+  serve,
+}) => {
+  for (const [path, use] of Object.entries(CLASSES)) {
+    const rest = gate();
+    const site = await serve([{ match: REST, hold: rest.promise }]);
+    // A missing function is then an error, instead of a wait.
+    const init = () => delete window.XMLHttpRequest;
+    const page = await newPage({
+      site,
+      path,
+      init,
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+      isMobile: true,
+    });
+    await mounted(page);
+    await use(page);
+    assert.deepEqual(await missing(page), [], path);
+
+    rest.open();
+    await page.locator(".in-a-moment").waitFor({ state: "detached" });
+    await go(page, "Learn");
+    await page.locator(".gallery").first().waitFor();
+    await page.close();
+  }
+});
 
 /** A link to “Fifty people” with a dead node. scripts/sent.txt has no link with this seed. */
 const LINK = "w2.ZmlmdHktcGVvcGxlIDZhMGNiNzNmCjMKOHMKODAwMgo4cwo0cyBraWxsIDgwMDM.c0b23fd3";

@@ -15,12 +15,10 @@ const FOLDERS = ["lessons", "protocols", "scenarios/incidents", "src"];
 /** A shorter text could be part of something else by chance, and would save little. */
 const BYTES_MIN = 200;
 
-/** Returns the files that the program may include. */
-function texts() {
-  const paths = FOLDERS.flatMap((folder) =>
-    readdirSync(join(ROOT, folder), { recursive: true }).map((name) => join(ROOT, folder, name)),
-  );
-  return paths.filter((path) => /\.(txt|rhai)$/.test(path)).map((path) => readFileSync(path));
+/** Returns the files in a folder that the program may include. */
+function texts(folder) {
+  const names = readdirSync(join(ROOT, folder), { recursive: true }).filter((name) => /\.(txt|rhai)$/.test(name));
+  return names.map((name) => ({ folder, data: readFileSync(join(ROOT, folder, name)) }));
 }
 
 /** The bytes of the types in the Unicode tables. */
@@ -51,13 +49,16 @@ export const segments = (module) =>
     return { offset, data: Buffer.from(data) };
   });
 
-/** Returns the constants that can come later, in the same form. */
+/** Returns the constants that can come later, in the same form. A text also has its `folder`. */
 export function laterConstants(module) {
   const all = segments(module);
   const memory = Buffer.alloc(Math.max(...all.map(({ offset, data }) => offset + data.length)));
   for (const { offset, data } of all) data.copy(memory, offset);
-  const candidates = [...texts(), ...unicodeTables()].filter((data) => data.length >= BYTES_MIN);
-  return candidates.map((data) => ({ offset: memory.indexOf(data), data })).filter(({ offset }) => offset >= 0);
+  const candidates = [...FOLDERS.flatMap(texts), ...unicodeTables().map((data) => ({ data }))];
+  return candidates
+    .filter(({ data }) => data.length >= BYTES_MIN)
+    .map((it) => ({ ...it, offset: memory.indexOf(it.data) }))
+    .filter(({ offset }) => offset >= 0);
 }
 
 /** Returns segments with zeros in place of some constants. */

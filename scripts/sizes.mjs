@@ -1,10 +1,11 @@
 // Size budgets of the released site: lists the files of dist/ by the stage of a visit that needs them, and fails if a stage is too large.
+// The sizes are those after gzip, which GitHub Pages sends.
 
 import { readdirSync, readFileSync } from "node:fs";
-import { brotliCompressSync, constants } from "node:zlib";
+import { gzipSync } from "node:zlib";
 
 /**
- * The stages of a visit in order: name, visitors who need it, its files, and their maximum size after Brotli in
+ * The stages of a visit in order: name, visitors who need it, its files, and their maximum size after gzip in
  * bytes, with up to a tenth of slack.
  */
 const STAGES = [
@@ -12,23 +13,32 @@ const STAGES = [
     "the first picture",
     "everyone, at once",
     /^(index\.html|(first|boot|stopped)-.*\.js|favicon-.*|watercooler-.*\.css)$/,
-    46_000,
+    58_000,
   ],
   ["the font", "everyone, after the first picture", /^inter-.*\.woff2$/, 53_000],
-  ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 21_000],
-  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 735_000],
-  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 1_760_000],
+  ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 26_000],
+  ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 970_000],
+  ["the lessons", "visitors of a lesson or a puzzle, before it responds", /_lessons\.wasm$/, 380_000],
+  ["the protocols", "visitors of a protocol, before it responds", /_protocols\.wasm$/, 300_000],
+  ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 2_480_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
-  ["the code editor", "visitors who write a protocol", /^editor/, 118_000],
+  ["the code editor", "visitors who write a protocol", /^editor/, 137_000],
   ["messages to a host page", "visitors of a page that embeds this one", /^embed-/, 1_500],
-  ["the service worker", "everyone, after the page has started", /^offline\.js$/, 2_500],
-  ["the manual and the licences", "everyone, in the background", /^(manual|licenses)/, 156_000],
+  ["the service worker", "everyone, after the page has started", /^offline\.js$/, 3_100],
+  ["the manual and the licences", "everyone, in the background", /^(manual|licenses)/, 225_000],
   ["the manual's pictures", "readers, as they scroll to them", /^picture-/, 680_000],
   ["the workers", "visitors who start a long computation", /^worker-/, 1_000],
 ];
 
+const START = ["the first picture", "the font", "the page"];
+/** The kinds of first visits: name, the stages before the page responds, and their maximum size in all. */
+const VISITS = [
+  ["the home page", START, 1_100_000],
+  ["a lesson or a puzzle", [...START, "the lessons"], 1_400_000],
+  ["a protocol", [...START, "the protocols"], 1_400_000],
+];
+
 const dist = new URL("../dist/", import.meta.url);
-const options = { params: { [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY } };
 const kilobytes = (bytes) => `${(bytes / 1000).toFixed(1)} kB`.padStart(10);
 const total = (files, key) => files.reduce((sum, file) => sum + file[key], 0);
 
@@ -36,23 +46,31 @@ const files = readdirSync(dist, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
   .map((entry) => {
     const content = readFileSync(`${entry.parentPath ?? entry.path}/${entry.name}`);
-    return { name: entry.name, plain: content.length, brotli: brotliCompressSync(content, options).length };
+    return { name: entry.name, plain: content.length, gzip: gzipSync(content).length };
   })
-  .sort((a, b) => b.brotli - a.brotli);
+  .sort((a, b) => b.gzip - a.gzip);
 
 const wrong = files
   .filter(({ name }) => !STAGES.some(([, , pattern]) => pattern.test(name)))
   .map(({ name }) => `${name} has no budget`);
-console.log("     plain     brotli");
+console.log("     plain       gzip");
 for (const [what, who, pattern, limit] of STAGES) {
   const needed = files.filter(({ name }) => pattern.test(name));
-  const brotli = total(needed, "brotli");
-  for (const file of needed) console.log(`${kilobytes(file.plain)} ${kilobytes(file.brotli)}    ${file.name}`);
+  const gzip = total(needed, "gzip");
+  for (const file of needed) console.log(`${kilobytes(file.plain)} ${kilobytes(file.gzip)}    ${file.name}`);
   console.log(
-    `${kilobytes(total(needed, "plain"))} ${kilobytes(brotli)}  ${what}, for ${who}; at most ${kilobytes(limit).trim()}`,
+    `${kilobytes(total(needed, "plain"))} ${kilobytes(gzip)}  ${what}, for ${who}; at most ${kilobytes(limit).trim()}`,
   );
-  if (brotli > limit)
-    wrong.push(`${what} has ${kilobytes(brotli).trim()} after Brotli, more than ${kilobytes(limit).trim()}`);
+  if (gzip > limit)
+    wrong.push(`${what} has ${kilobytes(gzip).trim()} after gzip, more than ${kilobytes(limit).trim()}`);
+}
+
+for (const [what, stages, limit] of VISITS) {
+  const patterns = STAGES.filter(([stage]) => stages.includes(stage)).map(([, , pattern]) => pattern);
+  const needed = files.filter(({ name }) => patterns.some((pattern) => pattern.test(name)));
+  const sentence = `${what} responds after ${kilobytes(total(needed, "gzip")).trim()}`;
+  console.log(sentence);
+  if (total(needed, "gzip") > limit) wrong.push(`${sentence}, more than ${kilobytes(limit).trim()}`);
 }
 
 if (wrong.length > 0) {

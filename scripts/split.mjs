@@ -6,11 +6,15 @@
 // as a whole. In their place the first part has stubs. A stub calls the function, and first fetches the second part if it is missing: a
 // wrong guess costs time, but nothing breaks. The second part has no state of its own. It also brings some large
 // constants (constants.mjs): the visits are simulated without them, and one stays if code of the first part has its address.
+//
+// Lessons and protocols each begin with an excerpt of the second part, which is found in the same way. The second part replaces it
+// later. So only their visitors ever load it, and no call has to cross between three parts for long.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { laterConstants, segments, without } from "./constants.mjs";
-import { cross, dist, html, pass, point, press, program, resize, scroll, start } from "./visit.mjs";
+import { firstVisits, lessonVisits, protocolVisits, SENT, TAUGHT } from "./typical-visits.mjs";
+import { dist, html, program } from "./visit.mjs";
 
 const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
 const {
@@ -41,6 +45,14 @@ const UNLIMITED = 2 ** 32 - 1;
  */
 const SHORT = 30;
 const SHORT_NEARBY = 150;
+/** The same for an excerpt, whose visitors have more to choose from. */
+const SHORT_IN_EXCERPT = 200;
+
+/** The excerpts: the visits that find their code, and the folders whose texts they bring. */
+const EXCERPTS = {
+  lessons: { visits: lessonVisits, folders: ["lessons", "scenarios/incidents"] },
+  protocols: { visits: protocolVisits, folders: ["protocols"] },
+};
 
 const { js, wasm } = program();
 
@@ -99,105 +111,16 @@ function written(module) {
   return bytes;
 }
 
-/** The sizes of the measured parts in windows of several sizes. The last one is used for the simulated clicks. */
-const WINDOWS = [
-  [
-    [600, 100],
-    [350, 300],
-    [300, 40],
-  ],
-  // A telephone, held upright.
-  [
-    [370, 480],
-    [371, 481],
-    [371, 40],
-  ],
-  [
-    [860, 531],
-    [384, 393],
-    [600, 32],
-  ],
-  [
-    [1800, 1100],
-    [1400, 1000],
-    [900, 40],
-  ],
-  [
-    [1200, 240],
-    [630, 400],
-    [900, 40],
-  ],
-  [
-    [1200, 800],
-    [900, 600],
-    [900, 40],
-  ],
-  // Unchanged, so that the code for an unchanged size runs too.
-  [
-    [1200, 800],
-    [900, 600],
-    [900, 40],
-  ],
-].map(([cards, picture, others]) => ({ "cards-room": cards, "picture-room": picture, others }));
-
-/** The simulated first visitors: one as usual, and one with a slow machine and reduced motion. */
-const VISITORS = [{}, { isSlow: true, so: ["(prefers-reduced-motion: reduce)"] }];
-
-/**
- * Typical shared links: runs of “First rumor” and “Fifty people” with several seeds, complete or with a dead node, of every kind that Share
- * offers. Links to these scenarios are opened as soon as the first part has loaded.
- */
-const SENT = readFileSync(new URL("sent.txt", import.meta.url), "utf8")
-  .trim()
-  .split("\n");
-
-/**
- * Simulates first visits, in which First rumor plays and the toolbar is used, and visits by link. Returns the names of the functions that
- * were called. The program lacks the `constants`.
- */
-async function visited(constants) {
-  const look = (frame) => point("picture", (frame * 37) % 900, (frame * 11) % 600);
+/** Returns the names of the functions that are called during some visits, by a program that lacks the `constants`. */
+async function visited(visits, constants) {
   const module = read();
   setSegments(module, without(segments(module), constants));
   const called = watch(module);
-  const bytes = written(module);
+
   const ran = new Set();
-  const note = (exports) => {
-    if (html().includes("\0"))
-      throw new Error("A first visit shows a text that comes later: see scripts/constants.mjs.");
+  for await (const exports of visits(new WebAssembly.Module(written(module)))) {
+    if (html().includes("\0")) throw new Error("A visit shows a text that comes later: see scripts/constants.mjs.");
     for (const name of called(exports)) ran.add(name);
-  };
-  for (const visitor of VISITORS) {
-    const exports = await start(visitor, bytes);
-    for (const sizes of WINDOWS) await resize(sizes);
-    await cross("picture", WINDOWS.at(-1)["picture-room"]);
-    await cross("card", [10, 10]);
-    // With reduced motion the page waits for the visitor.
-    await (visitor.isSlow ? press("Start", 2000, look) : pass(4000, look));
-    await press("Pause", 5, look);
-    await press("Play", 60, look);
-    // static/boot.js does not hold Add node back, so it is pressed in different states of the room.
-    for (const name of ["Add node", "Freeze all", "Thaw all", "Add node"]) await press(name, 900, look);
-    // No card, some cards and all cards are in sight.
-    for (const top of [2000, 810, 0]) {
-      await scroll(top);
-      await press("Add node", 60);
-    }
-    // The initial size for the next visitor.
-    await resize(WINDOWS[0]);
-    note(exports);
-  }
-  for (const [at, link] of SENT.entries()) {
-    const exports = await start({ hash: `#${link}`, isSlow: at % 2 === 1 }, bytes);
-    for (const sizes of WINDOWS) await resize(sizes);
-    if (at < 2) {
-      await cross("card", [10, 10]);
-      await cross("picture", WINDOWS.at(-1)["picture-room"]);
-      await press(["Start", "Play"], 1200, look);
-      await press("Pause", 5, look);
-      await press(["Start", "Play"], 60, look);
-    }
-    note(exports);
   }
   return ran;
 }
@@ -205,80 +128,158 @@ async function visited(constants) {
 /** Returns whether a function only traps. Binaryen reduces functions to this that it considers unused. */
 const isEmpty = ({ module, body }) => !module && binaryen.getExpressionId(body) === binaryen.UnreachableId;
 
-/** Splits the program; returns both parts. */
-function part(ran, constants) {
-  const [first, rest] = [read(), read()];
-  const functions = all(first, "Function");
-  const texts = new Map(defined(first).map(({ name, body }) => [name, binaryen.emitText(body)]));
-  const nearby = new Set(
-    [...ran].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$(\S+)/g), ([, called]) => called)),
-  );
-  // In the text format every instruction begins with a bracket.
-  const isShort = (name) => texts.get(name).split("(").length - 1 <= (nearby.has(name) ? SHORT_NEARBY : SHORT);
-  const leaving = defined(first).filter(({ name }) => !ran.has(name) && !isShort(name));
-  const leave = new Set(leaving.map(({ name }) => name));
-  /** Returns the name under which the first part exports an element to the second. */
-  const shared = (kind, name) => `${kind}${name.replace(/^\D+/, "")}`;
+const whole = read();
+const functions = all(whole, "Function");
+const texts = new Map(defined(whole).map(({ name, body }) => [name, binaryen.emitText(body)]));
 
-  // Stubs find the missing functions in a table, which the second part fills.
-  first.addFunctionImport("join", "rest", "join", none, none);
-  first.addGlobal("isWhole", i32, true, first.i32.const(0));
-  first.addGlobalExport("isWhole", "isWhole");
-  first.addTable("rest", leaving.length, leaving.length);
-  first.addTableExport("rest", "rest");
-  leaving.forEach(({ name, params, results }, place) => {
-    const given = binaryen.expandType(params).map((type, at) => first.local.get(at, type));
-    const join = first.if(first.i32.eqz(first.global.get("isWhole", i32)), first.call("join", [], none));
-    const call = first.call_indirect("rest", first.i32.const(place), given, params, results);
-    first.removeFunction(name);
-    first.addFunction(name, params, results, [], first.block(null, [join, call], results));
-  });
+/** Returns the functions that some functions call directly. */
+const callees = (names) =>
+  [...names].flatMap((name) => Array.from(texts.get(name).matchAll(/\(call \$([^\s)]+)/g), ([, called]) => called));
+
+/** Returns the functions that stand beside some in the table of indirect calls: mostly the other methods of a trait object. */
+function siblings(names) {
+  const table = all(whole, "ElementSegment").flatMap(({ data }) => data);
+  return table.filter((_, at) => table.slice(Math.max(at - 2, 0), at + 3).some((name) => names.has(name)));
+}
+
+/** Returns the names of the functions that can come later than those that ran. The `nearby` ones stay up to a length. */
+function postponable(ran, nearby, shortNearby) {
+  // In the text format every instruction begins with a bracket.
+  const isShort = (name) => texts.get(name).split("(").length - 1 <= (nearby.has(name) ? shortNearby : SHORT);
+  return [...texts.keys()].filter((name) => !ran.has(name) && !isShort(name));
+}
+
+/** Returns the name under which the first part exports an element to the others. */
+const shared = (kind, name) => `${kind}${name.replace(/^\D+/, "")}`;
+
+const functionNames = (module) => new Set(all(module, "Function").map(({ name }) => name));
+
+/** Returns the code of a part as text, given the functions that it postpones. */
+const code = (module, postponed) =>
+  defined(module)
+    .filter(({ name }) => texts.has(name) && !postponed.has(name))
+    .map(({ name }) => texts.get(name));
+
+/** Replaces functions with stubs, which find them at their `places` in the table "rest". "need" fetches the rest if a place is empty. */
+function addStubs(module, places) {
+  for (const { name, params, results } of functions.filter(({ name }) => places.has(name))) {
+    const place = () => module.i32.const(places.get(name));
+    const given = binaryen.expandType(params).map((type, at) => module.local.get(at, type));
+    const need = module.if(module.i32.eqz(module.global.get("isWhole", i32)), module.call("need", [place()], none));
+    const call = module.call_indirect("rest", place(), given, params, results);
+    module.removeFunction(name);
+    module.addFunction(name, params, results, [], module.block(null, [need, call], results));
+  }
+}
+
+/** Returns the first part, without the functions that have `places` in the table. */
+function firstPart(places) {
+  const first = read();
   // Exported before unused elements are removed: otherwise functions in a table would count as unused if the first part has no indirect
   // call of their type.
-  for (const { name } of all(rest, "Table")) first.addTableExport(name, shared("t", name));
-  for (const { name } of all(rest, "Global")) first.addGlobalExport(name, shared("g", name));
-  first.runPasses(["remove-unused-module-elements"]);
-  const left = new Set(all(first, "Function").map(({ name }) => name));
+  for (const { name } of all(whole, "Table")) first.addTableExport(name, shared("t", name));
+  for (const { name } of all(whole, "Global")) first.addGlobalExport(name, shared("g", name));
 
-  const staying = [...left].filter((name) => texts.has(name) && !leave.has(name));
-  const moved = unmentioned(
-    constants,
-    staying.map((name) => texts.get(name)),
-  );
+  first.addTable("rest", places.size, places.size);
+  first.addTableExport("rest", "rest");
+  first.addGlobal("isWhole", i32, true, first.i32.const(0));
+  first.addGlobalExport("isWhole", "isWhole");
+
+  first.addFunctionImport("join", "rest", "join", none, none);
+  const isMissing = first.ref.is_null(first.table.get("rest", first.local.get(0, i32), binaryen.funcref));
+  first.addFunction("need", i32, none, [], first.if(isMissing, first.call("join", [], none)));
+  first.addFunctionExport("need", "need");
+
+  addStubs(first, places);
+  first.runPasses(["remove-unused-module-elements"]);
+  return first;
+}
+
+/**
+ * Returns a part that uses the memory, the tables, the globals and the `kept` functions of the first. It puts the `offered` functions at
+ * their places in the table, and has stubs for the `postponed` ones.
+ */
+function laterPart(kept, offered, postponed = new Map()) {
+  const part = read();
+  for (const { name } of all(part, "Export")) part.removeExport(name);
+  for (const { name } of all(part, "ElementSegment")) part.removeElementSegment(name);
+
+  for (const { name } of all(part, "Table")) part.addTableImport(name, "app", shared("t", name));
+  for (const { name, type, mutable } of all(part, "Global")) {
+    part.removeGlobal(name);
+    part.addGlobalImport(name, "app", shared("g", name), type, mutable);
+  }
+  // Short functions that the first part never calls are only here.
+  for (const it of functions.filter((it) => it.module || kept.has(it.name))) {
+    part.removeFunction(it.name);
+    part.addFunctionImport(it.name, "app", shared(it.module ? "i" : "f", it.name), it.params, it.results);
+  }
+
+  part.addTableImport("rest", "app", "rest");
+  part.addGlobalImport("isWhole", "app", "isWhole", i32, true);
+  part.addFunctionImport("need", "app", "need", i32, none);
+  addStubs(part, postponed);
+  for (const [name, place] of offered) part.addActiveElementSegment("rest", `${place}`, [name], part.i32.const(place));
+  part.runPasses(["remove-unused-module-elements"]);
+  return part;
+}
+
+/** Makes a part write constants into the memory of the first. */
+function bringConstants(part, constants) {
+  setSegments(part, constants);
+  part.addMemoryImport("0", "app", "memory");
+}
+
+/** Exports the functions of the first part that others import. */
+function connect(first, others) {
+  const present = functionNames(first);
+  const imports = others.flatMap((part) => all(part, "Function").filter((it) => it.module));
+  const bases = new Map(imports.map(({ name, base }) => [name, base]));
+
+  for (const { name, module, base, params, results } of functions.filter(({ name }) => bases.has(name))) {
+    if (!present.has(name)) first.addFunctionImport(name, module, base, params, results);
+    first.addFunctionExport(name, bases.get(name));
+  }
+}
+
+/** Splits the program; returns the parts by the ends of their file names. */
+async function split() {
+  const constants = laterConstants(whole);
+  const ranFirst = await visited(firstVisits, constants);
+  const leaving = postponable(ranFirst, new Set(callees(ranFirst)), SHORT_NEARBY);
+  const places = new Map(leaving.map((name, place) => [name, place]));
+  const placesOf = (isChosen) => new Map([...places].filter(([name]) => isChosen(name)));
+
+  const first = firstPart(places);
+  const moved = unmentioned(constants, code(first, places));
   setSegments(first, without(segments(first), moved));
 
-  // The second part uses the memory, the tables, the globals and the functions of the first.
-  for (const { name } of all(rest, "Export")) rest.removeExport(name);
-  for (const { name } of all(rest, "ElementSegment")) rest.removeElementSegment(name);
-  setSegments(rest, moved);
-  rest.addMemoryImport("0", "app", "memory");
-  for (const { name } of all(rest, "Table")) rest.addTableImport(name, "app", shared("t", name));
-  for (const { name, type, mutable } of all(rest, "Global")) {
-    rest.removeGlobal(name);
-    rest.addGlobalImport(name, "app", shared("g", name), type, mutable);
-  }
-  // Short functions that the first part never calls are only in the second.
-  for (const it of functions.filter((it) => it.module || (left.has(it.name) && !leave.has(it.name)))) {
-    rest.removeFunction(it.name);
-    rest.addFunctionImport(it.name, "app", shared(it.module ? "i" : "f", it.name), it.params, it.results);
-  }
-  rest.addTableImport("rest", "app", "rest");
-  leaving.forEach(({ name }, place) => {
-    if (left.has(name)) rest.addActiveElementSegment("rest", `${place}`, [name], rest.i32.const(place));
-  });
-  rest.runPasses(["remove-unused-module-elements"]);
+  const inFirst = functionNames(first);
+  const kept = new Set([...inFirst].filter((name) => !places.has(name)));
+  const stubs = placesOf((name) => inFirst.has(name));
+  const later = {};
 
-  const emptied =
-    [first, rest].flatMap((part) => all(part, "Function")).filter(isEmpty).length - functions.filter(isEmpty).length;
-  if (emptied > 0) throw new Error(`Splitting the program emptied ${emptied} functions.`);
+  for (const [kind, { visits, folders }] of Object.entries(EXCERPTS)) {
+    const lacking = moved.filter(({ folder }) => !folders.includes(folder));
+    const ran = await visited(visits, lacking);
+    const unused = new Set(postponable(ran, new Set([...callees(ran), ...siblings(ran)]), SHORT_IN_EXCERPT));
+    const postponed = placesOf((name) => unused.has(name));
+    const offered = placesOf((name) => inFirst.has(name) && !unused.has(name));
+    const excerpt = laterPart(kept, offered, postponed);
 
-  const known = new Map(functions.map((it) => [it.name, it]));
-  for (const { name, base } of all(rest, "Function").filter((it) => it.module)) {
-    const { module, base: from, params, results } = known.get(name);
-    if (!left.has(name)) first.addFunctionImport(name, module, from, params, results);
-    first.addFunctionExport(name, base);
+    const last = unmentioned(lacking, code(excerpt, postponed));
+    bringConstants(
+      excerpt,
+      moved.filter((constant) => !last.includes(constant)),
+    );
+    for (const name of functionNames(excerpt)) if (postponed.has(name)) stubs.set(name, places.get(name));
+    later[kind] = excerpt;
   }
-  return [first, rest].map(written);
+
+  later.rest = laterPart(kept, stubs);
+  bringConstants(later.rest, moved);
+  connect(first, Object.values(later));
+  return { bg: first, ...later };
 }
 
 /** Replaces a piece of text that has to occur exactly once. */
@@ -287,11 +288,14 @@ function replaced(text, from, to) {
   return text.replace(from, () => to);
 }
 
-const constants = laterConstants(read());
-const parts = part(await visited(constants), constants);
-const later = wasm.replace("_bg", "_rest");
-writeFileSync(new URL(wasm, dist), parts[0]);
-writeFileSync(new URL(later, dist), parts[1]);
+const fileOf = (kind) => wasm.replace("_bg", `_${kind}`);
+const wasEmpty = new Set(functions.filter(isEmpty).map(({ name }) => name));
+for (const [kind, part] of Object.entries(await split())) {
+  const emptied = defined(part).filter((it) => isEmpty(it) && !wasEmpty.has(it.name));
+  if (emptied.length > 0) throw new Error(`Splitting the program emptied ${emptied.length} functions.`);
+  writeFileSync(new URL(fileOf(kind), dist), written(part));
+}
+
 // Each part imports from the other; static/boot.js connects them.
 const glue = new URL(js, dist);
 const importing = replaced(
@@ -308,6 +312,7 @@ writeFileSync(
   ),
 );
 const page = new URL("index.html", dist);
+const files = ["rest", ...Object.keys(EXCERPTS)].map((kind) => `data-${kind}="./${fileOf(kind)}"`);
 // Links begin with the name of a scenario (src/scenario/link.rs).
 const sent = new Set(SENT.map((link) => Buffer.from(link.split(".")[1], "base64url").toString().split(" ")[0]));
 writeFileSync(
@@ -315,6 +320,6 @@ writeFileSync(
   replaced(
     readFileSync(page, "utf8"),
     ' data-js="',
-    ` data-rest="./${later}" data-sent="${[...sent].join(" ")}" data-js="`,
+    ` ${files.join(" ")} data-taught="${TAUGHT.join(" ")}" data-sent="${[...sent].join(" ")}" data-js="`,
   ),
 );

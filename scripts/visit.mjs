@@ -97,6 +97,13 @@ class Element extends Node {
     return this.hasAttribute(selector.slice(1, -1)) ? this : (this.parentNode?.closest(selector) ?? null);
   }
   focus() {}
+  setPointerCapture() {}
+  querySelector() {
+    return null;
+  }
+  contains(other) {
+    return other === this || Boolean(other && this.contains(other.parentNode));
+  }
   getContext() {
     return ignored;
   }
@@ -117,7 +124,8 @@ class Element extends Node {
     return this.childNodes.find((child) => child instanceof Element) ?? null;
   }
   getBoundingClientRect() {
-    return { left: 0, top: pageTop, bottom: pageTop + this.clientHeight, height: this.clientHeight };
+    const [width, height] = this.size;
+    return { left: 0, top: pageTop, right: width, bottom: pageTop + height, width, height };
   }
   get className() {
     return this.getAttribute("class") ?? "";
@@ -191,6 +199,8 @@ const storage = {
  * The number of frames that the page may still draw, the time of the last one, a function to call before each, and the requests that wait.
  */
 let frames;
+/** Milliseconds that are added to each frame. */
+let longerMs;
 
 class ResizeObserver {
   constructor(measure) {
@@ -226,6 +236,7 @@ Object.assign(globalThis, {
   CanvasRenderingContext2D: Function,
   SVGElement: Element,
   ShadowRoot: nobody,
+  KeyboardEvent: Event,
   ResizeObserver,
   document: {
     title: "",
@@ -267,7 +278,7 @@ Object.assign(globalThis, {
     }
     if (frames.left === Infinity) return setTimeout(() => draw(performance.now()));
     frames.left -= 1;
-    frames.now += 1 + ((frames.left * 7.3) % 13);
+    frames.now += longerMs + 1 + ((frames.left * 7.3) % 13);
     frames.meanwhile(frames.left);
     return setTimeout(draw, 0, frames.now);
   },
@@ -302,16 +313,18 @@ export function program() {
 /**
  * Starts the page for a new visitor and returns the program's exports. `so` lists the matching media queries, `search` and `hash` are parts
  * of the address; `bytes` is the program, by default that of dist/. Without an address the page plays, and waits for `pass` to get frames.
+ * It also waits if `frameMs` makes its frames longer.
  */
 export async function start(
-  { isSlow = false, so = [], search = "", hash = "" },
+  { isSlow = false, so = [], search = "", hash = "", frameMs = 0 },
   bytes = readFileSync(new URL(program().wasm, dist)),
 ) {
   media = so;
+  longerMs = frameMs;
   // Until a visitor scrolls, the window has no height, and the page takes every card to be in sight.
   [pageTop, globalThis.innerHeight] = [0, undefined];
   Object.assign(location, { search, hash });
-  frames = { left: search || hash ? Infinity : 0, now: 0, held: new Map() };
+  frames = { left: (search || hash) && !frameMs ? Infinity : 0, now: 0, held: new Map() };
   pace = isSlow ? 20 : 0.01;
   app = new Element("div");
   visitor = new EventTarget();
@@ -386,6 +399,26 @@ export async function press(name, count, meanwhile) {
     names.includes(button.getAttribute("aria-label") ?? button.innerHTML.replace(/<[^>]*>/g, ""));
   const button = app.querySelectorAll("button").find(isNamed);
   if (!button) throw new Error(`There is no button “${name}” on the page.`);
+  await click(button, count, meanwhile);
+}
+
+/** Returns the buttons in a part of the page; none if the part is not there. */
+export const buttons = (part) => app.part(part)?.querySelectorAll("button") ?? [];
+
+/** Clicks a button, if there is one, and lets frames pass. */
+export async function click(button, count, meanwhile) {
+  if (!button) return;
   focused = button;
   await pass(count, meanwhile, () => happen(button, ["pointerover", "pointerdown", "focusin", "click"]));
 }
+
+/** Clicks or touches a position in a part of the page. */
+export async function tap(part, clientX, clientY, pointerType) {
+  const pointer = { pointerId: 1, button: 0, detail: 1, isPrimary: true, pointerType, clientX, clientY };
+  for (const type of ["pointermove", "pointerdown", "pointerup", pointerType === "touch" ? "touchend" : "click"])
+    await pass(1, undefined, () => happen(app.part(part), [type], pointer));
+}
+
+/** Presses a key and lets frames pass. */
+export const key = (key, count) =>
+  pass(count, undefined, () => happen(app, ["keydown"], { key, code: key, getModifierState: () => false }));

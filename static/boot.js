@@ -4,7 +4,19 @@
 
 "use strict";
 
-const { js, wasm, rest, worker, editor, embed, rooms = "", sent = "" } = document.getElementById("boot").dataset;
+const {
+  js,
+  wasm,
+  rest,
+  lessons,
+  protocols,
+  worker,
+  editor,
+  embed,
+  rooms = "",
+  sent = "",
+  taught = "",
+} = document.getElementById("boot").dataset;
 const loading = document.getElementById("loading");
 const bar = loading.querySelector("progress");
 
@@ -57,6 +69,17 @@ async function showRoom(path) {
   }
 }
 
+// The app sends no form, and needs only the event. A sandbox without allow-forms would swallow that. Enter in a field clicks too.
+addEventListener("click", (event) => {
+  const submitter = event.target.closest?.("form button[type=submit]");
+  if (!submitter || event.defaultPrevented) return;
+
+  event.preventDefault();
+  const { form } = submitter;
+  if (form.reportValidity())
+    form.dispatchEvent(new SubmitEvent("submit", { submitter, bubbles: true, cancelable: true }));
+});
+
 /** Compiles a program, while it is downloaded if the server sends the right content type. */
 async function compile(response) {
   const isNamed = response.headers.get("content-type") === "application/wasm";
@@ -95,10 +118,12 @@ async function download(...paths) {
 /**
  * The second part of the app, which most visitors need only after the page has started (scripts/split.mjs). It uses the memory of the first
  * part, whose exports are passed to `begin` before it starts. The first part calls `join` when it needs a function that is still missing.
+ * A lesson or a protocol begins with an `excerpt` of the second part.
  */
 const later = {
   begin(app) {
     later.app = app;
+    if (later.excerpt) new WebAssembly.Instance(later.excerpt, { app });
     if (later.program) later.join();
   },
   join() {
@@ -177,6 +202,27 @@ function giveUp(cause, ...sentence) {
   bar.replaceWith(alert);
 }
 
+/** Returns the excerpt for an address that names a lesson, a puzzle or a protocol's scenario, and nothing that needs more. */
+function fittingExcerpt() {
+  const options = new URLSearchParams(location.search);
+  const needsMore = ["view", "learn", "write", "check", "experiments", "crowd"].some((name) => options.has(name));
+  if (location.hash || needsMore) return undefined;
+
+  const isProtocol = (name) => taught.split(" ").includes(name);
+  if (!options.has("lesson")) return isProtocol(options.get("scenario")) ? protocols : undefined;
+  return isProtocol(options.get("lesson").split(",")[0]) ? undefined : lessons;
+}
+
+/** Returns the parts of the program that this visit needs to start. `scenario` is the name at the beginning of its link. */
+function firstParts(scenario) {
+  const isTypicalLink = window.isNew && !location.search && sent.split(" ").includes(scenario);
+  if (!rest || window.firstPicture || isTypicalLink) return [wasm];
+
+  // The service worker has the whole program at hand.
+  const isKept = self.origin !== "null" && navigator.serviceWorker?.controller;
+  return [wasm, (!isKept && fittingExcerpt()) || rest];
+}
+
 async function boot() {
   const scenario = announce();
   if (typeof WebAssembly !== "object") {
@@ -190,16 +236,11 @@ async function boot() {
   // The first paint has the connection to itself.
   await window.firstPicture?.isSeen;
 
-  // The second part follows later only on a first visit, or with a link to one of the scenarios in `sent`. Others may
-  // need any part at once.
-  const isFollowed =
-    rest && (window.firstPicture || (window.isNew && !location.search && sent.split(" ").includes(scenario)));
+  const parts = firstParts(scenario);
+  const isFollowed = rest && !parts.includes(rest);
   let glue, app;
   try {
-    [glue, app] = await Promise.all([
-      import(fromPage(js)),
-      rest && !isFollowed ? download(wasm, rest) : download(wasm),
-    ]);
+    [glue, app] = await Promise.all([import(fromPage(js)), download(...parts)]);
   } catch (cause) {
     if ((await window.watercooler.isOutdated()) && window.renew()) return undefined;
     // A TypeError means that no response could be read. Any response, even an error, shows that the page may read its files.
@@ -213,7 +254,7 @@ async function boot() {
 
   let program;
   try {
-    [program, later.program] = await app.programs;
+    [program, later[isFollowed ? "excerpt" : "program"]] = await app.programs;
   } catch (cause) {
     return giveUp(
       cause,
@@ -259,11 +300,14 @@ async function drawn() {
 }
 
 /**
- * Queues clicks and keys until the second part of the app has loaded, except those that play, pause or add a node. Otherwise the page would
- * freeze while it loads the second part. Returns a function that changes the message about the delay, and one that replays the queue.
+ * Queues clicks and keys until the second part of the app has loaded, except those that scripts/typical-visits.mjs tries. Otherwise the
+ * page would freeze while it loads the second part. Returns a function that changes the message about the delay, and one that replays the
+ * queue.
  */
 function hold() {
-  const AT_ONCE = '[aria-label="Add node"], [data-place="play"]';
+  const atOnce = later.excerpt
+    ? '.lesson #stage, .narration, [data-place="play"]'
+    : '[aria-label="Add node"], [data-place="play"]';
   const HELD = ["click", "keydown"];
   const pressed = [];
   const note = document.createElement("p");
@@ -281,7 +325,7 @@ function hold() {
     if (target.closest(".in-a-moment, .stopped")) return;
     const isShortcut =
       /^\S$/.test(event.key) && !event.ctrlKey && !event.altKey && !event.metaKey && !target.closest("input, textarea");
-    if (type === "keydown" ? !isShortcut : target.closest(AT_ONCE)) return;
+    if (type === "keydown" ? !isShortcut : target.closest(atOnce)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     pressed.push(() => target.dispatchEvent(new event.constructor(type, event)));

@@ -48,7 +48,7 @@
   /** Queues a command, which is in the app's field by then. */
   const onSubmit = (event) => {
     event.preventDefault();
-    remember(() => document.getElementById("command").requestSubmit());
+    remember(() => document.querySelector("#command [type=submit]").click());
   };
 
   // ---- The switch to the app ----

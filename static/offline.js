@@ -75,8 +75,8 @@ async function keep(page) {
     // The loop also comes to the files that it adds.
     const files = new Set([...(page.match(NAMED) ?? []), "manual.html"]);
     for (const file of files) {
-      // Pictures are not worth the download: those of the manual are kept once they are seen.
-      if (/room-|picture-/.test(file)) continue;
+      // Pictures are not worth the download: those of the manual are kept once they are seen. The rest has all code of the excerpts.
+      if (/room-|picture-|_(lessons|protocols)\.wasm/.test(file)) continue;
       for (const other of await store(cache, PAGE + file)) files.add(other);
     }
     await cache.put(PAGE, asPage(page));
