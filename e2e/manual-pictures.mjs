@@ -60,6 +60,7 @@ const PICTURES = {
     },
     shows: "The only difference",
   },
+  puzzle: { path: stop("puzzle"), act: (page) => page.locator("#disc-8003").click(), shows: "2 moves left" },
   sixty: { path: stop("sixty"), act: (page) => play(page, 3.2), shows: "of 60" },
   swim: {
     path: stop("swim").replace("&autoplay=1", ""),
@@ -97,7 +98,6 @@ const PICTURES = {
     },
     shows: "Not safe",
   },
-  protocols: { path: "?explore", act: (page) => page.locator(".protocol").click() },
   lesson: { path: "?lesson=ttl" },
   phone: { path: stop("watch"), act: (page) => play(page, 4.6), viewport: { width: 390, height: 720 } },
 };
