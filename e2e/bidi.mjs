@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { WebSocket } from "ws";
+import { Tab } from "./tab.mjs";
 
 /** Preferences that prevent network requests and the question about the default browser. */
 const PREFERENCES = {
@@ -23,7 +24,6 @@ const PREFERENCES = {
   "services.settings.server": "data:,",
   "toolkit.telemetry.reportingpolicy.firstRun": false,
 };
-const ENTER = "\uE007";
 
 /** Starts a Firefox with a fresh profile; `page` opens a tab, `close` ends it. */
 export async function launchFirefox() {
@@ -75,7 +75,19 @@ export async function launchFirefox() {
     page: async (url) => {
       const { context } = await send("browsingContext.create", { type: "tab" });
       await send("browsingContext.setViewport", { context, viewport: { width: 1280, height: 720 } });
-      const page = new Page(send, context);
+      const page = new Tab({
+        evaluate: async (expression) => {
+          const { result, exceptionDetails } = await send("script.evaluate", {
+            expression,
+            target: { context },
+            awaitPromise: true,
+          });
+          if (exceptionDetails) throw new Error(exceptionDetails.text);
+          return result.value;
+        },
+        act: (source) => send("input.performActions", { context, actions: [source] }),
+        screenshot: async () => (await send("browsingContext.captureScreenshot", { context })).data,
+      });
       heard.push(({ method, params }) => {
         if (
           method === "log.entryAdded" &&
@@ -95,82 +107,4 @@ export async function launchFirefox() {
       rmSync(profile, { recursive: true, force: true });
     },
   };
-}
-
-/** A tab. Controls are found by their accessible names. */
-class Page {
-  /** Warnings and errors on the console. */
-  problems = [];
-  #send;
-  #context;
-
-  constructor(send, context) {
-    this.#send = send;
-    this.#context = context;
-  }
-
-  /** Calls a function in the page. Arguments and result must be JSON values. */
-  async evaluate(fn, ...values) {
-    const { result, exceptionDetails } = await this.#send("script.evaluate", {
-      expression: `(async () => JSON.stringify(await (${fn})(...${JSON.stringify(values)})))()`,
-      target: { context: this.#context },
-      awaitPromise: true,
-    });
-    if (exceptionDetails) throw new Error(exceptionDetails.text);
-    return result.value === undefined ? undefined : JSON.parse(result.value);
-  }
-
-  /** Returns the text of an element, or nothing if there is none. */
-  text(selector) {
-    return this.evaluate((of) => document.querySelector(of)?.innerText.replace(/\s+/g, " ").trim(), selector);
-  }
-
-  value(selector) {
-    return this.evaluate((of) => document.querySelector(of)?.value, selector);
-  }
-
-  /** Clicks the button with that name. */
-  async press(name) {
-    const place = await this.evaluate((wanted) => {
-      const nameOf = (element) => (element.ariaLabel ?? element.innerText).replace(/\s+/g, " ").trim();
-      const all = [...document.querySelectorAll("button, [role=tab], [role=menuitem]")].filter(
-        (one) => one.checkVisibility() && nameOf(one) === wanted,
-      );
-      const one = all.find((element) => element.closest(".caption, dialog")) ?? all[0];
-      if (!one || one.disabled) return null;
-      one.scrollIntoView({ block: "nearest" });
-      const { x, y, width, height } = one.getBoundingClientRect();
-      return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
-    }, name);
-    if (!place) throw new Error(`there is no button ${name} to press`);
-    await this.#act({
-      type: "pointer",
-      id: "mouse",
-      actions: [
-        { type: "pointerMove", ...place },
-        { type: "pointerDown", button: 0 },
-        { type: "pointerUp", button: 0 },
-      ],
-    });
-  }
-
-  /** Focuses an element, types a text and presses Enter. */
-  async enter(selector, line) {
-    await this.evaluate((of) => document.querySelector(of).focus(), selector);
-    const keys = [...line, ENTER].flatMap((value) => [
-      { type: "keyDown", value },
-      { type: "keyUp", value },
-    ]);
-    await this.#act({ type: "key", id: "keyboard", actions: keys });
-  }
-
-  /** Saves a screenshot. */
-  async shot(path) {
-    const { data } = await this.#send("browsingContext.captureScreenshot", { context: this.#context });
-    writeFileSync(path, Buffer.from(data, "base64"));
-  }
-
-  async #act(source) {
-    await this.#send("input.performActions", { context: this.#context, actions: [source] });
-  }
 }

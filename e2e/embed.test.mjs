@@ -329,3 +329,27 @@ test("present: a remote control goes from mark to mark, plays, and shows the cod
   await header(page, "Present");
   await becomes(room, "projector");
 });
+
+test("embed: a sandbox without forms takes commands, also in Safari 16.4", async ({ newPage, serve }) => {
+  const body =
+    `<!doctype html><title>a course</title><link rel="icon" href="data:,">` +
+    `<iframe sandbox="allow-scripts allow-same-origin" width="1200" height="650" ` +
+    `src="./?embed=1&controls=all&host=https://example.org&host=https://"></iframe>`;
+  const init = () => {
+    delete URL.canParse;
+    addEventListener("message", ({ data }) => (window.isReady ||= data.watercooler === "ready"));
+  };
+  const page = await newPage({ site: await serve([{ match: /index\.html$/, body }]), path: "index.html", init });
+  await page.waitForFunction(() => window.isReady);
+
+  const frame = page.frameLocator("iframe");
+  await frame.locator("#command-input").fill("freeze ada");
+  await frame.locator("#command-input").press("Enter");
+  await frame.locator(".card.frozen").waitFor();
+});
+
+test("embed: the address chooses the view of its commands, also without a frame", async ({ newPage }) => {
+  const page = await newPage({ path: "?view=matrix#new 12" });
+  await page.getByText("opened the link").first().waitFor();
+  await page.locator(".matrix-stage").waitFor();
+});

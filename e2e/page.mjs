@@ -362,3 +362,15 @@ export const patches = (page) =>
     }
     return found;
   });
+
+/** Imitates Safari, where a click on a button focuses the nearest focusable element around it. */
+export function focusLikeSafari() {
+  addEventListener("mousedown", (event) => {
+    const pressed = event.target.closest("button:not([tabindex])");
+    if (!pressed || event.defaultPrevented) return;
+    event.preventDefault();
+    const around = pressed.parentElement.closest("[tabindex], dialog, summary");
+    if (around) around.focus();
+    else document.activeElement.blur();
+  });
+}

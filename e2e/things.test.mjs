@@ -9,6 +9,7 @@ import {
   clock,
   eventually,
   focused,
+  focusLikeSafari,
   isPlaying,
   must,
   open,
@@ -61,18 +62,6 @@ async function assertWhole(locator, what) {
     return found;
   });
   assert.deepEqual(hidden, [], `${what}: hidden edges: ${hidden}`);
-}
-
-/** Imitates Safari, where a click on a button focuses the nearest focusable element around it. */
-function focusLikeSafari() {
-  addEventListener("mousedown", (event) => {
-    const pressed = event.target.closest("button:not([tabindex])");
-    if (!pressed || event.defaultPrevented) return;
-    event.preventDefault();
-    const around = pressed.parentElement.closest("[tabindex], dialog, summary");
-    if (around) around.focus();
-    else document.activeElement.blur();
-  });
 }
 
 test("things: the mouse cuts, heals, unlinks, links and kills", async ({ newPage }) => {

@@ -173,6 +173,14 @@ get_firefox() {
   apt_install firefox-esr || fail "Firefox is needed: install it, or name one in WATERCOOLER_FIREFOX."
 }
 
+use_webkit() { have WebKitWebDriver && have xvfb-run && have xauth; }
+get_webkit() {
+  local needed="WebKitGTK is needed: install its WebKitWebDriver, and xvfb-run with xauth."
+  have apt-get || fail "$needed"
+  say "installing WebKitGTK"
+  apt_install webkit2gtk-driver xvfb xauth || fail "$needed"
+}
+
 # Installs Debian's packages, one installation at a time: `apt-get update` does not wait for its lock.
 apt_install() (
   take_turn apt

@@ -5,10 +5,20 @@
 
 {
   const root = document.documentElement;
+
+  /** Returns whether a text is an address. Safari has `URL.canParse` only from version 17. */
+  const isAddress = (text) => {
+    try {
+      return Boolean(new URL(text));
+    } catch {
+      return false;
+    }
+  };
+
   /** The origins that the frame's address allows to give commands. Only these schemes: the origins of all others are the same, "null". */
   const hosts = new URLSearchParams(location.search)
     .getAll("host")
-    .filter((host) => /^https?:/.test(host) && URL.canParse(host))
+    .filter((host) => /^https?:/.test(host) && isAddress(host))
     .map((host) => new URL(host).origin);
 
   /** Posts an event. Anyone may read it: it says nothing about the user. */

@@ -15,6 +15,7 @@ use crate::check::safety::LINK as CHECK;
 use crate::command::Sweep;
 use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
+use crate::components::widgets::size::is_in_frame;
 use crate::display::chart;
 use crate::display::lanes;
 use crate::display::matrix;
@@ -204,6 +205,10 @@ impl App {
                         let is_own = place.is_some() || is_loaded_with && is_reloaded();
                         self.open(*opened, "opened the link", place);
                         self.show_script_of_run(is_own);
+                        if let Some(view) = self.mode.view.filter(|_| is_loaded_with) {
+                            self.show_view(view);
+                            self.refresh();
+                        }
                         if is_loaded_with && self.mode.is_playing {
                             self.play();
                         }
@@ -459,12 +464,18 @@ impl App {
         self.saved(&name, outcome);
     }
 
-    /// Reports whether a file was saved.
+    /// Reports a download. The browser does not say whether it has saved the file, and a frame may forbid that.
     pub(super) fn saved(&mut self, name: &str, outcome: Result<(), String>) {
         match outcome {
             Ok(()) => {
-                self.bar.echo = Echo::Done(format!("saved {name}").into());
-                self.say(format!("Saved {name}."));
+                let advice = if is_in_frame() {
+                    "; if this frame blocks it, open the page in a tab of its own"
+                } else {
+                    ""
+                };
+                self.bar.echo =
+                    Echo::Done(format!("asked the browser to save {name}{advice}").into());
+                self.say(format!("Asked the browser to save {name}{advice}."));
             }
             Err(why) => self.refuse(why),
         }

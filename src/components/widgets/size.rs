@@ -1,4 +1,4 @@
-//! The size of an element on the screen, kept up to date.
+//! The size of an element on the screen, kept up to date, and whether a frame bounds the page.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -37,4 +37,10 @@ pub fn use_size(element_ref: &NodeRef) -> Size {
         });
     }
     *size
+}
+
+/// Returns whether the page is in a frame of another page.
+pub(crate) fn is_in_frame() -> bool {
+    web_sys::window()
+        .is_some_and(|window| matches!(window.parent(), Ok(Some(parent)) if parent != window))
 }

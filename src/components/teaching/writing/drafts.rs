@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
+use crate::components::widgets::size::is_in_frame;
 use crate::page::action::{Action, DraftsAction, WriteAction};
 use crate::page::writing::assignment::Assignment;
 use crate::page::writing::drafts::DraftsView;
@@ -108,12 +109,18 @@ pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> 
             drafts_action(DraftsAction::Download),
         )
     };
+    let expiry = if is_in_frame() {
+        "In another site's frame, this browser keeps drafts only until it quits. "
+    } else {
+        "This browser deletes drafts after seven days without a visit. "
+    };
+
     html! {
         <div class="drafts-news" aria-live="polite">
             if let Some(warning) = &view.warning {
                 <p class="unsaved">{ warning }</p>
             } else if view.is_stored && browser_deletes_unused_storage() {
-                <p>{ "This browser deletes drafts after seven days without a visit. " }{ download_button() }</p>
+                <p>{ expiry }{ download_button() }</p>
             }
             if let Some(notice) = &view.notice {
                 <p>

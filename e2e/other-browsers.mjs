@@ -1,4 +1,4 @@
-// A short tour in Firefox: the playground, the first lesson, a fault, going back, and a link.
+// A typical visit in the browser that the argument names, firefox or webkit: the first lesson, a fault, going back, a link and a menu.
 
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
@@ -6,7 +6,9 @@ import { fileURLToPath } from "node:url";
 import { launchFirefox } from "./bidi.mjs";
 import { serve } from "./harness.mjs";
 import { becomes } from "./page.mjs";
+import { launchWebKit } from "./webkit.mjs";
 
+const [name] = process.argv.slice(2);
 const OUT = fileURLToPath(new URL("./out/", import.meta.url));
 
 const clock = (page) => page.evaluate(() => document.querySelector(".time")?.title);
@@ -28,6 +30,13 @@ const isMounted = (page) =>
 const shortcut = (page, key) =>
   page.evaluate((key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true })), key);
 
+/** Returns the styles of the lines under the texts of the command bar. Runs in the page. */
+const underlines = () =>
+  [...document.querySelectorAll("#command *")]
+    .map((element) => getComputedStyle(element))
+    .filter((style) => style.textDecorationLine !== "none")
+    .map((style) => `${style.textDecorationLine} ${style.textDecorationStyle}`);
+
 async function fingerprint(page) {
   if ((await page.text("#panel")) === undefined) await shortcut(page, "i");
   await page.press("Run");
@@ -35,18 +44,18 @@ async function fingerprint(page) {
   return page.text("#fingerprint");
 }
 
-async function walk(firefox, site) {
-  const first = await firefox.page(site.url);
+async function walk(browser, site) {
+  const first = await browser.page(site.url);
   await isMounted(first);
   await becomes(async () => Number.parseFloat(await clock(first)) > 0, true, "the playground runs");
   await first.press("Learn it in one minute");
   await becomes(() => first.text(".lesson-main"), /^Ada has a new/);
   await first.press("10 s");
   await becomes(() => first.text(".lesson-main"), "Ada tells the four people she knows.");
-  await first.shot(`${OUT}firefox-lesson.png`);
+  await first.shot(`${OUT}${name}-lesson.png`);
 
   // A room without a lesson.
-  const page = await firefox.page(`${site.url}?explore`);
+  const page = await browser.page(`${site.url}?explore`);
   await isMounted(page);
   assert.equal(await cards(page), 5);
   await page.enter("#command-input", "run until converged");
@@ -59,7 +68,7 @@ async function walk(firefox, site) {
   await rests(page);
   const then = await clock(page);
   const print = await fingerprint(page);
-  await page.shot(`${OUT}firefox-frozen.png`);
+  await page.shot(`${OUT}${name}-frozen.png`);
 
   // Going back to the start, and returning.
   await shortcut(page, "Home");
@@ -74,30 +83,34 @@ async function walk(firefox, site) {
   await page.press("This moment");
   await becomes(() => page.value("#share-link"), /#w\d+\./);
   const link = await page.value("#share-link");
-  const other = await firefox.page(link);
+  const other = await browser.page(link);
   await isMounted(other);
   await becomes(() => clock(other), then);
   await rests(other);
   await becomes(() => other.evaluate(() => document.querySelectorAll(".card.frozen").length), 1);
   assert.equal(await fingerprint(other), print);
+
+  // In Safari a click in a menu does not focus its button.
+  await other.press("Picture");
+  await other.press("Paint sides");
+  await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.tool-sides").length), 1);
+
+  await other.enter("#command-input", "loss banana");
+  await becomes(() => other.evaluate(underlines), ["underline wavy"], "a mistake is underlined");
+  await other.shot(`${OUT}${name}-mistake.png`);
   assert.deepEqual([...page.problems, ...other.problems], [], "nothing on the console");
 }
 
 mkdirSync(OUT, { recursive: true });
 const site = await serve();
-const firefox = await launchFirefox();
+const browser = await { firefox: launchFirefox, webkit: launchWebKit }[name]();
 let failure;
 try {
-  await walk(firefox, site);
+  await walk(browser, site);
 } catch (error) {
   failure = error;
 }
-await firefox.close();
+await browser.close();
 site.close();
-console.log(
-  failure
-    ? `not ok  firefox: the first lesson, a fault, going back and a link\n${failure.stack}`
-    : "ok      firefox: the first lesson, a fault, going back and a link",
-);
-console.log(`firefox: ${failure ? 0 : 1} passed, ${failure ? 1 : 0} failed`);
+console.log(failure ? `not ok  ${name}: a typical visit\n${failure.stack}` : `ok      ${name}: a typical visit`);
 process.exitCode = failure ? 1 : 0;
