@@ -9,7 +9,7 @@ BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites that "make test" leaves out. Each part is a job on GitHub.
 PARTS ?= core page packages
 SUITES_core := fmt lint tools test-native test-comparisons
-SUITES_page := test-browser test-wasm doc dist e2e e2e-firefox
+SUITES_page := test-browser test-wasm doc dist e2e e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := test-npm deny lint-benches packages
 FEW_CASES := , and most cases of the slowest property tests
 # These tests run for seconds, so optimising them would take longer than it saves.
@@ -25,7 +25,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-all test-rest test-native test-comparisons test-npm packages dev-site e2e e2e-firefox looks pictures fuzz bench pin clean
+.PHONY: test-all test-rest test-native test-comparisons test-npm packages dev-site e2e e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
@@ -108,6 +108,7 @@ dist/offline.js: $(SITE_SOURCES)
 	@$(WITH) editor && mkdir -p target && touch target/dist.began
 	@$(WITH) wasm32 -- cargo build --profile page --locked $(WASM) --bin watercooler
 	@$(WITH) wasm32 wasm_bindgen wasm_opt node trunk editor -- trunk build --release --locked
+	@node scripts/licenses.mjs >dist/licenses.txt
 	@node scripts/styles.mjs
 	@node scripts/first-picture.mjs
 	@$(WITH) wasm_opt node -- node scripts/split.mjs
@@ -134,7 +135,10 @@ e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium
 	@BUILD=$(BUILD) SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
-	@$(WITH) firefox e2e -- node e2e/firefox.mjs
+	@$(WITH) firefox e2e -- node e2e/other-browsers.mjs firefox
+
+e2e-webkit: ## test a typical visit in WebKitGTK, the engine of Safari; needs Linux (run make dist first)
+	@$(WITH) webkit e2e -- xvfb-run -a -s "-screen 0 1400x1400x24" node e2e/other-browsers.mjs webkit
 
 pictures: ## take the manual's pictures, docs/pictures/, from the built site; PICTURES="words" picks some by name (run make dist first)
 	@$(WITH) chromium headless_shell e2e webp -- node e2e/manual-pictures.mjs $(PICTURES)

@@ -109,8 +109,6 @@ jobs:
       # Otherwise the tar of macOS adds a hidden file for each file with extended attributes.
       COPYFILE_DISABLE: 1
     steps:
-      # Scenarios and lessons are compiled in, and have to be the same bytes everywhere.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v7
       - name: Install Rust
         run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal --target "$TARGET"
@@ -140,6 +138,8 @@ jobs:
           name=watercooler-v${version#watercooler }-$TARGET
           mkdir "$name" archives
           cp "$PROGRAM" LICENSE-APACHE LICENSE-MIT "$name"
+          (cd editor && npm ci --ignore-scripts)
+          node scripts/licenses.mjs "$TARGET" >"$name/licenses.txt"
           if [ "$RUNNER_OS" = Windows ]; then
             7z a "archives/$name.zip" "$name"
           else
