@@ -13,7 +13,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { laterConstants, segments, without } from "./constants.mjs";
-import { firstVisits, lessonVisits, protocolVisits, SENT, TAUGHT } from "./typical-visits.mjs";
+import { firstVisits, lessonVisits, protocolVisits, LESSONS, PROTOCOLS, PUZZLES, SENT } from "./typical-visits.mjs";
 import { dist, html, program } from "./visit.mjs";
 
 const { default: binaryen } = await import(pathToFileURL(process.env.BINARYEN));
@@ -313,6 +313,7 @@ writeFileSync(
 );
 const page = new URL("index.html", dist);
 const files = ["rest", ...Object.keys(EXCERPTS)].map((kind) => `data-${kind}="./${fileOf(kind)}"`);
+const names = `data-lesson-names="${[...LESSONS, ...PUZZLES].join(" ")}" data-protocol-names="${PROTOCOLS.join(" ")}"`;
 // Links begin with the name of a scenario (src/scenario/link.rs).
 const sent = new Set(SENT.map((link) => Buffer.from(link.split(".")[1], "base64url").toString().split(" ")[0]));
 writeFileSync(
@@ -320,6 +321,6 @@ writeFileSync(
   replaced(
     readFileSync(page, "utf8"),
     ' data-js="',
-    ` ${files.join(" ")} data-taught="${TAUGHT.join(" ")}" data-sent="${[...sent].join(" ")}" data-js="`,
+    ` ${files.join(" ")} ${names} data-sent="${[...sent].join(" ")}" data-js="`,
   ),
 );

@@ -106,9 +106,9 @@ function named(folder, line) {
 }
 
 /** The scenarios of the protocols. */
-export const TAUGHT = named("scenarios", "# exchange:");
-const PUZZLES = named("lessons/puzzles", "#");
-const LESSONS = [...named("lessons", "# question:"), ...named("scenarios/incidents", "#")].filter(
+export const PROTOCOLS = named("scenarios", "# exchange:");
+export const PUZZLES = named("lessons/puzzles", "#");
+export const LESSONS = [...named("lessons", "# question:"), ...named("scenarios/incidents", "#")].filter(
   (name) => !PUZZLES.includes(name),
 );
 
@@ -125,7 +125,7 @@ const FRAMES = 150;
 /** Chooses answers, and goes on to the end and one step back. */
 async function followLesson(nth) {
   for (let step = 0; step < 12; step += 1) {
-    const choices = buttons("lesson-choices");
+    const choices = [...buttons("fixes"), ...buttons("lesson-choices")];
     await click(choices[(nth + step) % choices.length], FRAMES);
     await key("PageDown", FRAMES);
   }
@@ -167,11 +167,11 @@ async function* classVisits(program, parameter, names, use) {
   }
 }
 
-/** Simulates a visit to every lesson, real failure and puzzle. */
+/** Simulates a visit to every lesson, real failure and puzzle, and to a plan. */
 export async function* lessonVisits(program) {
-  yield* classVisits(program, "lesson", LESSONS, followLesson);
+  yield* classVisits(program, "lesson", [...LESSONS, "gossip,bridge,the-blast-amplifier"], followLesson);
   yield* classVisits(program, "lesson", PUZZLES, playPuzzle);
 }
 
 /** Simulates a visit to every protocol's scenario. */
-export const protocolVisits = (program) => classVisits(program, "scenario", TAUGHT, watchProtocol);
+export const protocolVisits = (program) => classVisits(program, "scenario", PROTOCOLS, watchProtocol);

@@ -15,7 +15,8 @@ const {
   embed,
   rooms = "",
   sent = "",
-  taught = "",
+  lessonNames,
+  protocolNames,
 } = document.getElementById("boot").dataset;
 const loading = document.getElementById("loading");
 const bar = loading.querySelector("progress");
@@ -208,9 +209,9 @@ function fittingExcerpt() {
   const needsMore = ["view", "learn", "write", "check", "experiments", "crowd"].some((name) => options.has(name));
   if (location.hash || needsMore) return undefined;
 
-  const isProtocol = (name) => taught.split(" ").includes(name);
-  if (!options.has("lesson")) return isProtocol(options.get("scenario")) ? protocols : undefined;
-  return isProtocol(options.get("lesson").split(",")[0]) ? undefined : lessons;
+  const isAmong = (list) => (name) => list.split(" ").includes(name);
+  if (options.has("lesson")) return options.get("lesson").split(",").every(isAmong(lessonNames)) ? lessons : undefined;
+  return isAmong(protocolNames)(options.get("scenario")) ? protocols : undefined;
 }
 
 /** Returns the parts of the program that this visit needs to start. `scenario` is the name at the beginning of its link. */
