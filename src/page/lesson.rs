@@ -132,8 +132,12 @@ pub(crate) struct StepContext {
     pub series: Series,
     /// The number of the current stop, from 0, and the number of stops.
     pub progress: (usize, usize),
-    /// Time passes, so the numbers in the caption are past.
+    /// Playback leads to the next stop.
     pub is_playing: bool,
+    /// The picture has moved on from what the caption says.
+    pub is_caption_outdated: bool,
+    /// The lesson is a part of a plan.
+    pub is_in_plan: bool,
     /// The story of a real failure, a paragraph a line, while it takes the place of the picture.
     pub story: Option<IncidentReport>,
     /// The story is the last stop, and needs no other button.
@@ -599,11 +603,21 @@ impl OpenLesson {
             .clone()
             .filter(|_| self.is_done() && place != Place::Recap);
         let is_last = is_paused && self.neighbour(1).is_none() && self.at + 1 == self.count();
+        // Time changes a caption's numbers, and its button changes the room.
+        let is_caption_outdated = match self.place {
+            Place::Step(at) if self.keeps_caption() => {
+                let step = &lesson.steps[at];
+                step.text.contains('{') || step.order.is_some()
+            }
+            _ => false,
+        };
         StepContext {
             leads_to_playground: used_in.is_some() || is_last,
             series: self.series.clone(),
             progress: (at.unwrap_or_default(), places.len()),
             is_playing: !is_paused,
+            is_caption_outdated,
+            is_in_plan: false,
             story: story.map(|account| IncidentReport {
                 story: lesson.story.get(1..).unwrap_or_default().join("\n"),
                 ..account

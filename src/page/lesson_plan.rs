@@ -189,6 +189,7 @@ impl LessonPlan {
         }
 
         context.puzzle = None;
+        context.is_in_plan = true;
         view.titles = self.parts.iter().map(|part| part.title()).collect();
         view.at = self.at;
         view.can_go_back = self.at > 0 || context.progress.0 > 0;

@@ -204,7 +204,7 @@ fn text_panel(props: &LessonPageProps) -> Html {
                     </p>
                 }
                 <p
-                    class="lesson-main"
+                    class={classes!("lesson-main", step_context.is_caption_outdated.then_some("outdated"))}
                 >
                     { rich_text(&view.text, props.figure.as_deref()) }
                 </p>
@@ -242,6 +242,11 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
     let try_buttons =
         tries.map(|(index, label)| lesson_button("quiet", label, LessonAction::Try(index)));
     let can_skip = step_context.next_try.is_some() && view.at + 1 < view.titles.len();
+    let skip_label = if step_context.is_in_plan {
+        "Next part"
+    } else {
+        "Next lesson"
+    };
     // The first click changes what the button does, so the second click of a double click is ignored.
     let on_next = send_if_some(dispatch, |event: MouseEvent| {
         (event.detail() < 2).then_some(Action::Lesson(LessonAction::Next))
@@ -267,7 +272,7 @@ fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
                 if let Some(index) = &step_context.puzzle {
                     { lesson_button("", "Solve its puzzle", LessonAction::Puzzle(*index)) }
                 }
-                if can_skip { { lesson_button("quiet", "Next lesson", LessonAction::Open(view.at + 1)) } }
+                if can_skip { { lesson_button("quiet", skip_label, LessonAction::Open(view.at + 1)) } }
             </div>
             // These buttons stay where they are from step to step.
             <div class="lesson-steps">

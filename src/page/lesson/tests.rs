@@ -480,3 +480,20 @@ fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_step
         None
     );
 }
+
+#[test]
+fn a_caption_with_numbers_is_outdated_while_time_passes() {
+    let mut class = Class::of(OpenLesson::built_in(LESSONS, 0));
+    class.press(&LessonAction::Next);
+
+    // Only the second caption counts people.
+    for has_numbers in [false, true] {
+        assert!(!class.open.step_context().is_caption_outdated);
+
+        let mut playing = class.open.clone();
+        playing.act(&LessonAction::Next);
+        assert_eq!(playing.step_context().is_caption_outdated, has_numbers);
+
+        class.press(&LessonAction::Next);
+    }
+}
