@@ -256,7 +256,7 @@ impl Node {
                 self.schedule_next_repick(step);
             }
             Timer::Protocol(token) if token == self.protocol_token => {
-                self.start_dissemination(step)
+                self.start_dissemination(step);
             }
             Timer::Own(timer) if self.dissemination.has_set(timer) => {
                 self.call_dissemination(step, |protocol, cx| protocol.wake(timer, cx));

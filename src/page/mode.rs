@@ -75,7 +75,7 @@ impl Mode {
             );
             match (name, value) {
                 ("lesson", list) if LessonPlan::of_query(pair).is_some() => {
-                    notes.extend(mistakes(list))
+                    notes.extend(mistakes(list));
                 }
                 ("lesson", slug) => {
                     mode.lesson = find_built_in(slug).map(|(series, at)| series[at].slug);

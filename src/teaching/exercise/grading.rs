@@ -309,7 +309,7 @@ impl Grading {
                     inquiry,
                     facts,
                     stock_report,
-                })
+                });
             }
             (result, _) => item.record_seed(result),
         }
