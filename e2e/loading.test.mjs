@@ -148,6 +148,10 @@ const CLASSES = {
     await button(page, "Play to the end").tap();
     await page.locator(".puzzle-caption.won").waitFor();
   },
+  async "?lesson=the-slow-accuser,bridge"(page) {
+    await button(page, "Start").tap();
+    await page.getByText("Katherine needs 400 ms").first().waitFor();
+  },
   async "?scenario=ping-ask-suspect"(page) {
     await playButton(page).tap();
     await becomes(() => caption(page), /Rule 2/);

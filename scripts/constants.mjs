@@ -18,7 +18,7 @@ const BYTES_MIN = 200;
 /** Returns the files in a folder that the program may include. */
 function texts(folder) {
   const names = readdirSync(join(ROOT, folder), { recursive: true }).filter((name) => /\.(txt|rhai)$/.test(name));
-  return names.map((name) => ({ folder, data: readFileSync(join(ROOT, folder, name)) }));
+  return names.map((name) => ({ path: `${folder}/${name}`, data: readFileSync(join(ROOT, folder, name)) }));
 }
 
 /** The bytes of the types in the Unicode tables. */
@@ -49,7 +49,7 @@ export const segments = (module) =>
     return { offset, data: Buffer.from(data) };
   });
 
-/** Returns the constants that can come later, in the same form. A text also has its `folder`. */
+/** Returns the constants that can come later, in the same form. A text also has its `path`. */
 export function laterConstants(module) {
   const all = segments(module);
   const memory = Buffer.alloc(Math.max(...all.map(({ offset, data }) => offset + data.length)));

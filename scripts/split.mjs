@@ -45,13 +45,18 @@ const UNLIMITED = 2 ** 32 - 1;
  */
 const SHORT = 30;
 const SHORT_NEARBY = 150;
-/** The same for an excerpt, whose visitors have more to choose from. */
-const SHORT_IN_EXCERPT = 200;
 
-/** The excerpts: the visits that find their code, and the folders whose texts they bring. */
+/**
+ * The excerpts: the visits that find their code, the paths of the texts that they bring, and their own limit for nearby functions. That is
+ * as high as the budgets of sizes.mjs allow.
+ */
 const EXCERPTS = {
-  lessons: { visits: lessonVisits, folders: ["lessons", "scenarios/incidents"] },
-  protocols: { visits: protocolVisits, folders: ["protocols"] },
+  lessons: {
+    visits: lessonVisits,
+    paths: /^(lessons\/(?!challenges|write-it-yourself)|scenarios\/incidents\/)/,
+    shortNearby: 110,
+  },
+  protocols: { visits: protocolVisits, paths: /^protocols\//, shortNearby: 400 },
 };
 
 const { js, wasm } = program();
@@ -259,10 +264,10 @@ async function split() {
   const stubs = placesOf((name) => inFirst.has(name));
   const later = {};
 
-  for (const [kind, { visits, folders }] of Object.entries(EXCERPTS)) {
-    const lacking = moved.filter(({ folder }) => !folders.includes(folder));
+  for (const [kind, { visits, paths, shortNearby }] of Object.entries(EXCERPTS)) {
+    const lacking = moved.filter(({ path = "" }) => !paths.test(path));
     const ran = await visited(visits, lacking);
-    const unused = new Set(postponable(ran, new Set([...callees(ran), ...siblings(ran)]), SHORT_IN_EXCERPT));
+    const unused = new Set(postponable(ran, new Set([...callees(ran), ...siblings(ran)]), shortNearby));
     const postponed = placesOf((name) => unused.has(name));
     const offered = placesOf((name) => inFirst.has(name) && !unused.has(name));
     const excerpt = laterPart(kept, offered, postponed);

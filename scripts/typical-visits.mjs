@@ -132,27 +132,36 @@ async function followLesson(nth) {
   await key("PageUp", FRAMES);
 }
 
+/** Taps another spot of the picture at each step, and chooses an action if a menu opens. */
+async function tapAround(nth, step, [width, height]) {
+  await tap("picture", (step * 0.618 * width) % width, (step * 0.755 * height) % height, nth % 2 ? "mouse" : "touch");
+  // A browser draws the open menu again, such as when the caption changes the picture's size.
+  await resize({ "picture-room": [width, height - (step % 2)] });
+  const actions = buttons("thing-actions");
+  await click(actions[step % actions.length], 5);
+}
+
 /** Loses with moves all over the picture, takes the hints, and watches the solution. */
-async function playPuzzle(nth, [width, height]) {
+async function playPuzzle(nth, size) {
   for (let step = 0; step < 60; step += 1) {
-    await tap("picture", (step * 0.618 * width) % width, (step * 0.755 * height) % height, nth % 2 ? "mouse" : "touch");
-    const actions = buttons("thing-actions");
-    await click(actions[step % actions.length], 5);
+    await tapAround(nth, step, size);
     if (step % 10 === 9) await click(buttons("lesson-steps")[0], FRAMES);
     if (step % 20 === 19) await click(buttons("lesson-choices")[Number(step < 40)], 5);
   }
 
   for (let hint = 0; hint < 3; hint += 1) await click(buttons("lesson-choices").at(-1), FRAMES);
-  for (let turn = 0; turn < 6 && !html().includes("puzzle-caption won"); turn += 1) await key("PageDown", FRAMES);
+  for (let turn = 0; turn < 6 && !html().includes("puzzle-caption won"); turn += 1)
+    await key("PageDown", FRAMES, "node");
 }
 
-/** Plays the exchange, and presses what the caption offers. */
+/** Plays the exchange, presses what the caption offers, and acts on things in the picture. */
 async function watchProtocol(nth, size) {
   await cross("picture", size);
   for (let step = 0; step < 4; step += 1) {
     await key(" ", 5);
     await click(buttons("narration").at(step % 2 ? -1 : 0), 3 * FRAMES);
   }
+  for (let step = 0; step < 12; step += 1) await tapAround(nth, step, size);
 }
 
 /** Opens each name as the value of a parameter in the address, and uses the page. */
@@ -169,8 +178,9 @@ async function* classVisits(program, parameter, names, use) {
 
 /** Simulates a visit to every lesson, real failure and puzzle, and to a plan. */
 export async function* lessonVisits(program) {
-  yield* classVisits(program, "lesson", [...LESSONS, "gossip,bridge,the-blast-amplifier"], followLesson);
+  yield* classVisits(program, "lesson", LESSONS, followLesson);
   yield* classVisits(program, "lesson", PUZZLES, playPuzzle);
+  yield* classVisits(program, "lesson", ["gossip,bridge,the-blast-amplifier"], followLesson);
 }
 
 /** Simulates a visit to every protocol's scenario. */

@@ -92,9 +92,12 @@ class Element extends Node {
         : [],
     );
   }
-  /** Supports only selectors of the form `[attribute]`. */
+  /** Considers only the parts `.class` and `[attribute]` of a selector, of which one has to match. */
   closest(selector) {
-    return this.hasAttribute(selector.slice(1, -1)) ? this : (this.parentNode?.closest(selector) ?? null);
+    const matches = ([, name, attribute]) =>
+      name ? this.className.split(" ").includes(name) : this.hasAttribute(attribute);
+    const parts = [...selector.matchAll(/\.([\w-]+)|\[([\w-]+)\]/g)];
+    return parts.some(matches) ? this : (this.parentNode?.closest(selector) ?? null);
   }
   focus() {}
   setPointerCapture() {}
@@ -174,7 +177,7 @@ crypto.getRandomValues = (numbers) => {
 };
 
 let app;
-const body = new Element("BODY");
+let body;
 /** The element with the focus; it may have been removed. */
 let focused;
 /** The window's event target. */
@@ -240,6 +243,9 @@ Object.assign(globalThis, {
   ResizeObserver,
   document: {
     title: "",
+    get body() {
+      return body;
+    },
     get activeElement() {
       return focused?.isConnected ? focused : body;
     },
@@ -327,6 +333,7 @@ export async function start(
   frames = { left: (search || hash) && !frameMs ? Infinity : 0, now: 0, held: new Map() };
   pace = isSlow ? 20 : 0.01;
   app = new Element("div");
+  body = new Element("BODY");
   visitor = new EventTarget();
   kept = new Map();
   [time, random] = [0, 0];
@@ -419,6 +426,8 @@ export async function tap(part, clientX, clientY, pointerType) {
     await pass(1, undefined, () => happen(app.part(part), [type], pointer));
 }
 
-/** Presses a key and lets frames pass. */
-export const key = (key, count) =>
-  pass(count, undefined, () => happen(app, ["keydown"], { key, code: key, getModifierState: () => false }));
+/** Presses a key, in a part of the page if one is named, and lets frames pass. */
+export const key = (key, count, part) =>
+  pass(count, undefined, () =>
+    happen(part ? app.part(part) : app, ["keydown"], { key, code: key, getModifierState: () => false }),
+  );
