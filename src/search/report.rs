@@ -131,6 +131,8 @@ pub struct Bug {
 pub(crate) struct Detail {
     /// The line that the sentence names.
     pub(crate) line: Option<usize>,
+    /// What it says of that line, in words that need no other sentence.
+    pub(crate) summary: String,
     /// The lines that ran in its step, each with the results of its conditions and the values that it wrote.
     pub(crate) notes: Vec<(usize, String)>,
     /// The fields that differ, below a row of headings; or nothing.

@@ -1,6 +1,7 @@
 //! What the lines of a script did in a run, and which earlier lines each of them depends on.
 
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
@@ -10,7 +11,7 @@ use crate::search::replay::{Replay, SentMessage};
 use crate::search::source::{ScriptSource, calls, change_of, computes, fields_of_this};
 use crate::search::witness::has_mark;
 
-/// The most calls of a node that are searched for the writes to a field.
+/// The latest calls of a node that are each searched for the writes to a field.
 const EARLIER_CALLS_MAX: usize = 400;
 /// The most of them that change the field.
 const WRITING_CALLS_MAX: usize = 8;
@@ -377,20 +378,11 @@ impl<'a> Facts<'a> {
     /// Returns the latest writes to a field before a fact, or else its first value. If some have the mark, it returns only those.
     pub(super) fn last_writes(&self, fact: &Fact, field: &str, mark: &str) -> Vec<Fact> {
         let steps = &self.replay.steps;
-        let changes_field = |index: &usize| {
-            let call = steps[*index].call.as_ref();
-            call.is_some_and(|call| {
-                call.field_before(field).as_ref() != self.trace(*index).state_after.get(field)
-            })
-        };
-        let earlier = (0..=fact.step_index)
-            .rev()
-            .filter(|it| steps[*it].node == steps[fact.step_index].node);
-        let writing = earlier
-            .clone()
-            .take(EARLIER_CALLS_MAX)
-            .filter(changes_field)
-            .take(WRITING_CALLS_MAX);
+        let earlier = (0..=fact.step_index).rev().filter(|it| {
+            steps[*it].node == steps[fact.step_index].node && steps[*it].call.is_some()
+        });
+        let earlier = Vec::from_iter(earlier);
+        let writing = self.writing_steps(&earlier, field, mark).into_iter();
         let mut writes =
             Vec::from_iter(writing.flat_map(|index| self.writes_to(index, &[field], "")));
         writes.retain(|it| (it.step_index, it.event_index) < (fact.step_index, fact.event_index));
@@ -402,6 +394,7 @@ impl<'a> Facts<'a> {
         }
 
         let idle = earlier
+            .into_iter()
             .take(WRITING_CALLS_MAX)
             .find_map(|index| self.idle_write(index, &[field]));
         writes.extend(idle.filter(|it| {
@@ -416,6 +409,50 @@ impl<'a> Facts<'a> {
             ));
         }
         writes
+    }
+
+    /// Returns those of a node's calls, the latest first, that change a field, or its item with the mark if it has one.
+    fn writing_steps(&self, calls: &[usize], field: &str, mark: &str) -> Vec<usize> {
+        let field_before = |index: &usize| {
+            let call = self.replay.steps[*index].call.as_ref();
+            call.and_then(|it| it.field_before(field))
+                .unwrap_or_default()
+        };
+        let latest = calls.first().map(field_before).unwrap_or_default();
+        let part = |value: &Value| match latest.get(mark) {
+            Some(_) => value[mark].clone(),
+            None => value.clone(),
+        };
+        let before = |index: &usize| part(&field_before(index));
+
+        // Among the older calls, bisection finds one that has given it the value that it had since.
+        let (recent, older) = calls.split_at(calls.len().min(EARLIER_CALLS_MAX));
+        let since = recent.last().map(before);
+        let old = older.get(older.partition_point(|it| Some(before(it)) == since));
+
+        let changes =
+            |index: &&usize| before(index) != part(&self.trace(**index).state_after[field]);
+        let writing = recent.iter().chain(old).filter(changes);
+        writing.take(WRITING_CALLS_MAX).copied().collect()
+    }
+
+    /// Returns the numbers of `this` that a fact has read, by field.
+    pub(super) fn numbers_read_by(&self, fact: &Fact) -> BTreeMap<&'a str, Value> {
+        let writes = self.writes(fact.step_index).iter().filter_map(Fact::write);
+        let writes = writes.filter(|it| it.event_index < fact.event_index);
+        let number = |field: &'a str| {
+            let value = match writes.clone().rfind(|it| it.path == [field]) {
+                Some(write) => write.after.clone(),
+                None => self.replay.steps[fact.step_index]
+                    .call
+                    .as_ref()?
+                    .field_before(field)?,
+            };
+            value.is_number().then_some((field, value))
+        };
+        fields_of_this(self.code_of(fact))
+            .filter_map(number)
+            .collect()
     }
 }
 

@@ -22,8 +22,12 @@ use crate::search::witness::{Wanted, Witness};
 const SENTENCE_CHARS_MAX: usize = 240;
 /// The most characters of a value in it.
 const VALUE_CHARS_MAX: usize = 48;
+/// The most values that it gives of a condition.
+const VALUES_MAX: usize = 2;
 /// The most characters of a note.
 const NOTE_CHARS_MAX: usize = 72;
+/// The most results of conditions that it lists.
+const RESULTS_MAX: usize = 4;
 
 impl Explainer<'_> {
     /// Narrates the lines that keep a value from a node.
@@ -101,24 +105,11 @@ impl Explainer<'_> {
                 FactKind::Condition(it) => format!(" If it were {}, {cure}.", !it.is_true),
                 _ => format!(" Without that change, {cure}."),
             };
-            let sentence_with = |line: String| {
-                capital(&format!(
-                    "{lead_up}{}.{ending}",
-                    self.fact_clause(facts, fact, &line)
-                ))
+            let sentence = self.fact_sentence(facts, fact, &lead_up, &ending);
+            let place = match self.replay.steps[fact.step_index].node {
+                Some(node) if !is_timeless => format!("At {}, ", self.node_name(node)),
+                _ => String::new(),
             };
-            let mut sentence = sentence_with(match fact.kind {
-                FactKind::Condition(_) | FactKind::EmptyLoop => {
-                    facts.source.cite_condition(fact.line)
-                }
-                _ => facts.source.cite_line(fact.line),
-            });
-            if sentence.chars().count() > SENTENCE_CHARS_MAX {
-                sentence = shortened(
-                    &sentence_with(format!("line {}", fact.line)),
-                    SENTENCE_CHARS_MAX,
-                );
-            }
 
             let position = Slot::Line(index).in_step(fact.step_index);
             let table = if *fact == best {
@@ -131,11 +122,30 @@ impl Explainer<'_> {
                 position,
                 Detail {
                     line: Some(fact.line),
+                    summary: self.fact_sentence(facts, fact, &place, &ending),
                     table,
                     ..Detail::default()
                 },
             );
         }
+    }
+
+    /// Returns what a line did, between a beginning and an ending. It quotes the code if there is room.
+    fn fact_sentence(&self, facts: &Facts<'_>, fact: &Fact, start: &str, ending: &str) -> String {
+        let sentence_with = |line: &str| {
+            let clause = self.fact_clause(facts, fact, line);
+            capital(&printable(&format!("{start}{clause}.{ending}")))
+        };
+        let sentence = sentence_with(&match fact.kind {
+            FactKind::Condition(_) | FactKind::EmptyLoop => facts.source.cite_condition(fact.line),
+            _ => facts.source.cite_line(fact.line),
+        });
+        if sentence.chars().count() <= SENTENCE_CHARS_MAX {
+            return sentence;
+        }
+
+        let plain = sentence_with(&format!("line {}", fact.line));
+        shortened(&plain, SENTENCE_CHARS_MAX)
     }
 
     /// Returns what a line did, given its citation.
@@ -154,8 +164,9 @@ impl Explainer<'_> {
                     None => String::new(),
                 };
                 format!(
-                    "the condition in {line} is {}{}{effect}",
+                    "the condition in {line} is {}{}{}{effect}",
                     condition.is_true,
+                    self.values_phrase(facts, fact),
                     self.ttl_phrase(fact.line, fact.step_index)
                 )
             }
@@ -167,12 +178,25 @@ impl Explainer<'_> {
                 value_text(value, &Value::Null)
             ),
             FactKind::Computes(name) => format!("{line} computes `{name}`"),
-            FactKind::Defines(name) => format!("`{name}` comes from {line}"),
+            FactKind::Defines(name) => format!("`{name}` is first set in {line}"),
             FactKind::Calls(name) => format!("{line} calls `{name}`"),
             FactKind::Send(to) | FactKind::Message(to) => {
                 format!("{line} sends the message for {}", self.node_name(*to))
             }
         }
+    }
+
+    /// Returns `` (`this.wait` is 512)`` for a condition that gets no table, as no message arrives in its step.
+    fn values_phrase(&self, facts: &Facts<'_>, fact: &Fact) -> String {
+        let values = facts.numbers_read_by(fact);
+        let step = &self.replay.steps[fact.step_index];
+        if values.is_empty() || step.arrived_message_number.is_some() {
+            return String::new();
+        }
+
+        let values = values.iter().take(VALUES_MAX);
+        let values = values.map(|(field, value)| format!("`this.{field}` is {value}"));
+        format!(" ({})", Vec::from_iter(values).join(", "))
     }
 
     /// Returns the lines that ran in a step, each with the results of its conditions and what it wrote, or else its variables.
@@ -181,14 +205,16 @@ impl Explainer<'_> {
             return Vec::new();
         };
         let mut notes: BTreeMap<usize, Vec<String>> = BTreeMap::new();
-        for fact in facts
-            .branches(step_index)
-            .iter()
-            .rev()
-            .chain(facts.writes(step_index))
-        {
+        let mut results: BTreeMap<usize, Vec<bool>> = BTreeMap::new();
+        for (_, it) in facts.trace(step_index).conditions() {
+            results.entry(it.line).or_default().push(it.is_true);
+        }
+        notes.extend(results.iter().map(|(line, it)| (*line, results_note(it))));
+
+        let mut empty_loops = facts.branches(step_index);
+        empty_loops.retain(|it| it.kind == FactKind::EmptyLoop);
+        for fact in empty_loops.iter().chain(facts.writes(step_index)) {
             notes.entry(fact.line).or_default().push(match &fact.kind {
-                FactKind::Condition(condition) => condition.is_true.to_string(),
                 FactKind::Write(write) => write_phrase(write, ""),
                 _ => "no items".to_owned(),
             });
@@ -208,6 +234,16 @@ impl Explainer<'_> {
             .map(|(line, parts)| (line, text(parts)))
             .collect()
     }
+}
+
+/// Returns the results of a line's conditions: in a loop one for each item, or else their count.
+fn results_note(results: &[bool]) -> Vec<String> {
+    if results.len() <= RESULTS_MAX {
+        return results.iter().map(bool::to_string).collect();
+    }
+
+    let true_count = results.iter().filter(|it| **it).count();
+    vec![format!("true {true_count} of {} times", results.len())]
 }
 
 fn value_text(value: &Value, other: &Value) -> String {

@@ -100,6 +100,19 @@ fn a_shortcut_that_skips_a_removal_is_named() {
 }
 
 #[test]
+fn a_field_that_was_written_long_ago_is_not_traced_to_its_first_value() {
+    let code = include_str!("../../../tests/scripts/wrong/broadcast-quiet-backoff.rhai");
+    let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 7; at 1500s heal; run to 1501s\n# expect: no bug within 60s";
+    assert_shows(
+        code,
+        scenario,
+        12,
+        "`this.pause` is 1024, `this.quiet` is 479)",
+    );
+    assert_shows(code, scenario, 12, "writes `1024` into `this.pause`");
+}
+
+#[test]
 fn the_line_that_leaves_a_value_out_is_blamed() {
     let code = include_str!("../../../tests/bugs/short-cache.rhai");
     let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 61; at 40s heal";

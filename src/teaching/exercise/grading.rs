@@ -483,10 +483,9 @@ impl FailureReport {
     /// Adds the line and the story of a bug.
     fn explained_by(mut self, bug: &Bug) -> Self {
         if let Some(line) = bug.line {
-            let mut sentences = bug.explanation().iter().zip(&bug.details);
-            let about_line = sentences
-                .find(|(text, detail)| detail.line == bug.line && **text != bug.conclusion);
-            let fact = about_line.map_or(String::new(), |(text, _)| format!(" {text}"));
+            let mut details = bug.details.iter();
+            let about_line = details.find(|it| it.line == bug.line && !it.summary.is_empty());
+            let fact = about_line.map_or(String::new(), |it| format!(" {}", it.summary));
             self.explanation = format!("{} Look at line {line}.{fact}", self.explanation);
         }
 

@@ -489,7 +489,7 @@ fn nodes_that_never_agree_are_not_called_slow() {
     let [code] = solutions!("wrong": "counter-equal-totals");
     let text = first_explanation(&search_of_challenge("counter"), code);
     assert!(
-        text.starts_with("The answers never become right") && text.contains("Look at line 8."),
+        text.starts_with("The answers never become right") && text.contains("Look at line 8. At "),
         "{text}"
     );
 }
