@@ -23,19 +23,23 @@ impl Extreme {
             None => (at_ms, NewFavourite(node, value as usize % TITLES.len())),
         };
         let at_start = |node, value| input(subject.round_ms, node, value);
-        // It begins once the nodes have met, and two of them get inputs all along.
-        let outage = |begin, length_ms: u64, end| {
+        // It begins once the nodes have met. Two of them take turns to get an input, one in each eighth of it.
+        let outage = |begin, length_ms: u64, end, input_count| {
             let at = |eighths: u64| 5 * subject.round_ms + length_ms * eighths / 8;
-            let inputs = (0..8).map(|index| input(at(index), index as u8 % 2, index + 1));
+            let inputs = (0..input_count).map(|index| input(at(index), index as u8 % 2, index + 1));
             [vec![(at(0), begin)], inputs.collect(), vec![(at(8), end)]].concat()
         };
-        let cut = |length_us: u64| outage(Partition(1), length_us / 1_000, Heal);
+        let cut = |length_us: u64, inputs| outage(Partition(1), length_us / 1_000, Heal, inputs);
         let loss_ms = LOSS_ROUNDS * subject.round_ms;
 
         let rooms = match self {
-            Self::Loss(share) => vec![(3, outage(Loss(share), loss_ms, Loss(Ratio::NONE)))],
-            // A retry may fall just after the end of one cut by luck.
-            Self::Cut(span) => vec![(2, cut(span.as_micros())), (3, cut(span.as_micros() / 4))],
+            Self::Loss(share) => vec![(3, outage(Loss(share), loss_ms, Loss(Ratio::NONE), 8))],
+            // A retry may fall just after the end of one cut by luck, and each input may reset a backoff.
+            Self::Cut(span) => vec![
+                (2, cut(span.as_micros(), 8)),
+                (3, cut(span.as_micros() / 4, 8)),
+                (2, cut(span.as_micros(), 1)),
+            ],
             // Equal values, equally many, and equal totals.
             Self::SmallValues => vec![
                 (3, vec![at_start(0, 1), at_start(1, 1), at_start(2, 1)]),

@@ -125,4 +125,12 @@ mod tests {
         assert!(!passes_extreme_rooms("broadcast", code));
         assert!(passes_extreme_rooms("broadcast", &bounded));
     }
+
+    #[test]
+    fn a_quiet_cut_shows_a_backoff_that_news_resets() {
+        let code = include_str!("../../../tests/scripts/wrong/broadcast-quiet-backoff.rhai");
+        let bounded = code.replace("*= 2", "= min(2 * this.pause, 16)");
+        assert!(!passes_extreme_rooms("broadcast", code));
+        assert!(passes_extreme_rooms("broadcast", &bounded));
+    }
 }
