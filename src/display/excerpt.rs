@@ -13,7 +13,8 @@ pub(crate) struct Excerpt<'a> {
 }
 
 impl<'a> Excerpt<'a> {
-    /// Chooses `count` rows. Those of the `pinned` nodes come first and never move; the others are in the order of the table.
+    /// Chooses `count` rows. Those of the `pinned` nodes come first and never move; the others are in the order of the table. If
+    /// not all pinned rows fit, the last ones stay.
     #[inline(never)]
     pub(crate) fn of(table: &'a [TableRow], pinned: &[NodeId], count: usize) -> Self {
         let mut chosen: Vec<usize> = Vec::new();
@@ -21,6 +22,8 @@ impl<'a> Excerpt<'a> {
             let row = table.iter().position(|row| row.person.id == *id);
             chosen.extend(row.filter(|row| !chosen.contains(row)));
         }
+        chosen.drain(..chosen.len().saturating_sub(count));
+
         let pins = chosen.len();
         for rank in 0..=LAST_RANK {
             let such =
@@ -176,6 +179,12 @@ mod tests {
             ("cnnnnncccs", &[0], [0, 1, 2, 9], "6 more, all up to date"),
             ("cccccccccx", &[4], [4, 0, 1, 9], "6 more, all up to date"),
             ("mmmcmmmmmm", &[3, 3], [3, 0, 1, 2], "6 more, all missing"),
+            (
+                "mcccmccccc",
+                &[0, 1, 2, 3, 4],
+                [1, 2, 3, 4],
+                "6 more, 1 missing",
+            ),
             (
                 "cmmooocnnc",
                 &[9, 6],

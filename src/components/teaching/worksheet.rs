@@ -64,12 +64,12 @@ pub(super) fn PrintControls(props: &PrintControlsProps) -> Html {
         .filter(|lesson_range| lesson_range.end <= lesson_count)
         .or(open_lesson_range.clone());
     let pages = lesson_range.zip(body).map(|(lesson_range, body)| {
-let options = match &props.series {
-Series::BuiltIn(all) if lesson_range.len() == 1 => format!("lesson={}", all[lesson_range.start].slug),
-_ => props.plan_options.clone().unwrap_or_else(|| "learn".to_owned()),
-};
-// The parts of a plan have other numbers.
-let is_numbered = lesson_count > 1 && props.plan_options.is_none();
+        let options = match &props.series {
+            Series::BuiltIn(all) if lesson_range.len() == 1 => format!("lesson={}", all[lesson_range.start].slug),
+            _ => props.plan_options.clone().unwrap_or_else(|| "learn".to_owned()),
+        };
+        // The parts of a plan have other numbers.
+        let is_numbered = lesson_count > 1 && props.plan_options.is_none();
         let pages = html! { <Handout series={props.series.clone()} {lesson_range} {options} {is_numbered} /> };
         create_portal(pages, body.into())
     });

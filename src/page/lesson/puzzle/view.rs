@@ -161,7 +161,7 @@ impl OpenPuzzle {
                 Source::Link => "Somebody's play.",
             };
             let text = match self.due_moves(&self.game).as_slice() {
-                [] => "No move yet.".to_owned(),
+                [] => "No move in this turn.".to_owned(),
                 due => format!("The move now: {} {}.", kind.verb(), self.objects(due)),
             };
             return (lead.to_owned(), text);

@@ -365,7 +365,7 @@ fn result(goal: &PuzzleGoal, run: &Simulation) -> String {
             }
         }
         (PuzzleGoal::HearsTwice { title, .. }, true) => {
-            format!("{who} took {title} for a new message twice.")
+            format!("{who} got {title} twice, and had forgotten the first copy.")
         }
         (PuzzleGoal::HearsTwice { title, .. }, false) => {
             format!("{who} did not hear {title} twice.")
