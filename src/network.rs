@@ -2,15 +2,18 @@
 //!
 //! A [`Network`] carries [packets](crate::message::Packet) between ports, and fires timers. It does not know what a node is. A port is
 //! open, paused (arriving messages wait) or closed (arriving messages are lost). The [simulation](crate::simulation) pauses the port of
-//! a frozen node, and closes that of a killed one.
+//! a frozen node, and closes that of a killed one. A restart opens it for a new *incarnation*; the timers of the old one are *void*.
 //!
 //! # The way of one message
 //!
-//! 1. [`Network::send`] draws the message's latency, and whether it will be lost. It is now a [`Flight`], and its end is in the queue.
+//! 1. [`Network::send`] draws the message's latency, and whether it will be lost. It is now a [`Flight`], which stays in a numbered
+//!    *slot* while the queue has its time of arrival.
 //! 2. [`Network::next`] takes the earliest event from the queue, and moves the clock to it. Events of one instant keep the order in
 //!    which they were scheduled.
 //! 3. The message is lost, stopped by a cut, finds its port closed, has to wait there, or is delivered: see `arrive` below.
 //! 4. The caller gets that as a [`NetworkEvent`], and gives a delivered packet to its [node](crate::node).
+//!
+//! That caller is `simulation/events.rs`. It sends to many receivers at once, and takes `fast_path` where that has the same effect.
 //!
 //! No message vanishes. At every instant `sent + duplicated = delivered + lost + cut + dead + dropped + in flight`, which
 //! [`Network::is_conserved`] checks.
@@ -114,7 +117,7 @@ pub struct Network<W> {
     /// How often a port was closed since the last search for void timers.
     closed_since_sweep: u32,
 
-    /// Links held by a person, in order.
+    /// Links held by the user, in order.
     holds: Vec<(NodeId, NodeId)>,
     /// Links held by scheduled faults, each with the fault's number, unordered.
     held_by: Vec<(u32, NodeId, NodeId)>,
@@ -191,13 +194,13 @@ impl<W: Clone> Network<W> {
                 return Some(event);
             }
 
-            // A timer that still has its slot waits at a paused port.
+            // `arrive` has put a timer of a paused port into that port's waiting line.
             if let Some(Pending::Timer { node, .. }) = &self.pending[due.slot as usize] {
                 waiting_timers.push((*node, due));
             }
         }
 
-        // The clock has not reached these timers after all: their port may be resumed before they are due.
+        // No event followed, so the clock has not reached these timers. They go back from their waiting lines into the queue.
         for (node, due) in waiting_timers.into_iter().rev() {
             self.extra(node).waiting.pop_back();
             self.queue.push(due);

@@ -9,10 +9,11 @@
 //! # The way of one message
 //!
 //! 1. Ada gets [`Input::Pick`]. She raises her version, and tells her protocols that there is news.
-//! 2. Her dissemination protocol chooses peers, and adds an [`Output::Send`] for each.
-//! 3. The [network](crate::network) carries one copy to Grace, who gets [`Input::Receive`].
+//! 2. Her dissemination protocol chooses peers, and adds an [`Output::Send`] for each. Some protocols do that at once. Flooding waits
+//!    for her next round, which begins with an [`Input::Timer`].
+//! 3. `simulation/events.rs` gives these to the [network](crate::network), which carries one copy to Grace. She gets [`Input::Receive`].
 //! 4. Grace hands the packet to the protocol that it belongs to. Flooding, for example, ignores a uuid that it has seen. Otherwise it
-//!    updates her table and, while the TTL lasts, goes on as in step 2.
+//!    updates her table and, while the TTL lasts, passes the message on.
 //!
 //! # Modules
 //!
@@ -71,7 +72,7 @@ pub enum Input<'a> {
     Start,
     /// A packet arrived.
     Receive {
-        /// The sender; `None` if a person injected it.
+        /// The sender; `None` if the user injected it.
         from: Option<NodeId>,
         /// The number of this copy of the message in the run.
         copy: u64,
@@ -82,13 +83,13 @@ pub enum Input<'a> {
     },
     /// A timer went off.
     Timer(Timer),
-    /// A person chose its favourite book.
+    /// The user chose its favourite book.
     Pick(BookId),
-    /// A person told it to join the room through that introducer.
+    /// The user told it to join the room through that introducer.
     Join(NodeId),
-    /// A person made that node its peer.
+    /// The user made that node its peer.
     Link(NodeId),
-    /// A person removed that peer.
+    /// The user removed that peer.
     Unlink(NodeId),
     /// The period or the kind of rounds has changed.
     GossipChanged,
@@ -109,8 +110,8 @@ struct Step<'a> {
 }
 
 impl Node {
-    /// Returns a node that has not started, with its first favourite as version 1. It has the exercise's
-    /// protocols until it is [started](Input::Start).
+    /// Returns a node that has not started, with its first favourite as version 1. It gets the run's protocols when it is
+    /// [started](Input::Start).
     #[must_use]
     pub fn new(id: NodeId, favourite: BookId) -> Self {
         Self {
@@ -234,6 +235,7 @@ impl Node {
             return;
         }
 
+        // Unless the protocol has made a report of its own.
         if !cx.is_accounted_for {
             step.out.push(Output::Report(Report::Read));
         }
