@@ -339,7 +339,9 @@ test("embed: a sandbox without forms takes commands, also in Safari 16.4", async
     delete URL.canParse;
     addEventListener("message", ({ data }) => (window.isReady ||= data.watercooler === "ready"));
   };
-  const page = await newPage({ site: await serve([{ match: /index\.html$/, body }]), path: "index.html", init });
+  const site = await serve([{ match: /index\.html$/, body }]);
+  // The browser warns because this course has the frame's origin.
+  const page = await newPage({ site, path: "index.html", init, allow: [/can escape its sandboxing/] });
   await page.waitForFunction(() => window.isReady);
 
   const frame = page.frameLocator("iframe");

@@ -126,7 +126,8 @@ function startPage() {
   const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(entry))}`);
   const released = releasedAnchors().map((anchor) => `<a id="${anchor.id}" href="${address(anchor)}"></a>`);
   const title = "The manual of Watercooler";
-  const main = `<h1>${title}</h1><div class="contents">${lists.join("")}</div>`;
+  const licences = `<p><a href="./licenses.txt">Licences of the font, the icons and the libraries</a></p>`;
+  const main = `<h1>${title}</h1><div class="contents">${lists.join("")}</div>${licences}`;
   return page(title, main, `<div class="released" hidden>${released.join("")}</div>`);
 }
 
