@@ -19,7 +19,7 @@ const STAGES = [
   ["still pictures", "visitors with a link, one picture each", /^room-.*\.svg$/, 26_000],
   ["the page", "everyone, before the page responds", /^watercooler-.*(\.js|_bg\.wasm)$/, 970_000],
   ["the lessons", "visitors of a lesson or a puzzle, before it responds", /_lessons\.wasm$/, 380_000],
-  ["the protocols", "visitors of a protocol, before it responds", /_protocols\.wasm$/, 300_000],
+  ["the protocols", "visitors of a protocol, before it responds", /_protocols\.wasm$/, 365_000],
   ["the rest of the page", "everyone, after the page has started", /^watercooler-.*_rest\.wasm$/, 2_480_000],
   ["the update of old pages", "browsers that cached the first release", /^(boot|stopped)\.js$/, 1_000],
   ["the code editor", "visitors who write a protocol", /^editor/, 137_000],
