@@ -181,8 +181,11 @@ test("loading: a phone plays a lesson, a puzzle and a protocol without the rest 
 
     rest.open();
     await page.locator(".in-a-moment").waitFor({ state: "detached" });
-    await go(page, "Learn");
-    await page.locator(".gallery").first().waitFor();
+    // A plan's menu takes the place of the links.
+    if (!path.includes(",")) {
+      await go(page, "Learn");
+      await page.locator(".gallery").first().waitFor();
+    }
     await page.close();
   }
 });

@@ -51,7 +51,7 @@ test("writing: a challenge leads from Learn to a wrong answer, its hint and the 
   await panel
     .locator(".verdict", { hasText: "A node answers with more than was requested" })
     .waitFor({ timeout: LONG });
-  await panel.getByRole("button", { name: /line 15 .* writes/i }).waitFor();
+  await panel.getByRole("button", { name: /line 15 writes/ }).waitFor();
   assert.equal(await panel.getByRole("checkbox", { name: "Restart" }).isChecked(), false);
   assert.deepEqual((await axe(page)).violations, []);
 });
