@@ -125,3 +125,7 @@ mod v0_4_0;
 #[rustfmt::skip]
 #[path = "api/68a3b6f.rs"]
 mod v0_5_0;
+
+#[rustfmt::skip]
+#[path = "api/ad1a0a2.rs"]
+mod v0_6_0;

@@ -174,3 +174,33 @@ fn a_graded_search_still_costs_the_point_of_its_step() {
         assert!(said.contains(part), "{said}");
     }
 }
+
+#[test]
+fn a_puzzle_keeps_its_ways_to_win() {
+    let said = printed(COMMAND, "ad1a0a2", "run puzzle.txt --json".split(' '));
+    let report: serde_json::Value = serde_json::from_str(&said).expect(&said);
+    let figures = ["fewest_moves", "winning_ways", "ways"].map(|it| &report["puzzle"][it]);
+    assert_eq!(figures, [2, 1, 4]);
+}
+
+#[test]
+fn a_lesson_keeps_its_fixes() {
+    let file = fs::read_to_string(folder("ad1a0a2").join("fixes.txt")).expect("a file");
+    let lessons = Lesson::read_all(&file).expect("a lesson");
+    let lesson = &lessons[0];
+    assert_eq!(
+        lesson.guesses,
+        ["Let news travel further", "Introduce Bob to Cyd"]
+    );
+    assert_eq!(lesson.right, 1);
+    assert_eq!(lesson.tries[0].order.commands, "link bob cyd");
+}
+
+#[test]
+fn a_graded_search_still_begins_with_its_extreme_rooms() {
+    let arguments = "run ../5310be9/once.rhai --exercise exercise.txt";
+    let said = printed(COMMAND, "ad1a0a2", arguments.split(' '));
+    for part in ["A partition separates", "Points: 0 of 1."] {
+        assert!(said.contains(part), "{said}");
+    }
+}

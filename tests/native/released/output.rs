@@ -137,6 +137,11 @@ fn the_fields_and_columns_of_68a3b6f_are_kept() {
 }
 
 #[test]
+fn the_fields_and_columns_of_ad1a0a2_are_kept() {
+    check("ad1a0a2");
+}
+
+#[test]
 fn only_additions_are_compatible() {
     let missed = |released: &str, today: &str| missing(&shape(released), &shape(today));
     let json = r#"{"a":1,"b":[{"c":"x"}],"d":null}"#;
