@@ -95,7 +95,7 @@ async function walk(browser, site) {
   await other.press("Paint sides");
   await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.tool-sides").length), 1);
 
-  await other.enter("#command-input", "loss banana");
+  await other.type("#command-input", "frezee ada");
   await becomes(() => other.evaluate(underlines), ["underline wavy"], "a mistake is underlined");
   await other.shot(`${OUT}${name}-mistake.png`);
   assert.deepEqual([...page.problems, ...other.problems], [], "nothing on the console");

@@ -62,9 +62,14 @@ export class Tab {
   }
 
   /** Focuses an element, types a text and presses Enter. */
-  async enter(selector, line) {
+  enter(selector, line) {
+    return this.type(selector, line + ENTER);
+  }
+
+  /** Focuses an element, and types a text. */
+  async type(selector, text) {
     await this.evaluate((of) => document.querySelector(of).focus(), selector);
-    const keys = [...line, ENTER].flatMap((value) => [
+    const keys = [...text].flatMap((value) => [
       { type: "keyDown", value },
       { type: "keyUp", value },
     ]);
