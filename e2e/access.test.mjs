@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
 import { inspector, sideways } from "./judge.mjs";
 import {
+  actions,
   ask,
   becomes,
   button,
@@ -35,8 +36,7 @@ import {
 
 /** Compares the current run with one with more loss. */
 async function compare(page) {
-  await page.locator("#stage").focus();
-  await page.keyboard.press("c");
+  await view(page, "Compare");
   await page.locator("#under-other").fill("loss 30%");
   await page.locator("#under-other").press("Enter");
   await rest(page);
@@ -97,10 +97,11 @@ test("access: axe finds nothing in either theme: the inspector and the command b
   await look("a node");
   await messagesInFlight(page);
   await page
-    .getByRole("button", { name: /^Select message/ })
+    .getByRole("button", { name: /^Open message/ })
     .first()
     .click();
   await look("in flight");
+  await page.keyboard.press("Escape");
   await faults(page);
   await look("faults");
   await runs(page);
@@ -117,7 +118,7 @@ test("access: axe finds nothing in either theme: menus and dialogs", async ({ ne
   const page = await open(newPage);
   const look = inspector(page);
   await card(page, "ada").click({ button: "right" });
-  await page.getByRole("menu").waitFor();
+  await button(actions(page), "More").click();
   await look("menu");
   await page.keyboard.press("Escape");
   for (const name of ["Speed", "Run", "Network", "Everyone"]) {

@@ -24,7 +24,7 @@ test("cards: five fit into 850 x 525 with four lines of log, and the free place 
   assert.ok(Math.min(...(await logLines(page))) >= 4);
   assert.deepEqual(await texts(card(page, "ada").locator("thead th")), ["Node", "Port", "Favourite book", "Version"]);
   assert.deepEqual(await texts(card(page, "ada").locator(".peers")), ["Peers grace leslie"]);
-  await page.getByRole("button", { name: /^Add a node/ }).click();
+  await button(page.locator(".free-place"), "Add").click();
   await becomes(() => cards(page).count(), 6);
   assert.equal(await page.locator(".free-place").count(), 0);
 });
@@ -48,28 +48,46 @@ test("cards: rows are in one order, and say what is missing, old or just learnt"
   assert.deepEqual((await axe(page)).violations, []);
 });
 
-test("cards: twelve stay full on a phone and on a projector, and a long table and the log scroll by keys", async ({
-  newPage,
-}) => {
-  for (const options of [{ viewport: { width: 390, height: 844 } }, { path: "?present=1" }]) {
+test("cards: twelve have whole tables in one order at every size, with three lines of log", async ({ newPage }) => {
+  for (const options of [{}, { viewport: { width: 390, height: 664 } }, { path: "?present=1" }]) {
     const page = await open(newPage, options);
     await must(page, "new 7");
     await run(page, "20s");
-    assert.equal(await page.locator(".card.full").count(), 12);
-    assert.ok(Math.min(...(await logLines(page))) >= 4);
-    await card(page, "ada").locator(".other-rows").click();
-    for (const part of [".card-table", ".card-log"]) {
-      await card(page, "ada").locator(part).press("End");
-      await becomes(
-        () =>
-          card(page, "ada")
-            .locator(part)
-            .evaluate((one) => one.scrollTop > 0),
-        true,
-        part,
-      );
-    }
+    const tables = await page.locator(".card-table").evaluateAll((tables) =>
+      tables.map((table) => {
+        const cells = [...table.querySelectorAll("tbody :is(th, .port)")];
+        const isWhole = table.scrollHeight <= table.clientHeight + 1 && cells.every((cell) => cell.offsetWidth > 0);
+        return isWhole && cells.map((cell) => cell.textContent).join(" ");
+      }),
+    );
+    assert.deepEqual(tables, Array(12).fill(tables[0]));
+    assert.match(tables[0], /^ada 8001 grace 8002( \w+ \d+){10}$/);
+    assert.ok(Math.min(...(await logLines(page))) >= 3);
   }
+});
+
+test("cards: in a larger room all show the rows that the caption is about, and the rest on request", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  await must(page, "new 11; book barbara Solaris");
+  await run(page, "2s");
+  const names = await cards(page).evaluateAll((all) =>
+    all.map((card) => [...card.querySelectorAll("tbody th")].map((name) => name.textContent)),
+  );
+  const shared = names.at(-1).slice(1);
+  assert.ok(shared.includes("barbara"), String(shared));
+  for (const [own, ...others] of names) {
+    assert.deepEqual(
+      others.slice(0, shared.filter((name) => name !== own).length),
+      shared.filter((name) => name !== own),
+    );
+  }
+
+  await card(page, "ada").locator(".other-rows").click();
+  const table = card(page, "ada").locator(".card-table");
+  await table.press("End");
+  await becomes(() => table.evaluate((one) => one.scrollTop > 0), true);
 });
 
 /** Returns the names on the cards that are whole in the pane, and "cut" for each that is partly in it. */
@@ -84,20 +102,20 @@ const inSight = (page) =>
     });
   });
 
-test("cards: in a class, rows are whole with four lines of log, and a named card comes into view", async ({
+test("cards: in a class, rows are whole with three lines of log, and a named card comes into view", async ({
   newPage,
 }) => {
   const page = await open(newPage);
   for (const lines of [
     "new 3",
-    "new 1; protocol gossipsub",
+    "new 5; protocol gossipsub",
     "protocol flooding over hyparview",
-    "new 15; freeze ada",
+    "new 11; freeze ada",
   ]) {
     await must(page, lines);
     await run(page, "3s");
     assert.ok(!(await inSight(page)).includes("cut"), lines);
-    assert.ok(Math.min(...(await logLines(page))) >= 4, lines);
+    assert.ok(Math.min(...(await logLines(page))) >= 3, lines);
   }
   assert.deepEqual(await inSight(page), ["ada", "grace", "edsger", "barbara"]);
   await becomes(() => texts(page.locator(".out-of-sight")), ["20 more below ↓"]);
@@ -155,7 +173,7 @@ test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book
   await becomes(() => page.locator(".card.tile").count(), 25);
   await card(page, "grace").locator(".card-name").click();
   const opened = page.locator(".open-cards > .card.selected");
-  await becomes(() => opened.locator(".other-rows").innerText(), "17 more, all missing");
+  await becomes(() => opened.locator(".other-rows").innerText(), "21 more: all missing");
   await opened.locator("tr", { hasText: "edsger" }).locator(".follows").click();
   await becomes(() => caption(page), "Edsger likes Walden. 1 of 25 has heard.");
   assert.equal(await page.locator(".heard-by").innerText(), "1 of 25");

@@ -2,7 +2,21 @@
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
-import { becomes, button, card, choose, clock, commands, echo, focused, give, must, open } from "./page.mjs";
+import {
+  act,
+  actions,
+  becomes,
+  button,
+  card,
+  choose,
+  clock,
+  commands,
+  echo,
+  focused,
+  give,
+  must,
+  open,
+} from "./page.mjs";
 
 /** Asserts that a line is the latest command, in the bar and in the list. */
 async function issued(page, line) {
@@ -27,29 +41,30 @@ test("commands: cards, menus, the picture and the inspector give commands", asyn
       "restart ada blank",
     ],
     [
-      () => page.locator(".room").getByRole("button", { name: "ada :8001" }).click({ button: "right" }),
+      async () => {
+        await page.locator(".sheet-close").click();
+        await page.locator(".room").getByRole("button", { name: "ada :8001" }).click({ button: "right" });
+      },
       "Freeze",
       "freeze ada",
     ],
   ]) {
     await opens();
-    await page.getByRole("menu", { name: "ada:8001" }).getByRole("menuitem", { name: label, exact: true }).click();
-    await becomes(() => page.getByRole("menu").count(), 0);
+    await act(page, label);
+    await becomes(() => actions(page).count(), 0);
     await issued(page, line);
   }
 
   const press = async (label) => {
     await card(page, "edsger").locator(".card-name").click({ button: "right" });
-    await page.getByRole("menuitem", { name: label, exact: true }).click();
+    await act(page, label);
   };
   await press("Kill");
   await issued(page, "kill edsger");
   await press("Restart");
   await issued(page, "restart edsger");
-  // A command that needs another word is begun in the bar.
   await press("New favourite…");
-  await becomes(() => page.locator("#command-input").inputValue(), 'watercooler book edsger "');
-  await becomes(() => focused(page), "> Command");
+  await becomes(() => focused(page), "Favourite book of edsger");
   await page.keyboard.type("Gulliver's Travels\n");
   await issued(page, `book edsger "Gulliver's Travels"`);
   await give(page, "book edgar Emma");

@@ -296,7 +296,7 @@ test("present: a remote control goes from mark to mark, plays, and shows the cod
   await tab(page, "Run");
   await page.locator("#stage").focus();
   await page.keyboard.press("PageDown");
-  await page.keyboard.press("p");
+  await header(page, "Present");
   await becomes(room, "projector");
   await becomes(() => page.locator(".inspector").count(), 0);
   assert.equal(await clock(page), "0.000 s", "elsewhere these keys are the browser's");

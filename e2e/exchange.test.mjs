@@ -29,10 +29,11 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
   assert.equal(await isPlaying(page), true);
 });
 
-test("exchange: a line of a log follows it, and the rules come on request", async ({ newPage }) => {
+test("exchange: an opened message leads to it, and the rules come on request", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "6s");
   await card(page, "grace").locator(".card-log li", { hasText: "←" }).first().click();
+  await button(page, "Follow it").click();
   await becomes(() => labels(page), /\b[12] \w/);
   assert.equal(await page.locator(".cards.full > .card").count(), 5);
   await page.locator(".following summary").click();
@@ -48,6 +49,7 @@ test("exchange: late in a busy room, a click tells of its message and counts the
   const page = await open(newPage, { path: "#new 8" });
   await run(page, "20s");
   await page.locator(".card-log li", { hasText: "←" }).first().click();
+  await button(page, "Follow it").click();
   await becomes(() => caption(page), /^At [\d.]+\ss \w+ sends “.+” to \w+\./);
   await run(page, "5s");
   await becomes(() => caption(page), /: [1-9]\d messages in all/);

@@ -5,7 +5,6 @@ import { test } from "./harness.mjs";
 import {
   becomes,
   button,
-  caught,
   commands,
   echo,
   eventually,
@@ -15,8 +14,10 @@ import {
   must,
   numbers,
   open,
+  openedMessage,
   patches,
   run,
+  toggleInspector,
   view,
 } from "./page.mjs";
 
@@ -97,30 +98,31 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   const total = await inFlight(page);
   // A row under the pointer draws a ring around its dot.
   await page.mouse.move(0, 0);
+  await toggleInspector(page);
   const places = await eventually(async () => {
     const all = await patches(page);
     assert.ok(all.length > 1 && all.length <= total, `${all.length} dots`);
     return all;
   });
   const canvas = page.locator("canvas.messages");
-  const heading = () => caught(page).getByRole("heading").innerText();
+  const heading = () => openedMessage(page).getByRole("heading").innerText();
   for (const place of places.slice(0, 2)) {
     const { x, y } = await canvas.boundingBox();
     await page.mouse.click(x + place.x, y + place.y);
     await button(page, "Details").click();
-    await caught(page).waitFor();
-    const [, from, to] = /^Message \d+, (\S+) → (\S+)$/.exec(await heading());
+    await openedMessage(page).waitFor();
+    const [, from, to] = /^(\S+) → (\S+), in flight$/.exec((await heading()).toLowerCase());
     assert.ok((await aside(page, place, from, to)) < 14, `${from} → ${to} passes there`);
-    await button(page, "Deselect").click();
-    await becomes(() => caught(page).count(), 0);
+    await button(page, "Close the message").click();
+    await becomes(() => openedMessage(page).count(), 0);
   }
   const { x, y } = await canvas.boundingBox();
   await page.mouse.click(x + places[0].x, y + places[0].y);
   await button(page, "Details").click();
-  await caught(page).waitFor();
-  const [, which] = /^Message (\d+),/.exec(await heading());
+  await openedMessage(page).waitFor();
+  const [, which] = /Message (\d+) was sent/.exec(await openedMessage(page).innerText());
   const press = async (label, end) => {
-    await caught(page).getByRole("button", { name: label, exact: true }).click();
+    await openedMessage(page).getByRole("button", { name: label, exact: true }).click();
     await becomes(() => echo(page), new RegExp(`^watercooler message ${which} ${end}: `));
   };
   await press("Delay 500 ms", "delay 500ms");
@@ -130,11 +132,14 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   const bar = page.locator("#command-input");
   const line = await bar.inputValue();
   assert.ok(line.startsWith(`watercooler message ${which} edit {`), line);
-  await bar.fill(line.replace(/"payload": "[^"]+"/, '"payload": "Solaris"'));
+  await bar.fill(line.replace(/"payload":"[^"]+"/, '"payload":"Solaris"'));
   await bar.press("Enter");
-  await becomes(() => page.locator(".caught-json").innerText(), /"payload": "Solaris"/);
+  await messagesInFlight(page);
+  await button(page, `Open message ${which}`).click();
+  await becomes(() => openedMessage(page).innerText(), /payload\s+"Solaris"/);
   await press("Drop", "drop");
-  await becomes(() => caught(page).count(), 0, "the message is gone");
+  await becomes(heading, /dropped by you/);
+  await page.keyboard.press("Escape");
   assert.equal(await inFlight(page), total - 1);
   assert.equal(await number(page, "Dropped"), 1);
   await button(page, "Undo").click();

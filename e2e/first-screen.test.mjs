@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
 import {
+  act,
   agreement,
   allKnow,
   becomes,
@@ -12,7 +13,6 @@ import {
   choose,
   echo,
   eventually,
-  focused,
   give,
   isPlaying,
   menu,
@@ -109,14 +109,14 @@ test("first screen: the line of the exercise works as typed, at once", async ({ 
   assert.equal(await agreement(page), "100%");
 });
 
-test("first screen: on a phone a button that begins a command opens the command bar; on a projector an error is shown without it", async ({
+test("first screen: on a phone a card links its node to one from a list; on a projector an error is shown without it", async ({
   newPage,
 }) => {
   const phone = await open(newPage, { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
   await card(phone, "ada").click({ button: "right" });
-  await phone.getByRole("menuitem", { name: "Link to…" }).click();
-  await becomes(() => focused(phone), "> Command");
-  assert.equal(await phone.locator("#command-input").inputValue(), "watercooler link ada ");
+  await act(phone, "Link to…");
+  await act(phone, "edsger");
+  await becomes(() => phone.locator("#echo").textContent(), /^watercooler link ada edsger:/);
   const projector = await open(newPage, { path: "?present=1" });
   await projector.keyboard.press(",");
   await projector.getByText("this is the start of the run").and(projector.locator("#echo")).waitFor();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
 import {
+  actions,
   becomes,
   button,
   card,
@@ -160,15 +161,9 @@ test("keyboard: a run from start to end without a mouse", async ({ newPage }) =>
   await becomes(() => page.locator(".stage.picture").count(), 1);
   await page.keyboard.press("1");
   await becomes(() => page.locator(".stage.both").count(), 1);
-  await page.keyboard.press("n");
-  await becomes(() => cards(page).count(), 6);
-  await becomes(() => echo(page), /^watercooler new 1:/);
-  await page.keyboard.press("i");
-  await becomes(() => page.getByRole("complementary", { name: "Inspector" }).count(), 1);
-  await page.keyboard.press("i");
-  await becomes(() => page.getByRole("complementary", { name: "Inspector" }).count(), 0);
-  await page.keyboard.press("l");
-  await becomes(() => focused(page), "Filter the log");
+  await page.keyboard.type("watercooler new jimmy:81\n");
+  await becomes(() => echo(page), /^watercooler new jimmy:81:/);
+  await page.keyboard.press("Escape");
   await page.keyboard.press("Control+k");
   await becomes(() => focused(page), "> Command");
   await page.keyboard.press("Escape");
@@ -180,7 +175,9 @@ test("keyboard: a run from start to end without a mouse", async ({ newPage }) =>
   await becomes(() => page.locator(".card.frozen").count(), 6);
 });
 
-test("keyboard: arrows move between cards and nodes, and keys act on the selected one", async ({ newPage }) => {
+test("keyboard: arrows move between cards and nodes, and in Present keys act on the selected one", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 800 } });
   await page.keyboard.press("2");
   await card(page, "ada").locator(".card-name").focus();
@@ -204,16 +201,19 @@ test("keyboard: arrows move between cards and nodes, and keys act on the selecte
   await at("leslie");
   await page.keyboard.press("ArrowUp");
   await at("grace");
-  await page.keyboard.press("f");
-  await becomes(() => echo(page), /^watercooler freeze grace:/);
-  await at("grace");
-  await page.keyboard.press("f");
-  await becomes(() => echo(page), /^watercooler thaw grace:/);
-  await page.keyboard.press("k");
-  await becomes(() => echo(page), /^watercooler kill grace:/);
-  await page.keyboard.press("k");
-  await becomes(() => echo(page), /^watercooler restart grace:/);
-  await at("grace");
+  await header(page, "Present");
+  await card(page, "grace").locator(".card-name").focus();
+  for (const [key, verb] of [
+    ["f", "freeze"],
+    ["f", "thaw"],
+    ["k", "kill"],
+    ["k", "restart"],
+  ]) {
+    await page.keyboard.press(key);
+    await becomes(() => page.locator("#echo").textContent(), new RegExp(`^watercooler ${verb} grace:`));
+    await at("grace");
+  }
+  await page.keyboard.press("p");
 
   await page.keyboard.press("3");
   const disc = (name) => page.locator(".room").getByRole("button", { name: new RegExp(`^${name} :`) });
@@ -260,7 +260,7 @@ test("keyboard: single-key shortcuts can be switched off, and stay off", async (
       await page.keyboard.press(key);
     await page.keyboard.press("Control+k");
     await becomes(() => focused(page), "> Command");
-    assert.equal(await cards(page).count(), 5);
+    assert.equal(await page.locator("#command-input").inputValue(), "");
     assert.equal(await clock(page), "0.000 s");
     assert.equal(await page.locator(".stage.both").count(), 1);
     assert.equal(await page.locator("dialog, .inspector, .stop.bookmark").count(), 0);
@@ -372,6 +372,7 @@ test("keyboard: shortcuts work on other layouts, and not in fields or input meth
   }
   await menu(page, "Run");
   await page.getByRole("textbox", { name: "Seed" }).press("n");
+  await page.keyboard.press("Escape");
   await tab(page, "Send");
   await page.getByLabel("The message, as JSON").fill("");
   await page.getByLabel("The message, as JSON").pressSequentially("{ nfk. }");
@@ -397,15 +398,6 @@ test("keyboard: the focus moves to the button that replaces a pressed one", asyn
   await press(button(page, "Restart ada"), "Kill ada");
   await press(button(page, "Kill ada"), "Restart ada");
   await press(button(page, "Restart ada"), "Kill ada");
-  // Use the keyboard, with the focus on the button.
-  await card(page, "grace").locator(".card-name").click();
-  await button(page, "Freeze grace").focus();
-  await page.keyboard.press("k");
-  await becomes(() => page.locator(".card.dead").count(), 1);
-  await becomes(() => focused(page), /grace/);
-  await page.keyboard.press("k");
-  await becomes(() => page.locator(".card.dead").count(), 0);
-  await becomes(() => focused(page), /grace/);
   await press(button(page, "Undo"), /./);
   await press(button(page, "Redo"), /./);
   await press(playButton(page), /./);
@@ -491,13 +483,15 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   const page = await open(newPage);
   await card(page, "grace").locator(".card-name").focus();
   await page.keyboard.press("Shift+F10");
-  await becomes(() => focused(page), "Inspect");
-  await page.keyboard.press("ArrowDown");
   await becomes(() => focused(page), "Freeze");
+  await page.keyboard.press("ArrowDown");
+  await becomes(() => focused(page), "Kill");
   await page.keyboard.press("End");
-  await becomes(() => focused(page), "Remove for good");
-  await page.keyboard.press("Home");
+  await becomes(() => focused(page), "More");
+  await page.keyboard.press("Enter");
   await becomes(() => focused(page), "Inspect");
+  await page.keyboard.press("Home");
+  await becomes(() => focused(page), "Freeze");
   const isBack = () =>
     becomes(
       () =>
@@ -505,20 +499,19 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
       /^grace :/,
     );
   await page.keyboard.press("Escape");
-  await becomes(() => page.getByRole("menu").count(), 0);
+  await becomes(() => actions(page).count(), 0);
   await isBack();
 
   await page.keyboard.press("Shift+F10");
-  await becomes(() => focused(page), "Inspect");
-  await page.keyboard.press("ArrowDown");
+  await becomes(() => focused(page), "Freeze");
   await page.keyboard.press("Enter");
   await becomes(() => echo(page), /^watercooler freeze grace:/);
   await isBack();
 
   await page.keyboard.press("Shift+F10");
-  await becomes(() => focused(page), "Inspect");
-  await page.keyboard.press("Tab");
-  await becomes(() => page.getByRole("menu").count(), 0, "Tab closes a menu");
+  await becomes(() => focused(page), "Thaw");
+  await page.keyboard.press("Shift+Tab");
+  await becomes(() => actions(page).count(), 0, "a menu closes when it loses the focus");
 
   // Small panels behave the same.
   const summary = page.locator(".everyone > summary");
@@ -556,13 +549,9 @@ test("keyboard: the focus stays where it is while time passes and cards change t
   assert.equal(await page.evaluate(() => scrollY), 0);
   await page.setViewportSize({ width: 1280, height: 720 });
   await card(page, "edsger").locator(".card-name").focus();
-  await page.keyboard.press("n");
-  await becomes(() => cards(page).count(), 6);
-  await becomes(() => focused(page), /^edsger :/);
-  for (let more = 0; more < 6; more += 1) await page.keyboard.press("n");
-  await becomes(() => cards(page).count(), 12);
-  await becomes(() => focused(page), /^edsger :/);
-  await page.keyboard.press("i");
-  await becomes(() => page.locator(".inspector").count(), 1);
-  await becomes(() => focused(page), /^edsger :/);
+  for (let count = 6; count <= 13; count += 1) {
+    await button(page, "Add node").dispatchEvent("click");
+    await becomes(() => cards(page).count(), count);
+    await becomes(() => focused(page), /^edsger :/);
+  }
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
 import {
+  actions,
   becomes,
   button,
   caption,
@@ -45,7 +46,9 @@ const faults = (page) =>
 
     // The main parts of the page.
     if (innerWidth >= 700) {
-      const parts = shown(".header, .room-tools, .main, .inspector, .transport, .command");
+      // Beside the cards, the inspector has the place of the picture.
+      const main = document.querySelector(".inspector-in-room") ? ".cards-room" : ".main";
+      const parts = shown(`.header, .room-tools, ${main}, .inspector, .transport, .command`);
       for (const [at, part] of parts.entries()) {
         if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight }))
           found.push(`${part.className} leaves the window`);
@@ -68,7 +71,7 @@ const faults = (page) =>
     }
     // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
     for (const text of shown(
-      "button:not(.card-name), .caption p, .time, .round, .share, .pace, .count, " +
+      "button:not(.card-name, .changes), .caption p, .time, .round, .share, .pace, .count, " +
         ".card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
     )) {
       // Labels for screen readers are clipped on purpose.
@@ -280,13 +283,13 @@ test("layout: a menu stays inside the window, and long names inside their cards"
     for (const name of ["ada", "leslie"]) {
       await card(page, name).scrollIntoViewIfNeeded();
       await card(page, name).click({ button: "right", position: { x: 150, y: 90 } });
-      const box = await page.getByRole("menu").boundingBox();
+      const box = await actions(page).boundingBox();
       assert.ok(
         box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
         JSON.stringify(box),
       );
       await page.keyboard.press("Escape");
-      await becomes(() => page.getByRole("menu").count(), 0);
+      await becomes(() => actions(page).count(), 0);
     }
   }
   await must(page, `book ada "${"A very long title indeed ".repeat(7).trim()}"`);

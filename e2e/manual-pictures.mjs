@@ -39,12 +39,21 @@ async function play(page, seconds) {
 const PICTURES = {
   playground: { path: stop("watch"), act: (page) => play(page, 4.6), shows: "not heard yet" },
   moving: { path: stop("watch"), act: (page) => play(page, 1.4), save: film },
+  message: {
+    path: stop("watch"),
+    async act(page) {
+      await play(page, 4.6);
+      await press(page, card(page, "grace").locator(".tone-new button").first(), 0.1);
+    },
+    shows: "stored the news",
+  },
   frozen: {
     path: stop("break"),
     async act(page) {
       await play(page, 0.2);
       await press(page, button(page, "Freeze edsger"), 0.3);
-      await press(page, card(page, "ada").getByText("Dune", { exact: true }).first(), 7);
+      await card(page, "ada").locator(".changes").click();
+      await press(page, button(page, "A random title"), 7);
     },
     shows: "Edsger is frozen",
   },

@@ -38,7 +38,10 @@ const underlines = () =>
     .map((style) => `${style.textDecorationLine} ${style.textDecorationStyle}`);
 
 async function fingerprint(page) {
-  if ((await page.text("#panel")) === undefined) await shortcut(page, "i");
+  if ((await page.text("#panel")) === undefined) {
+    await page.press("Other actions");
+    await page.press("Inspector");
+  }
   await page.press("Run");
   await becomes(() => page.text("#fingerprint"), /^[0-9a-f]/);
   return page.text("#fingerprint");

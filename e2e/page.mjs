@@ -138,7 +138,17 @@ export const allKnow = async (page, n) => {
 };
 
 /** Opens or closes the inspector. */
-export const toggleInspector = (page) => pressOrChoose(page, "Everyone", "Inspector");
+export const toggleInspector = (page) => choose(page, "Everyone", "Inspector");
+
+/** The open menu of a person, a link or a message. */
+export const actions = (page) => page.locator(".thing-actions");
+
+/** Presses an item of the open menu of a node, behind "More" if need be. */
+export async function act(page, item) {
+  await actions(page).waitFor();
+  if (!(await button(actions(page), item).isVisible())) await button(actions(page), "More").click();
+  await button(actions(page), item).click();
+}
 
 /** Opens the inspector if it is closed, and selects a tab. */
 export async function tab(page, name) {
@@ -160,7 +170,7 @@ export async function messagesInFlight(page) {
 /** Opens the log of a node, with its facts. */
 export async function inspect(page, name) {
   await card(page, name).locator(".card-name").click({ button: "right" });
-  await page.getByRole("menuitem", { name: "Inspect" }).click();
+  await act(page, "Inspect");
   await page.locator("#panel .node-title").waitFor();
 }
 
@@ -173,7 +183,7 @@ export async function faults(page) {
 
 /** Opens the list of runs in Compare, and returns it. */
 export async function runs(page) {
-  if (!(await page.locator(MENUS.Runs).isVisible())) await shortcut(page, "c");
+  if (!(await page.locator(MENUS.Runs).isVisible())) await view(page, "Compare");
   return menu(page, "Runs");
 }
 
@@ -198,7 +208,7 @@ export async function ask(page, who, origin) {
 }
 
 export const answer = (page) => page.getByRole("region", { name: "Why", exact: true });
-export const caught = (page) => page.getByRole("region", { name: "The selected message", exact: true });
+export const openedMessage = (page) => page.getByRole("dialog", { name: / → / });
 
 /** Returns the numbers of the Run tab, by name. */
 export async function numbers(page) {

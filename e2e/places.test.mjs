@@ -3,7 +3,21 @@
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
 import { inspector, sideways } from "./judge.mjs";
-import { becomes, button, cards, clock, fingerprint, go, isPlaying, must, open, place, run, view } from "./page.mjs";
+import {
+  becomes,
+  button,
+  cards,
+  clock,
+  fingerprint,
+  go,
+  isPlaying,
+  must,
+  open,
+  place,
+  run,
+  scenario,
+  view,
+} from "./page.mjs";
 
 const PLACES = { Learn: "?learn", Write: "?write", Check: "?check", Experiments: "?experiments" };
 const query = (page) => new URL(page.url()).search;
@@ -39,6 +53,38 @@ test("places: each has an address, Back and Forward work, and the run survives",
   await page.getByRole("heading", { name: "Sweep settings" }).waitFor();
   await go(page, "Playground");
   await becomes(() => page.locator(".card.frozen").count(), 1, "the address of another place has the run too");
+});
+
+test("places: a chosen scenario has an entry, and Back returns to the room as it was", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "freeze grace");
+  await run(page, "7s");
+  const own = await fingerprint(page);
+  await view(page, "Knowledge");
+  await scenario(page, "Fifty people");
+  assert.equal(query(page), "?scenario=fifty-people");
+  await run(page, "2s");
+
+  await page.goBack();
+  await becomes(() => clock(page), "7.000 s");
+  assert.deepEqual([await shownView(page), await fingerprint(page)], ["Knowledge", own]);
+  await page.goForward();
+  await becomes(() => clock(page), "2.000 s");
+
+  // After a reload the room is in its entry's link only.
+  await page.reload();
+  await becomes(() => clock(page), "2.000 s");
+  await page.goBack();
+  await becomes(() => clock(page), "7.000 s");
+  assert.equal(await fingerprint(page), own);
+
+  await go(page, "Learn");
+  await page.getByRole("button", { name: /^SWIM/ }).click();
+  await becomes(() => query(page), "?scenario=ping-ask-suspect");
+  await page.goBack();
+  await becomes(() => place(page), "Learn");
+  await go(page, "Playground");
+  assert.equal(await fingerprint(page), own);
 });
 
 test("places: Write opens with the room, unless its address names a view", async ({ newPage }) => {

@@ -72,11 +72,13 @@ test("screen reader: a lesson tells its links, and the caption at which time sto
   assert.doesNotMatch(await becomes(heard, /Ada tells the four people she knows\..*$/), /messages sent/);
 });
 
-test("screen reader: a card's own book takes the focus, and Enter changes it", async ({ newPage }) => {
+test("screen reader: a card's own book takes the focus, and Enter edits it", async ({ newPage }) => {
   const page = await open(newPage);
   const book = card(page, "ada").locator(".changes");
   await book.press("Enter");
-  await becomes(() => book.innerText(), /^(?!Dune$)/);
+  await page.getByRole("textbox", { name: "Favourite book of ada" }).fill("Solaris");
+  await page.keyboard.press("Enter");
+  await becomes(() => page.locator(":focus").getAttribute("aria-label"), "Solaris: change the favourite of ada");
 });
 
 test("screen reader: links have a contrast of 3 to 1, for those who see a little", async ({ newPage }) => {

@@ -55,8 +55,7 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   const otherwise = await fingerprint(page);
   await seek(page, 200);
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "6.000 s"]);
-  await card(page, "grace").locator(".card-name").click();
-  await page.keyboard.press("f");
+  await button(page, "Freeze grace").click();
   await becomes(() => runName(page), "run B");
   await becomes(() => page.locator(".card.frozen").count(), 1);
   await step(page, "Step one round");

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { axe, drawn, shot, test } from "./harness.mjs";
 import {
+  actions as panel,
   becomes,
   button,
   choose,
@@ -21,7 +22,6 @@ import {
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const [ADA, GRACE, EDSGER] = [8001, 8002, 8003];
 
-const panel = (page) => page.locator(".thing-actions");
 const action = (page, name) => button(panel(page), name);
 const title = (page) => panel(page).getAttribute("aria-label");
 const gave = (page, line) => becomes(() => page.locator("#echo").textContent(), new RegExp(`^watercooler ${line}:`));
@@ -199,7 +199,7 @@ test("things: actions and menus take clicks under Safari's rule of focus", async
   await gave(page, "freeze ada");
 
   await page.mouse.click(...(await person(page, ADA)), { button: "right" });
-  await page.getByRole("menuitem", { name: "Thaw" }).click();
+  await action(page, "Thaw").click();
   await gave(page, "thaw ada");
 
   await choose(page, "Picture", "Paint sides");
@@ -228,7 +228,7 @@ test("things: no menu or tooltip is clipped", async ({ newPage }) => {
       }
 
       await page.mouse.click(...(await person(page, GRACE)), { button: "right" });
-      await assertWhole(page.getByRole("menu"), "a node's menu");
+      await assertWhole(panel(page), "a node's menu");
     }
   }
 });

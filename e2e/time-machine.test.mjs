@@ -185,8 +185,8 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await run(page, "6s");
   await must(page, "loss 30%");
   await run(page, "6s");
-  await page.locator("#stage").focus();
-  await page.keyboard.press("b");
+  await choose(page, "Speed", "Bookmark");
+  await page.keyboard.press("Escape");
   await becomes(() => echo(page), "added a bookmark at 24.0 s");
   await run(page, "6s");
   // A fork, seen from the original run.
@@ -237,10 +237,10 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await becomes(() => focused(page), names.at(-1));
   await page.keyboard.press("ArrowLeft");
   await becomes(() => focused(page), names.at(-2));
-  // On a bookmark, the same key removes it.
+  // On a bookmark, the same button removes it.
   await page.keyboard.press("Enter");
   await is(page, "REPLAY", "24.000 s");
-  await page.keyboard.press("b");
+  await choose(page, "Speed", "Bookmark");
   await becomes(() => stops.count(), names.length - 1);
   assert.equal(await page.locator(".stop.bookmark").count(), 0);
 });

@@ -76,17 +76,15 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   await becomes(() => clock(other), "0.000 s");
   await becomes(() => stops(other), marks, "planned commands are marked in advance");
   assert.equal(await other.locator("#scrubber").getAttribute("aria-valuetext"), "0.0 s of 15.0 s, live");
-  await other.locator("#stage").focus();
   for (const [n, at] of ["5.000 s", "8.000 s", "15.000 s"].entries()) {
-    await other.keyboard.press("m");
+    await choose(other, "Speed", "Next mark");
     await becomes(() => clock(other), at);
     await becomes(() => echo(other), `${at.replace(".000", ".0")}: ${DEMONSTRATION[n]}`);
     assert.deepEqual((await commands(other))[0], DEMONSTRATION[n]);
-    await other.locator("#stage").focus();
   }
-  await other.keyboard.press("m");
+  await choose(other, "Speed", "Next mark");
   await becomes(() => echo(other), "there is no mark after this instant");
-  await other.keyboard.press("Shift+M");
+  await choose(other, "Speed", "Previous mark");
   await becomes(async () => [await clock(other), await badge(other)], ["8.000 s", "REPLAY"]);
   // The link contains the whole run, regardless of the current instant.
   assert.deepEqual(linesOf(await shared(other)).slice(5), linesOf(address).slice(5));

@@ -2,7 +2,21 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";
-import { becomes, button, card, choose, echo, eventually, menu, must, open, run, scenario, view } from "./page.mjs";
+import {
+  actions,
+  becomes,
+  button,
+  card,
+  choose,
+  echo,
+  eventually,
+  menu,
+  must,
+  open,
+  run,
+  scenario,
+  view,
+} from "./page.mjs";
 
 const picture = (page) => page.locator(".picture-room > .picture");
 const zoom = async (page) => Number(await picture(page).getAttribute("data-zoom"));
@@ -301,7 +315,7 @@ test("topology: a crowd has one element that can be clicked and moved by keys", 
   await page.mouse.click(x, y);
   await becomes(label, /^\S+ :8001, /);
   await page.mouse.click(x, y, { button: "right" });
-  await page.getByRole("menu").waitFor();
+  await actions(page).waitFor();
   await page.keyboard.press("Escape");
 
   // A slow node has a sign beside it.

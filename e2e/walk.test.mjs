@@ -55,13 +55,14 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   await reach(page, "button", "Play");
   await page.keyboard.press("Home");
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "0.000 s"]);
-  await page.keyboard.press("m");
+  await page.keyboard.press("Shift+Period");
   await becomes(async () => (await clock(page)) === "0.000 s", false);
   await page.keyboard.press("End");
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
 
   // Two values of loss, side by side.
-  await page.keyboard.press("c");
+  await page.locator(".everyone > summary").press("Enter");
+  await press(page, "Compare");
   await becomes(() => focused(page), /^Compare it with/);
   await page.keyboard.type("loss 30%\n");
   const words = page.locator(".compare-words p").first();

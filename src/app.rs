@@ -17,12 +17,12 @@ use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{greeting, story_caption};
 use crate::components::room::command_bar::CommandBar;
 use crate::components::room::context::RoomContext;
-use crate::components::room::node_actions;
+use crate::components::room::node_form::NodeFormContext;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::protocol_dialog::ProtocolDialog;
 use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::share::{invitation, qr_code_dialog, share_dialog, share_sweep_dialog};
-use crate::components::stage::{Scene, stage};
+use crate::components::stage::{Scene, crowd_class, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::dialogs::display_preferences_dialog;
@@ -35,12 +35,15 @@ use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, Dialog, LessonAction, Place, TimeAction, View, WriteAction};
-use crate::page::experiment::ExperimentPage;
+use crate::page::action::{
+    Action, BarAction, Dialog, LessonAction, Place, TimeAction, View, WriteAction,
+};
 use crate::page::keys::{self, KeyContext};
-use crate::page::mode::{Mode, named_scenario};
+use crate::page::mode::Mode;
 use crate::page::notices::switched;
+use crate::page::route::{Address, Route};
 use crate::page::story::Story;
+use crate::page::things::person;
 use crate::scenario::link::Extent;
 
 use browser::{Stopwatch, document};
@@ -66,9 +69,12 @@ mod jobs;
 mod lesson_plans;
 mod lessons;
 mod listeners;
-mod places;
+mod marking;
+mod message;
+mod node_form;
 mod puzzles;
 mod refresh;
+mod routing;
 mod sharing;
 mod state;
 mod storage;
@@ -105,9 +111,8 @@ pub fn mount() {
 }
 
 /// Returns the scenario that the page begins with: the one that the address names, or else the first.
-fn first_session() -> Session {
-    Session::scenario(named_scenario(&browser::query()).unwrap_or(0), None)
-        .expect("a test sets every built-in scenario up")
+fn first_session(named: Option<usize>) -> Session {
+    Session::scenario(named.unwrap_or(0), None).expect("a test sets every built-in scenario up")
 }
 
 /// The messages of the app component.
@@ -117,7 +122,7 @@ pub enum Msg {
     Act(Action),
     /// An animation frame, with its time in milliseconds.
     Frame(f64),
-    /// A key was pressed anywhere on the page.
+    /// A key was pressed while the app was busy.
     Key(KeyboardEvent),
     /// The system's theme or its reduced-motion setting changed.
     System,
@@ -139,6 +144,8 @@ pub enum Msg {
 pub struct App {
     dispatch: Callback<Action>,
     session: Session,
+    /// What is on the screen.
+    route: Route,
     mode: Mode,
     lesson: LessonState,
     homework: homework::HomeworkState,
@@ -149,7 +156,7 @@ pub struct App {
     offer: Option<String>,
     /// The run is the one that greets a visitor at the bare address.
     is_greeting: bool,
-    places: places::Places,
+    entries: routing::Entries,
     /// The file or link that is being opened.
     opening: Option<sharing::BeingOpened>,
     keeper: storage::StoredRuns,
@@ -184,12 +191,13 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let session = first_session();
+        let address = Address::read(&browser::query());
+        let (session, mode) = (first_session(address.scenario), address.mode);
         let snapshot = Snapshotter::default().snapshot(session.run(), 0);
-        let (mode, notes) = Mode::parse(&browser::query());
         let mut app = Self {
             dispatch: ctx.link().callback(Msg::Act),
             session,
+            route: Place::Playground.into(),
             mode,
             lesson: LessonState::default(),
             homework: homework::HomeworkState::new(),
@@ -198,7 +206,7 @@ impl Component for App {
             story: story::StoryState::default(),
             offer: None,
             is_greeting: false,
-            places: places::Places::default(),
+            entries: routing::Entries::new(),
             opening: None,
             keeper: storage::StoredRuns::new(),
             snapshotter: Snapshotter::default(),
@@ -246,52 +254,13 @@ impl Component for App {
         if let Some(view) = mode.view {
             app.stage.view = view;
         }
-        // A link to a run or to a scenario is not the place to offer another run.
-        let is_shared = !browser::hash().is_empty() || named_scenario(&browser::query()).is_some();
-        if !mode.is_embedded && !is_shared && !browser::starts_clean() {
-            app.look_for_kept();
-            app.refresh_words();
-        }
-        match Place::of_query(&browser::query()) {
-            Place::Learn if mode.is_embedded => {}
-            place if !place.has_room() => app.go(place),
-            _ => {}
-        }
-        // Any other link is played once it has been opened.
-        let is_first_run = ["", &app.written].contains(&browser::hash().trim_start_matches('#'));
-        app.open_address(&browser::hash(), true);
-        for note in &notes {
-            app.add_note(note);
-        }
-        let said = app.bar.echo.clone();
-        app.open_named_lesson(mode.lesson);
-        app.open_plan_in_address();
-        app.open_homework_in_address();
-        if said.refused().is_some() {
-            app.bar.echo = said;
-        }
-        app.apply_display();
-        let has_link = !browser::hash().is_empty();
-        app.is_greeting = !has_link && !mode.is_set && !browser::starts_clean();
-        app.offer_lesson();
-        // A visitor must have time to read what went wrong.
-        let greets = app.is_greeting && !app.look.is_still && app.bar.echo.refused().is_none();
-        if greets || mode.is_playing && is_first_run {
-            app.play();
-            app.refresh();
-        }
-        // A link may have opened another exercise.
-        if mode.is_writing && app.writing.open.is_none() {
-            app.act(Action::Write(WriteAction::Open));
-        }
-        if let Some(page) = mode.dialog.and_then(ExperimentPage::of) {
-            app.open_page(page);
-        }
-        if app.writing.open.is_some() {
+        app.open_first_address(address);
+        if app.place() == Place::Write {
             app.follow_room();
         }
         browser::store_for_crash("link", &app.written);
         app.announce_lesson();
+        app.story.room.has_inspector = app.has_inspector();
         app.note_entry();
         app.schedule_frame(ctx);
         app.mark_busy();
@@ -309,13 +278,9 @@ impl Component for App {
                 self.pace.animation = None;
                 self.on_frame(now_ms)
             }
-            Msg::Key(event) => match self.key(&event) {
-                Some(action) => {
-                    event.prevent_default();
-                    self.act_in_page(ctx, action)
-                }
-                None => false,
-            },
+            Msg::Key(event) => self
+                .take_key(&event)
+                .is_some_and(|action| self.act_in_page(ctx, action)),
             Msg::System => {
                 self.apply_display();
                 true
@@ -343,13 +308,14 @@ impl Component for App {
             }
             Msg::Settle => self.settle(),
         };
-        if changed && self.writing.open.is_some() {
+        if changed && self.place() == Place::Write {
             self.follow_room();
         }
         if changed {
             self.announce_lesson();
         }
-        self.write_route();
+        self.story.room.has_inspector = self.has_inspector();
+        self.add_entry();
         self.schedule_frame(ctx);
         self.mark_busy();
         if changed && (!is_frame || !self.session.is_moving()) {
@@ -400,8 +366,6 @@ impl Component for App {
             charts: self.charts.seen(),
             beside: self.beside.seen(),
         };
-        let menu = self.windows.menu;
-        let menu = menu.and_then(|at| Some((at, Rc::clone(snapshot.node(at.node)?))));
         let now = if self.session.is_moving() {
             self.moving.frame().now
         } else {
@@ -411,15 +375,14 @@ impl Component for App {
             View::Lanes => Some((self.lanes.seen.from, self.lanes.seen.until)),
             _ => self.selection.range,
         };
-        let is_lesson = self.lesson.open.is_some();
+        let is_lesson = self.route.has_lesson();
         let is_puzzle = self.lesson.puzzle.is_some();
         let writing = self.writing.open.as_ref();
-        let writing = writing.filter(|_| !is_lesson && !self.mode.is_embedded);
+        let writing = writing.filter(|_| !self.mode.is_embedded);
         let place = self.place();
         // A lesson has a room, but not its controls.
         let has_controls = place.has_room();
-        let is_inspector_open =
-            self.inspector.is_open && !self.mode.is_embedded && place == Place::Playground;
+        let is_inspector_open = self.inspector.is_open && self.has_inspector();
         let is_greeted = self.story.offers_lesson && place == Place::Playground;
         let words = self.caption_with_notes();
         let story = self
@@ -428,9 +391,21 @@ impl Component for App {
             .shown()
             .filter(|_| words.buttons.is_empty() && !words.text.is_empty());
         let untold = Story::default();
+        // Beside the cards the inspector has no column of its own, which would rearrange them.
+        let inspector_place = match self.stage.view {
+            _ if !is_inspector_open || snapshot.nodes.is_empty() => None,
+            View::Both => Some(classes!(
+                "inspector-in-room",
+                crowd_class(snapshot.nodes.len())
+            )),
+            View::Cards => Some(classes!("inspector-on-cards")),
+            _ => None,
+        };
+        let has_side_column = is_inspector_open && inspector_place.is_none() || writing.is_some();
         let class = classes!(
             "app",
-            (!is_inspector_open && writing.is_none()).then_some("no-inspector"),
+            (!has_side_column).then_some("no-inspector"),
+            inspector_place,
             writing.map(|_| "writing"),
             self.mode.is_embedded.then_some("embedded"),
             is_lesson.then_some("lesson"),
@@ -459,11 +434,11 @@ impl Component for App {
                         is_presenting={self.mode.is_presenting}
                         way_back={self.way_back()}
                         share_dialog={self.share_dialog()}
-                        plan={self.places.plan.clone()}
+                        plan={self.route.plan().cloned()}
                     />
                     if let Some(writing) = writing { { self.view_writing(writing) } }
                     if is_lesson {
-                        if self.places.plan.is_none() { { self.view_lesson_tools() } }
+                        if self.route.plan().is_none() { { self.view_lesson_tools() } }
                     } else if has_controls {
                         <RoomToolbar
                             {dispatch}
@@ -503,7 +478,7 @@ impl Component for App {
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
                             if writing.is_some() { { self.view_written_node() } }
                         }
-                        if let Some((at, node)) = menu { <NodeMenu {dispatch} {at} {node} /> }
+                        if let Some(at) = self.windows.menu { <NodeMenu key={at.node.0} {dispatch} {at} {snapshot} /> }
                     </main>
                 } else {
                     { self.view_place(place) }
@@ -563,7 +538,7 @@ impl Component for App {
                     Some(Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
                     Some(Dialog::Display) => display_preferences_dialog(dispatch, self.look.display, self.stage.density),
                     Some(Dialog::Share(_) | Dialog::Code) if is_puzzle => self.view_share_puzzle(),
-                    Some(Dialog::Share(_)) if self.homework.open.is_some() => qr_code_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Share(_)) if self.route.homework().is_some() => qr_code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
@@ -572,6 +547,7 @@ impl Component for App {
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
                     Some(Dialog::Commands) => commands_dialog(dispatch, None),
                 } }
+                { self.view_message() }
                 { picker(ctx) }
                 { live_region(&self.voice.spoken) }
             </div>
@@ -579,6 +555,8 @@ impl Component for App {
         let page = html! {
             <ContextProvider<RoomContext> context={self.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
         };
+        let form = self.stage.form.view.clone();
+        let page = html! { <ContextProvider<NodeFormContext> context={form}>{ page }</ContextProvider<NodeFormContext>> };
         let cards = if is_lesson && !is_puzzle {
             CardViews::default()
         } else {
@@ -597,6 +575,50 @@ impl Component for App {
 }
 
 impl App {
+    /// Opens what the address names at the start, and plays the room if it is to play.
+    fn open_first_address(&mut self, mut address: Address) {
+        let (mode, hash) = (self.mode, browser::hash());
+        // A link to a run or to a scenario is not the place to offer another run.
+        if !mode.is_embedded
+            && hash.is_empty()
+            && address.scenario.is_none()
+            && !browser::starts_clean()
+        {
+            self.look_for_kept();
+            self.refresh_words();
+        }
+
+        // First, because leaving the room would stop a link on the way to its moment.
+        let place = address.route.place();
+        if !place.has_room() {
+            self.go(place);
+        }
+        // Any other link is played once it has been opened.
+        let is_first_run = ["", &self.written].contains(&hash.trim_start_matches('#'));
+        self.open_address(&hash, true);
+        for note in &address.notes {
+            self.add_note(note);
+        }
+
+        let said = self.bar.echo.clone();
+        address.route = address.route.after_link(&self.route);
+        self.open_route(address);
+        if said.refused().is_some() {
+            self.bar.echo = said;
+        }
+
+        self.apply_display();
+        self.is_greeting = hash.is_empty() && !mode.is_set && !browser::starts_clean();
+        self.offer_lesson();
+        // A visitor must have time to read what went wrong.
+        let greets = self.is_greeting && !self.look.is_still && self.bar.echo.refused().is_none();
+        let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
+        if greets || mode.is_playing && is_first_run && is_room_in_sight {
+            self.play();
+            self.refresh();
+        }
+    }
+
     /// Carries out actions that need the browser, and passes the others to [`act`](Self::act); returns
     /// whether to render.
     fn act_in_page(&mut self, ctx: &Context<Self>, action: Action) -> bool {
@@ -620,7 +642,38 @@ impl App {
         true
     }
 
+    fn has_inspector(&self) -> bool {
+        !self.mode.is_embedded && self.place() == Place::Playground
+    }
+
     // -- keys --
+
+    /// Returns whether letters are shortcuts: they are only where nobody would begin to type a command.
+    fn has_letter_shortcuts(&self) -> bool {
+        let is_guided = self.route.has_lesson() || self.experiments.crowd.is_some();
+        let has_no_prompt = self.mode.is_presenting || is_guided || !self.mode.has_command_bar();
+        has_no_prompt && self.look.display.shortcuts
+    }
+
+    /// Sends a letter that was typed outside a field to the command bar.
+    fn type_into_bar(&self, letter: &str, focus: keys::Focus) -> Option<Action> {
+        if focus == keys::Focus::Field || !self.look.display.shortcuts || !self.place().has_room() {
+            return None;
+        }
+
+        // With the focus in the bar the browser types the letter, so that no later key overtakes it.
+        let replaces_line = self.bar.echo.refused().is_some();
+        if browser::focus_field("command-input", replaces_line) {
+            return None;
+        }
+        let kept = if replaces_line { "" } else { &self.bar.text };
+        Some(Action::Bar(BarAction::Fill(format!("{kept}{letter}"))))
+    }
+
+    /// Returns the action of a key press, and keeps the key from the browser if it has one.
+    fn take_key(&self, event: &KeyboardEvent) -> Option<Action> {
+        self.key(event).inspect(|_| event.prevent_default())
+    }
 
     /// Returns the action of a key press; `None` leaves it to the browser.
     fn key(&self, event: &KeyboardEvent) -> Option<Action> {
@@ -632,7 +685,7 @@ impl App {
             || event.ctrl_key() && event.alt_key()
             || event.alt_key() && keys::is_typed_with_alt(&key);
         let is_command = (event.ctrl_key() || event.meta_key()) && !is_typed;
-        let is_roomless = !self.place().has_room() && self.lesson.open.is_none();
+        let is_roomless = !self.place().has_room() && !self.route.has_lesson();
         let is_covered = self.windows.dialog.is_some() || self.windows.menu.is_some();
         if !is_command
             && !is_covered
@@ -641,8 +694,13 @@ impl App {
         {
             return Some(action);
         }
+        let is_plain = !is_command && !is_covered && (is_typed || !event.alt_key());
+        if is_plain && keys::is_letter(&said) && !self.has_letter_shortcuts() {
+            return self.type_into_bar(&said, browser::focus_of(event));
+        }
         match &*key {
-            "Escape" | "Tab" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
+            "Escape" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
+            "Escape" if self.windows.message.is_some() => return Some(Action::Catch(None)),
             "Escape" if self.windows.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
             "b" if self.windows.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
@@ -666,7 +724,7 @@ impl App {
             _ if is_covered => return None,
             _ => {}
         }
-        if self.lesson.open.is_some() {
+        if self.route.has_lesson() {
             return keys::lesson_action(&key, browser::focus_of(event));
         }
         let selected = self.selection.node.and_then(|id| self.snapshot.node(id));
@@ -677,8 +735,8 @@ impl App {
             is_presenting: self.mode.is_presenting,
             selected: selected.map(|node| {
                 (
-                    node_actions::freeze_or_thaw_command(node),
-                    node_actions::kill_or_restart_command(node),
+                    person::freeze_or_thaw_command(node),
+                    person::kill_or_restart_command(node),
                 )
             }),
         };

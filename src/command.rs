@@ -28,6 +28,7 @@ pub use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded
 
 pub use parse::sweep::variation;
 pub use sweep::{Axis, Sweep, Variation, between};
+pub(crate) use typed::usual_line;
 
 use parse::grammar::TOPOLOGY;
 
@@ -42,6 +43,7 @@ mod parse;
 mod past_tense;
 pub(crate) mod placeholders;
 mod sweep;
+mod typed;
 mod words;
 
 /// The most nodes that a run can have at one time.

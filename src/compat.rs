@@ -4,12 +4,18 @@
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
 mod crowd_grid;
+mod flight;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod frame;
 mod functions;
 pub mod lab;
 pub mod methods;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod node_actions;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod node_menu;
 pub(crate) mod renamed;
+pub(crate) mod root;
 mod run_figures;
 pub mod session;
 pub(crate) mod strokes;

@@ -9,38 +9,16 @@ pub(crate) mod caption;
 pub(crate) mod chart;
 pub(crate) mod crowd;
 pub(crate) mod curves;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod excerpt;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod exchange;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod following;
 pub(crate) mod geometry;
 pub(crate) mod highlight;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod implied_links;
 pub(crate) mod infection_tree;
 pub(crate) mod lanes;
 pub(crate) mod layout;
 pub(crate) mod matrix;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod membership;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod memory;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod news;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod people;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod prospect;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod question;
 pub(crate) mod raster;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod seat_plan;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod shade;
 pub(crate) mod snapshot;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
-pub(crate) mod suspicions;
 pub(crate) mod svg;

@@ -91,9 +91,6 @@ pub mod components {
         pub mod command_bar {
             pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
         }
-        pub mod node_menu {
-            pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};
-        }
         pub mod picture {
             pub use crate::components::room::picture::Picture;
         }

@@ -60,12 +60,14 @@ pub mod topology;
 pub mod settings;
 
 #[doc(hidden)]
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub mod protocol;
 
 #[doc(hidden)]
 pub mod node;
 
 #[doc(hidden)]
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub mod network;
 
 #[doc(hidden)]
@@ -84,24 +86,32 @@ pub mod metrics;
 pub mod invariants;
 
 #[doc(hidden)]
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub mod simulation;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod analysis;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod display;
 
 mod graph;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod scenario;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod history;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod experiments;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod search;
 
 mod check;
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod teaching;
 
 mod worker;
@@ -109,6 +119,7 @@ mod worker;
 mod testing;
 
 #[doc(hidden)]
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub mod page;
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
@@ -133,9 +144,4 @@ pub mod internal;
 mod test_support;
 
 #[doc(hidden)]
-pub use self::{
-    base as ground,
-    compat::{lab, methods as released, session, views, views as seen},
-    scenario::scheduled_run::ScenarioError as ScriptError,
-    settings as knobs,
-};
+pub use compat::root::*;

@@ -357,7 +357,6 @@ impl Search {
     }
 
     /// Returns the question of its script.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn question(&self) -> Option<Question> {
         self.subject.question
     }

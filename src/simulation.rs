@@ -59,7 +59,6 @@ mod schedules;
 mod state;
 mod stored;
 mod summary;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod trail;
 pub(crate) mod watchers;
 mod work;

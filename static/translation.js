@@ -2,6 +2,8 @@
 //
 // A translator replaces, merges and reorders text nodes, and Yew goes on using the ones that it made. So before Yew touches a part of a
 // translated sentence, the whole sentence is put back as Yew left it. The translator then sees new text, and translates it again.
+//
+// Translators work between the page's tasks. So nothing is observed while Yew renders, and nothing is restored until one has been here.
 
 "use strict";
 
@@ -16,12 +18,15 @@
   /** @type {WeakMap<Node, string>} Yew's text of each text node that was translated in place. */
   const ownText = new WeakMap();
 
+  let isTouched = false;
+
   /**
    * Remembers how the page was before changes that are not Yew's.
    * @param {MutationRecord[]} changes
    */
   const remember = (changes) => {
     if (changes.length === 0) return;
+    isTouched = true;
 
     for (const { type, target, oldValue } of changes) {
       if (type === "characterData" && !ownText.has(target)) ownText.set(target, oldValue);
@@ -74,27 +79,30 @@
   };
 
   const observer = new MutationObserver(remember);
-  observer.observe(document.getElementById("app"), { subtree: true, childList: true, characterDataOldValue: true });
+  const app = document.getElementById("app");
+  let isObserving = false;
 
-  let isChanging = false;
+  const observe = () => {
+    observer.observe(app, { subtree: true, childList: true, characterDataOldValue: true });
+    isObserving = true;
+  };
+  observe();
+
   /**
    * Wraps one of the three ways in which Yew changes the page. Translators work outside the page's scripts, and do not come here.
    * @param {Function} change
    */
   const guarded = (change) =>
-    function (...values) {
-      // The code editor builds itself while Yew inserts it.
-      if (isChanging) return change.apply(this, values);
-
-      isChanging = true;
-      try {
+    function () {
+      if (isObserving) {
         remember(observer.takeRecords());
-        restoreAround(this);
-        return change.apply(this, values);
-      } finally {
-        observer.takeRecords();
-        isChanging = false;
+        observer.disconnect();
+        isObserving = false;
+        queueMicrotask(observe);
       }
+
+      if (isTouched) restoreAround(this);
+      return change.apply(this, arguments);
     };
 
   Node.prototype.insertBefore = guarded(insertBefore);

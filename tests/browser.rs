@@ -32,7 +32,6 @@ use watercooler::internal::components::inspector::panel::{
 use watercooler::internal::components::inspector::run::run_panel;
 use watercooler::internal::components::room::card::{Card, CardProps};
 use watercooler::internal::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
-use watercooler::internal::components::room::node_menu::{NodeMenu, NodeMenuProps};
 use watercooler::internal::components::room::picture::Picture;
 use watercooler::internal::components::share::{ShareData, share_dialog};
 use watercooler::internal::components::time::comparison::{CompareView, CompareViewProps};
@@ -60,7 +59,7 @@ use watercooler::metrics::Point;
 use watercooler::page::action::{
     Action, DraftAction, Figure, FileKind, Format, LanesAction, RunAction, Tab, TimeAction,
 };
-use watercooler::page::action::{MenuAt, Side, View};
+use watercooler::page::action::{Side, View};
 use watercooler::simulation::Simulation;
 use web_sys::{
     Document, Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlSelectElement,
@@ -1111,47 +1110,6 @@ async fn the_command_bar_explains_a_line_and_its_errors() {
         bench.text("#echo"),
         "kil there is no command kil; did you mean kill?"
     );
-}
-
-#[wasm_bindgen_test]
-async fn the_menu_offers_sensible_commands_and_has_arrow_keys() {
-    let bench = Bench::new();
-    let node = Rc::clone(&see(&pair()).nodes[0]);
-    let props = NodeMenuProps {
-        dispatch: bench.dispatch(),
-        at: MenuAt {
-            node: node.id,
-            x: 10.0,
-            y: 10.0,
-        },
-        node,
-    };
-    bench.show::<NodeMenu>(props).await;
-    assert_eq!(
-        bench.texts("[role=menuitem]"),
-        [
-            "Inspect",
-            "Freeze",
-            "Kill",
-            "Follow its favourite",
-            "New favourite…",
-            "Delete favourite",
-            "Link to…",
-            "Isolate",
-            "Slow down",
-            "Make it lie",
-            "Wrong clock…",
-            "Make its connection flap…",
-            "Send a message…",
-            "Remove for good"
-        ]
-    );
-    let focused = || document().active_element().and_then(|it| it.text_content());
-    assert_eq!(focused().as_deref(), Some("Inspect"));
-    bench.press("[role=menuitem]", "ArrowDown").await;
-    assert_eq!(focused().as_deref(), Some("Freeze"));
-    bench.click("li:nth-child(3) button").await;
-    assert_eq!(bench.sent(), [Action::Menu(None), command("kill ada")]);
 }
 
 #[wasm_bindgen_test]

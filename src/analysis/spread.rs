@@ -117,7 +117,6 @@ impl Rumors {
     }
 
     /// Returns the rumors about a version of a node's favourite, oldest first.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn about(
         &self,
         origin: NodeId,
@@ -133,7 +132,6 @@ impl Rumors {
     }
 
     /// Returns the ids of the later rumors that repeated the news of this one, and brought it to further nodes.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn useful_repeats(&self, first: &BegunRumor) -> Vec<u64> {
         let all = self.about(first.message.origin, first.message.version);
         let useful = all.filter(|heading| heading.entry > first.entry && heading.news > 0);

@@ -1,21 +1,22 @@
 //! Carries out user actions.
 
+use super::state::ParkedRun;
 use super::{App, LOG_ROWS, browser};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
 use crate::command::Until;
 use crate::components::room::command_bar::Echo;
-use crate::display::exchange::Target;
 use crate::display::highlight::Pointed;
 use crate::display::lanes::SPANS;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, LogAction, Place, RunAction, Tab, TimeAction, Travel,
-    View,
+    Action, BarAction, Dialog, DraftAction, LogAction, MessageAction, Place, RunAction, Tab,
+    TimeAction, Travel, View,
 };
 use crate::page::drawing::halves;
 use crate::page::experiment::ExperimentPage;
+use crate::page::route::Route;
 
 use super::refresh::LOG_ROWS_MAX;
 
@@ -48,20 +49,10 @@ impl App {
             // These need the browser; `act_in_page` handles them.
             Action::Copy(_) | Action::AskForFile | Action::Download(_) => {}
             Action::Reset => match self.session.scenario {
-                Some(scenario) => self.load(scenario, Some(self.session.seed())),
+                Some(_) => self.reseed(self.session.seed()),
                 None => self.seek(crate::base::time::SimTime::ZERO),
             },
-            Action::Scenario(scenario) if self.lesson.open.is_some() => self.explore(scenario),
-            Action::Scenario(scenario) => {
-                // It may have been chosen in the help window.
-                self.windows.dialog = None;
-                self.offer = None;
-                self.show_room();
-                self.load(scenario, None);
-                if self.showcase().is_some() {
-                    self.play();
-                }
-            }
+            Action::Scenario(scenario) => self.choose_scenario(scenario),
             Action::Seed(text) => match text.trim().parse() {
                 Ok(seed) => self.reseed(Seed(seed)),
                 Err(_) => {
@@ -91,17 +82,15 @@ impl App {
                 self.selection.pointed = pointed;
                 self.refresh_lit();
             }
-            Action::Catch(number) => {
-                self.selection.message = number;
-                self.session.pause();
-                let target =
-                    number.and_then(|number| Target::of_message(self.session.run(), number));
-                if !self.follow_exchange(target) {
-                    self.story.teller.tracker.unchoose();
-                    self.refresh();
-                }
-                self.act(Action::Tab(Tab::Flights));
+            Action::Catch(Some(number)) => {
+                let (numbers, at) = (vec![number], (0, 0));
+                self.act_on_message(MessageAction::Open {
+                    numbers,
+                    at,
+                    width: 0,
+                });
             }
+            Action::Catch(None) => drop(self.close_message()),
             Action::Range(range) => self.select_range(range),
             Action::AllNews(is_all) => self.all_news(is_all),
             Action::Seeds(on) => self.seeds(on),
@@ -180,7 +169,7 @@ impl App {
             Action::Dialog(Some(Dialog::Failures)) => self.go(Place::Learn),
             Action::Dialog(dialog) => {
                 if let Some(page) = dialog.and_then(ExperimentPage::of) {
-                    return self.open_page(page);
+                    return self.go(Route::Experiment(page));
                 }
                 self.windows.dialog = dialog;
                 // A link to this moment must not go stale while the window is open.
@@ -207,6 +196,7 @@ impl App {
     fn act_on_bar(&mut self, action: BarAction) {
         match action {
             BarAction::Fill(line) => {
+                self.close_message();
                 self.typed(line);
                 self.act(Action::Focus("command-input"));
             }
@@ -232,6 +222,7 @@ impl App {
 
     fn act_on_time(&mut self, action: TimeAction) {
         self.voice.notes.clear();
+        self.close_message();
         match action {
             TimeAction::Toggle if self.session.is_moving() || self.session.is_seeking() => {
                 self.pause();
@@ -324,22 +315,26 @@ impl App {
         }
     }
 
-    /// Loads a scenario, at its first instant and paused.
-    pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) {
+    /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
+    pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) -> Option<ParkedRun> {
         match Session::scenario(scenario, seed) {
             Ok(session) => {
                 self.voice.notes.clear();
-                self.begin(session);
+                let left = self.begin(session);
                 self.say_how_to_get_back();
+                Some(left)
             }
-            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+            Err(why) => {
+                self.bar.echo = Echo::Refused(why.into());
+                None
+            }
         }
     }
 
     /// Restarts the scenario with another seed.
     pub(super) fn reseed(&mut self, seed: Seed) {
         match self.session.scenario {
-            Some(scenario) => self.load(scenario, Some(seed)),
+            Some(scenario) => drop(self.load(scenario, Some(seed))),
             None => {
                 let why = "an opened run keeps its own seed; choose a scenario to try another";
                 self.bar.echo = Echo::Refused(why.into());
@@ -347,18 +342,41 @@ impl App {
         }
     }
 
-    /// Replaces the session.
-    pub(super) fn begin(&mut self, session: Session) {
+    /// Stores the run, and puts another session in its place without showing that.
+    pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
+        ParkedRun {
+            stored_at: self.leave_run(),
+            session: std::mem::replace(&mut self.session, session),
+            view: self.stage.view,
+            selected: self.selection.node,
+            is_greeting: self.is_greeting,
+        }
+    }
+
+    /// Brings a parked run back as it was. Returns the run that it replaces.
+    pub(super) fn resume(&mut self, parked: ParkedRun) -> ParkedRun {
+        let speed = parked.session.playback.speed;
+        let left = self.begin(parked.session);
+
+        self.session.playback.speed = speed;
+        self.selection.node = parked.selected;
+        self.is_greeting = parked.is_greeting;
+        self.show_view(parked.view);
+        self.resume_run(parked.stored_at);
+        left
+    }
+
+    /// Shows another session. Returns the run that it replaces.
+    pub(super) fn begin(&mut self, session: Session) -> ParkedRun {
         let is_another = session.scenario != self.session.scenario || session.scenario.is_none();
         let speed = self.session.playback.speed;
-        self.leave_run();
-        self.session = session;
+        let left = self.replace_run(session);
         self.is_greeting = false;
         self.writing.forget_run();
         self.session.playback.speed = speed;
         self.windows.menu = None;
         self.voice.is_task_done = false;
-        self.story.forget_run();
+        self.story.forget_run(true);
         self.selection.range = None;
         self.selection.rumor_chosen_under = None;
         self.charts.forget();
@@ -371,6 +389,7 @@ impl App {
         let is_there = |id: &NodeId| self.session.run().members().get(*id).is_some();
         self.selection.node = self.selection.node.filter(is_there);
         self.arrive();
+        left
     }
 
     /// Shows a new session at its beginning and announces it.

@@ -171,6 +171,22 @@ pub(super) fn focus(id: String) {
     try_focus(id, FOCUS_RETRIES);
 }
 
+/// Gives a text field the focus at once, with its text selected or the caret after it. Returns whether it has taken the focus.
+pub(super) fn focus_field(id: &str, selects_text: bool) -> bool {
+    let element = document().get_element_by_id(id);
+    let Some(field) = element
+        .as_ref()
+        .and_then(Element::dyn_ref::<web_sys::HtmlInputElement>)
+    else {
+        return false;
+    };
+
+    // Neither can fail for a text field.
+    let _ = field.focus();
+    let _ = field.set_selection_range(if selects_text { 0 } else { u32::MAX }, u32::MAX);
+    document().active_element() == element
+}
+
 fn try_focus(id: String, retries: u32) {
     Timeout::new(0, move || {
         let element = document().get_element_by_id(&id);
@@ -311,7 +327,11 @@ pub(super) fn write_hash(link: &str) {
     if let Ok(history) = window().history() {
         let address = address_with(&query(), link);
         // This may fail in an embedded page.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+        let _ = history.replace_state_with_url(
+            &history.state().unwrap_or_default(),
+            "",
+            Some(&address),
+        );
     }
 }
 
@@ -321,6 +341,19 @@ pub(super) fn push_address(query: &str, link: &str) {
         let address = address_with(query, link);
         // If this fails, the place only lacks its address.
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address));
+    }
+}
+
+/// Returns the number of the room that the current entry in the browser's history belongs to.
+pub(super) fn room_of_entry() -> Option<u32> {
+    let state = window().history().ok()?.state().ok()?;
+    state.as_f64().map(|number| number as u32)
+}
+
+pub(super) fn set_room_of_entry(number: u32) {
+    if let Ok(history) = window().history() {
+        // If this fails, Back keeps the room.
+        let _ = history.replace_state(&number.into(), "");
     }
 }
 

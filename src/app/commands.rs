@@ -16,7 +16,8 @@ use crate::components::room::context::NamedCard;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
-use crate::page::action::Dialog;
+use crate::page::action::{Action, Dialog};
+use crate::page::keys::TimeWord;
 use crate::scenario::showcase::{Objection, Timing};
 use yew::AttrValue;
 
@@ -33,7 +34,7 @@ impl App {
         }
         let state = |app: &Self| (app.revision(), app.session.run().now());
         let before = state(self);
-        self.apply_all(&with_closed_title(&line));
+        self.apply_all(&line);
         if self.bar.echo.refused().is_some() && state(self) == before {
             self.bar.text = line;
         }
@@ -98,6 +99,12 @@ impl App {
             self.bar.history.remove(0);
         }
         self.bar.at = self.bar.history.len();
+        if let Some(word) = TimeWord::of(line) {
+            self.bar.echo = Echo::Idle;
+            return self.act(Action::Time(word.action));
+        }
+
+        let line = &self.session.run().usual_line(line);
         self.offer = None;
         self.voice.notes.clear();
         let verb = |line: &str| {
@@ -193,7 +200,13 @@ impl App {
             [first, ..] => Some(*first),
         };
         let command = run.commands().len();
-        self.story.room.named_card = node.map(|node| NamedCard { node, command });
+        // A frame must not scroll the page that it is in.
+        let is_newcomer = run.members().len() == node_count + 1 && !self.mode.is_embedded;
+        self.story.room.named_card = node.map(|node| NamedCard {
+            node,
+            command,
+            is_newcomer,
+        });
     }
 
     /// Says below the caption why the room's timing does not suit a command's protocol, if it does not.
@@ -208,7 +221,7 @@ impl App {
 
     pub(super) fn typed(&mut self, text: String) {
         self.bar.completions = complete(&text, &self.snapshot.vocabulary());
-        self.bar.echo = self.preview_line(&with_closed_title(&text));
+        self.bar.echo = self.preview_line(&text);
         self.bar.text = text;
         self.bar.at = self.bar.history.len();
     }
@@ -222,6 +235,11 @@ impl App {
                 format!("these are {count} commands, one after the other").into(),
             );
         }
+        if let Some(word) = TimeWord::of(text) {
+            return Echo::Meaning(format!("this {}", word.meaning).into());
+        }
+
+        let text = &self.session.run().usual_line(text);
         match parse(text) {
             Ok(None) => Echo::Idle,
             Err(e) if e.is_unfinished => Echo::Unfinished(e.sentence.into()),
@@ -306,16 +324,6 @@ impl App {
     }
 }
 
-/// Returns a typed line, with a closing quote if that is all that it lacks: the end of the line ends the title.
-fn with_closed_title(line: &str) -> String {
-    let closed = format!("{}\"", line.trim_end());
-    if parse(line).is_err() && parse(&closed).is_ok() {
-        closed
-    } else {
-        line.to_owned()
-    }
-}
-
 /// Returns an error that concerns the whole line.
 fn trouble(sentence: String) -> Echo {
     let (marked, sentence) = (AttrValue::default(), sentence.into());
@@ -346,7 +354,7 @@ fn effect(command: &Command) -> String {
             let (news, members) = (config.about().name, config.about_membership().name);
             let round = config
                 .round()
-                .map(|round| format!(", in rounds of {round} unless set"));
+                .map(|round| format!(", in rounds of {round} unless the room has its own"));
             let notes: String = config.corrected().map(|note| format!("; {note}")).collect();
             format!(
                 "lets every node run {news} over {members}{}{notes}",

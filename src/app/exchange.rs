@@ -6,8 +6,8 @@ use super::App;
 use crate::base::time::Span;
 use crate::display::exchange::Target;
 use crate::display::exchange::view::ExchangeView;
-use crate::display::membership::Standing;
-use crate::page::action::{Travel, View};
+use crate::page::action::{Place, Travel, View};
+use crate::page::room::membership::Standing;
 use crate::protocol::Layer;
 use crate::protocol::guide::running;
 
@@ -15,7 +15,7 @@ impl App {
     /// Follows the exchange for a target. Returns whether there is one.
     pub(super) fn follow_exchange(&mut self, target: Option<Target>) -> bool {
         let tracker = &mut self.story.teller.tracker;
-        let is_found = self.lesson.open.is_none()
+        let is_found = !self.route.has_lesson()
             && target.is_some_and(|target| tracker.choose(&self.session.history, target));
         if is_found {
             self.tell_choice();
@@ -98,7 +98,7 @@ impl App {
         room.shows_rules = room.rules.is_some()
             && self.story.wants_rules.unwrap_or(showcase.is_some())
             && self.stage.view == View::Both
-            && self.writing.open.is_none();
+            && self.route.place() != Place::Write;
         let is_about_members = showcase.is_some_and(|showcase| {
             showcase.is_about_members() && showcase.entry().is_in(run.choice())
         });

@@ -71,10 +71,8 @@ impl Experiments {
 }
 
 impl App {
-    /// Goes to the page of an experiment, and prepares its job.
-    pub(super) fn open_page(&mut self, page: &'static ExperimentPage) {
-        self.go(page.place);
-        self.places.page = Some(page);
+    /// Prepares the job of an experiment's page.
+    pub(super) fn open_experiment(&mut self, page: &ExperimentPage) {
         self.experiments.frame_ms = 0.0;
         match page.dialog {
             Dialog::Papers => {
@@ -115,8 +113,7 @@ impl App {
     }
 
     /// Closes the page of an experiment. The room may have changed by the next time, so the comparison of protocols is dropped.
-    pub(super) fn close_page(&mut self) {
-        self.places.page = None;
+    pub(super) fn close_experiment(&mut self) {
         self.experiments.contest = None;
         let crowd = self.experiments.crowd.take().and_then(|crowd| crowd.job);
         if crowd.is_some_and(|job| job.is_over()) {
@@ -169,7 +166,7 @@ impl App {
     /// Returns the experiment that is in sight, by the name of its dialog.
     pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
         let check = (self.place() == Place::Check).then_some(Dialog::Safety);
-        self.places.page.map(|page| page.dialog).or(check)
+        self.route.experiment().map(|page| page.dialog).or(check)
     }
 
     /// Identifies the current run and the number of its commands.

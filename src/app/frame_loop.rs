@@ -101,7 +101,10 @@ impl App {
             }
             self.pace.seek_since_ms = None;
             self.apply_next();
-        } else if self.session.playback.is_playing && !self.pace.is_waiting {
+        } else if self.session.playback.is_playing
+            && !self.pace.is_waiting
+            && self.windows.message.is_none()
+        {
             self.play_on(now_ms, &stopwatch);
             if self.session.run().mistakes() != self.writing.mistakes {
                 self.stop_at_mistake();
@@ -121,7 +124,7 @@ impl App {
                 self.pace.crash_link_ms = now_ms;
                 self.store_link_for_crash();
             }
-            if self.session.playback.is_playing && self.lesson.open.is_none() {
+            if self.session.playback.is_playing && !self.route.has_lesson() {
                 self.advance_story(now_ms);
             }
             // Refreshing the state and rendering the page take a frame each, so that playback stays
@@ -182,6 +185,7 @@ impl App {
 
     /// Starts a seek to a condition, and completes it at once if it is short.
     pub(super) fn seek_until(&mut self, until: &Until) -> Result<(), String> {
+        self.close_message();
         self.session.begin_seek(until)?;
         // Short seeks end before anything is drawn.
         let outcome = self.advance_at_once();
@@ -422,6 +426,7 @@ impl App {
     /// Refreshes the page after a jump in time or to another run. During a long seek, it shows
     /// the checkpoint where the seek started until the target is reached.
     pub(super) fn jumped(&mut self) {
+        self.close_message();
         self.snapshotter.forget();
         self.story.teller.jump();
         self.inspector.log.filter.before = None;

@@ -4,17 +4,15 @@ use yew::prelude::*;
 
 use super::App;
 use super::browser::{self, Area};
+use super::marking::MarkingDesk;
 use crate::components::teaching::homework::HomeworkPage;
-use crate::page::action::{HomeworkAction, Place};
-use crate::page::lesson::OpenLesson;
-use crate::page::wins::{STUDENT_KEY, Wins};
-use crate::scenario::link::query_value;
+use crate::page::action::HomeworkAction;
+use crate::page::route::Route;
+use crate::page::wins::{STUDENT_KEY, Wins, play_key};
 use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::homework::{Homework, Student};
 
 pub(super) struct HomeworkState {
-    /// The homework whose list or puzzle is shown.
-    pub(super) open: Option<Homework>,
     /// The text in the field for the student's name.
     typed_name: String,
     wins: Wins,
@@ -23,7 +21,6 @@ pub(super) struct HomeworkState {
 impl HomeworkState {
     pub(super) fn new() -> Self {
         Self {
-            open: None,
             typed_name: Area::Tab
                 .get(STUDENT_KEY)
                 .or_else(|| Area::Shared.get(STUDENT_KEY))
@@ -32,36 +29,14 @@ impl HomeworkState {
         }
     }
 
-    fn student(&self) -> Option<Student> {
+    pub(super) fn student(&self) -> Option<Student> {
         Student::named(&self.typed_name).ok()
     }
 }
 
 impl App {
-    /// Opens the homework in the address, or says what is wrong with it. Returns whether the address has one.
-    pub(super) fn open_homework_in_address(&mut self) -> bool {
-        let query = browser::query();
-        let Some(homework) = Homework::of_address(&query).transpose() else {
-            return false;
-        };
-
-        self.go(Place::Learn);
-        self.places.plan = None;
-        match homework {
-            Ok(homework) => self.homework.open = Some(homework),
-            Err(why) => self.refuse(why),
-        }
-
-        if let Some(Ok(number @ 1..)) =
-            query_value(&query, "part").map(|number| number.parse::<usize>())
-        {
-            self.act_on_homework(HomeworkAction::Play(number - 1));
-        }
-        true
-    }
-
     pub(super) fn act_on_homework(&mut self, action: HomeworkAction) {
-        let Some(homework) = self.homework.open.clone() else {
+        let Some(homework) = self.route.homework().cloned() else {
             return;
         };
 
@@ -73,20 +48,8 @@ impl App {
                 }
                 self.homework.typed_name = name;
             }
-            HomeworkAction::Play(index) => {
-                if let Some(room) = self
-                    .homework
-                    .student()
-                    .and_then(|student| homework.rooms(&student).nth(index))
-                {
-                    self.open_lesson(OpenLesson::puzzle(room));
-                }
-            }
-            HomeworkAction::List => {
-                self.go(Place::Learn);
-                self.say(format!("{}.", homework.title()));
-                self.homework.open = Some(homework);
-            }
+            HomeworkAction::Play(index) => self.go(Route::Homework(homework, Some(index))),
+            HomeworkAction::List => self.go(Route::Homework(homework, None)),
             HomeworkAction::Download {
                 name,
                 media_type,
@@ -95,29 +58,11 @@ impl App {
         }
     }
 
-    /// Returns the index in the homework of the open puzzle, if that is in the student's room.
-    pub(super) fn homework_part(&self) -> Option<usize> {
-        let (homework, room) = (self.homework.open.as_ref()?, self.puzzle_room()?);
-        homework
-            .rooms(&self.homework.student()?)
-            .position(|assigned| assigned == room)
-    }
-
-    /// Returns the options of the address of the homework's list, or of its open puzzle.
-    pub(super) fn homework_options(&self) -> Option<String> {
-        let options = self.homework.open.as_ref()?.options();
-        Some(match self.homework_part() {
-            Some(index) => format!("{options}&part={}", index + 1),
-            None => options,
-        })
-    }
-
-    /// Forgets the homework once the user has gone elsewhere. The browser's Back button returns to it.
-    pub(super) fn drop_left_homework(&mut self) {
-        let is_at_list = self.place() == Place::Learn && self.lesson.open.is_none();
-        if !is_at_list && self.homework_part().is_none() {
-            self.homework.open = None;
-        }
+    /// Returns the key of the user's play in the open puzzle, in the tab's storage.
+    pub(super) fn play_key(&self) -> Option<String> {
+        let student = self.homework.student();
+        let owner = self.route.homework().zip(student.as_ref());
+        Some(play_key(owner, self.lesson.open.as_ref()?))
     }
 
     /// Stores the moves that have won the open puzzle.
@@ -126,7 +71,7 @@ impl App {
             let student = self.homework.student();
             self.homework.wins.add(
                 &Area::Shared,
-                self.homework.open.as_ref().zip(student.as_ref()),
+                self.route.homework().zip(student.as_ref()),
                 room,
                 moves,
             );
@@ -152,14 +97,15 @@ impl App {
             typed_name, wins, ..
         } = &self.homework;
         html! {
-            <HomeworkPage
-                key={homework.options()}
-                dispatch={&self.dispatch}
-                homework={homework.clone()}
-                typed_name={typed_name.clone()}
-                hand_in={Student::named(typed_name).map(|student| wins.hand_in(&Area::Shared, homework, student))}
-                are_wins_stored={wins.are_all_stored()}
-            />
+            <MarkingDesk key={homework.options()} dispatch={&self.dispatch} homework={homework.clone()}>
+                <HomeworkPage
+                    dispatch={&self.dispatch}
+                    homework={homework.clone()}
+                    typed_name={typed_name.clone()}
+                    hand_in={Student::named(typed_name).map(|student| wins.hand_in(&Area::Shared, homework, student))}
+                    are_wins_stored={wins.are_all_stored()}
+                />
+            </MarkingDesk>
         }
     }
 }

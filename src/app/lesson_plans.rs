@@ -2,48 +2,18 @@
 
 use super::{App, browser};
 use crate::base::time::SimTime;
-use crate::page::action::{Action, LessonAction, Place, Travel, View};
-use crate::page::experiment::CROWD_PAGE;
+use crate::page::action::{Action, LessonAction, Travel};
 use crate::page::keys::Focus;
-use crate::page::lesson::OpenLesson;
 use crate::page::lesson_plan::{LessonPlan, Part, is_at_end};
+use crate::page::route::Route;
 use crate::page::story::{Offer, Story};
 
 impl App {
-    /// Opens the plan in the address, if there is one.
-    pub(super) fn open_plan_in_address(&mut self) {
-        if let Some(plan) = LessonPlan::of_query(&browser::query()) {
-            self.open_part(plan);
-        }
-    }
-
-    fn open_part(&mut self, plan: LessonPlan) {
-        match plan.part() {
-            Part::Lesson(slug) => {
-                self.go(Place::Learn);
-                self.open_named_lesson(Some(slug));
-            }
-            Part::Protocol(showcase) => {
-                self.go(Place::Playground);
-                self.offer = None;
-                self.load(showcase.index, None);
-                self.show_view(View::Both);
-            }
-            Part::Crowd => self.open_page(&CROWD_PAGE),
-            Part::Write => self.go(Place::Write),
-        }
-
-        // Only now, so that the user's own run has been stored.
-        self.places.plan = Some(plan);
-        self.refresh();
-    }
-
     /// Returns the plan's address while its first screen is presented, so that phones can load the page while the teacher begins.
     pub(super) fn invitation_address(&self) -> Option<String> {
         let plan = self
-            .places
-            .plan
-            .as_ref()
+            .route
+            .plan()
             .filter(|plan| plan.at == 0 && self.mode.is_presenting)?;
         let has_begun = match plan.part() {
             Part::Lesson(_) if self.lesson.puzzle.is_some() => {
@@ -61,31 +31,9 @@ impl App {
         (!has_begun).then(|| format!("{}?{}", browser::address(), plan.options(0)))
     }
 
-    /// Forgets the plan once the user has gone elsewhere. The browser's Back button returns to it.
-    pub(super) fn drop_left_plan(&mut self) {
-        let Some(plan) = &self.places.plan else {
-            return;
-        };
-        let is_shown = match plan.part() {
-            Part::Lesson(slug) => {
-                self.lesson.open.as_ref().and_then(OpenLesson::slug) == Some(slug)
-            }
-            Part::Protocol(showcase) => {
-                self.place() == Place::Playground && self.showcase() == Some(showcase)
-            }
-            Part::Crowd => self.places.page == Some(&CROWD_PAGE),
-            Part::Write => self.place() == Place::Write,
-        };
-
-        if !is_shown {
-            self.places.plan = None;
-            self.refresh();
-        }
-    }
-
     /// Carries out an action unless it is one for the open lesson or puzzle; returns whether it did.
     pub(super) fn act_on_plan(&mut self, action: &LessonAction) -> bool {
-        let Some(plan) = self.places.plan.clone() else {
+        let Some(plan) = self.route.plan().cloned() else {
             return false;
         };
         let is_protocol = matches!(plan.part(), Part::Protocol(_));
@@ -117,11 +65,9 @@ impl App {
             self.load(0, None);
         }
         if at < plan.parts.len() {
-            self.open_part(LessonPlan { at, ..plan });
+            self.go(Route::Plan(LessonPlan { at, ..plan }));
         } else {
-            self.go(Place::Learn);
-            self.places.ended_plan = Some(plan);
-            self.say("That was the last part.".to_owned());
+            self.go(Route::PlanEnd(plan));
         }
         true
     }
@@ -143,9 +89,9 @@ impl App {
 
     /// Returns the action of a remote's key in a plan. In a puzzle that is untried or lost, it gives the hints and then a solution.
     pub(super) fn plan_key(&self, key: &str, focus: Focus) -> Option<Action> {
-        self.places.plan.as_ref()?;
+        self.route.plan()?;
         let is_forward = match key {
-            _ if focus == Focus::Field && self.lesson.open.is_none() => return None,
+            _ if focus == Focus::Field && !self.route.has_lesson() => return None,
             "ArrowRight" | "ArrowLeft" if focus != Focus::Page => return None,
             "PageDown" | "ArrowRight" => true,
             "PageUp" | "ArrowLeft" => false,
@@ -176,7 +122,7 @@ impl App {
 
     /// Lets a story offer the next part of the plan instead of another scenario.
     pub(super) fn with_plan_offer(&self, mut story: Story) -> Story {
-        if let (Some(plan), Some(offer)) = (&self.places.plan, &mut story.offer)
+        if let (Some(plan), Some(offer)) = (self.route.plan(), &mut story.offer)
             && matches!(offer.action, Action::Scenario(_))
         {
             *offer = Offer {

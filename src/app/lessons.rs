@@ -5,11 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::App;
-use super::browser::{self, Area};
+use super::browser::Area;
 use super::state::ParkedRun;
 use crate::base::text::printable;
 use crate::command::statements;
-use crate::components::room::context::RoomContext;
 use crate::components::stage::{Scene, stage};
 use crate::components::teaching::homework::homework_toolbar;
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
@@ -22,6 +21,7 @@ use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
 use crate::page::announcements::Announcer;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
+use crate::page::route::Route;
 use crate::page::writing::Writing;
 use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::is_exercise;
@@ -29,7 +29,7 @@ use crate::teaching::lesson::lint::describe_problems;
 use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 use crate::teaching::lesson::{
-    Count, LESSONS, Lesson, find_built_in, find_node, informed_nodes, is_lesson,
+    Count, FAILURE_LESSONS, LESSONS, Lesson, find_node, informed_nodes, is_lesson,
 };
 
 /// Returns the name of the node that the lesson is about.
@@ -38,29 +38,12 @@ fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
 }
 
 impl App {
-    /// Opens the built-in lesson of this name, if there is one.
-    pub(super) fn open_named_lesson(&mut self, slug: Option<&str>) {
-        let Some((series, at)) = slug.and_then(find_built_in) else {
-            return;
-        };
-
-        let room = PuzzleRoom::of_query(&browser::query());
-        self.open_lesson(match room {
-            Ok(Some(room)) if Some(room.puzzle().slug) == slug => OpenLesson::puzzle(room),
-            _ => OpenLesson::built_in(series, at),
-        });
-        match room {
-            Ok(_) => self.watch_shared_moves(),
-            Err(why) => self.refuse(why),
-        }
-    }
-
     /// Returns the label and the action of the button that leaves the open lesson.
     pub(super) fn way_back(&self) -> Option<(String, Action)> {
         self.lesson.open.as_ref()?;
         let view = &self.lesson.view;
 
-        Some(if self.homework.open.is_some() {
+        Some(if self.route.homework().is_some() {
             (
                 "Homework".to_owned(),
                 Action::Homework(HomeworkAction::List),
@@ -96,7 +79,7 @@ impl App {
         }
         match Lesson::read_all(text) {
             Ok(all) => {
-                self.open_lesson(OpenLesson::of_file(all));
+                self.go(Route::File(all.into()));
                 self.lesson.problems = problems.into();
             }
             Err(why) => {
@@ -109,18 +92,6 @@ impl App {
     }
 
     pub(super) fn open_lesson(&mut self, lesson: OpenLesson) {
-        if self.lesson.open.is_none() {
-            // A run that is still playing has not been stored yet.
-            let stored_at = self.leave_run();
-            self.hold_run();
-            self.lesson.parked = Some(Box::new(ParkedRun {
-                session: std::mem::replace(&mut self.session, super::first_session()),
-                stored_at,
-                view: self.stage.view,
-                selected: self.selection.node,
-                is_greeting: self.is_greeting,
-            }));
-        }
         self.voice.notes.clear();
         self.voice.announcer = Announcer::default();
         self.lesson.problems = Rc::default();
@@ -129,42 +100,42 @@ impl App {
     }
 
     pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
-        if self.places.plan.is_some() && self.act_on_plan(action) {
-            return;
-        }
-        if self.lesson.puzzle.is_some() && self.act_on_puzzle(action) {
+        if self.act_on_plan(action) || self.act_on_puzzle(action) {
             return;
         }
 
-        let cues = match (&mut self.lesson.open, action) {
+        let lesson = match (&mut self.lesson.open, action) {
             (_, LessonAction::Puzzle(at)) => {
-                return self.open_lesson(OpenLesson::puzzle(PuzzleRoom::original(*at)));
+                return self.go(Route::Puzzle(PuzzleRoom::original(*at)));
             }
             (_, LessonAction::Failure(at)) => {
-                self.windows.dialog = None;
-                return self.open_lesson(OpenLesson::failure(*at));
+                return self.go(Route::Lesson(FAILURE_LESSONS[*at].slug));
             }
-            (Some(lesson), action) => {
-                // Whatever is tried next is compared with the number at the answer.
-                if !self.lesson.step_context.is_playing {
-                    lesson.note_number(&self.lesson.view);
-                }
-                lesson.act(action)
-            }
-            (None, LessonAction::Open(at)) => {
-                return self.open_lesson(OpenLesson::built_in(LESSONS, *at));
-            }
+            (None, LessonAction::Open(at)) => return self.go(Route::Lesson(LESSONS[*at].slug)),
             (None, _) => return,
+            (Some(lesson), _) => lesson,
         };
+        // Whatever is tried next is compared with the number at the answer.
+        if !self.lesson.step_context.is_playing {
+            lesson.note_number(&self.lesson.view);
+        }
+
+        let mut next = lesson.clone();
+        let cues = next.act(action);
+        if let Some(route) =
+            Route::of_lesson(&next).filter(|route| Some(route) != Route::of_lesson(lesson).as_ref())
+        {
+            return self.go(route);
+        }
         // The last button of the last lesson.
         if *action == LessonAction::Next && cues == [Cue::Leave] {
-            return self.explore(0);
+            return self.choose_scenario(0);
         }
+
+        *lesson = next;
         self.follow_cues(cues);
-        let Some(lesson) = &self.lesson.open else {
-            return;
-        };
-        if let Some(slug) = lesson.slug().filter(|_| lesson.is_done()) {
+        let done = self.lesson.open.as_ref().filter(|lesson| lesson.is_done());
+        if let Some(slug) = done.and_then(OpenLesson::slug) {
             progress::add(&Area::Shared, slug);
         }
     }
@@ -217,67 +188,41 @@ impl App {
                     if self.lesson.puzzle.is_none() {
                         self.keep_lesson_seats();
                     }
-                    self.close_lesson();
+                    self.lesson.parked = None;
+                    self.go_paused(Place::Playground);
                 }
             }
         }
         self.refresh();
     }
 
-    /// Leaves the lesson for a scenario, which runs unless the user wants no motion or could not stop it.
-    pub(super) fn explore(&mut self, scenario: usize) {
-        self.leave_lesson_for(scenario);
-        if !self.look.is_still && self.mode.has_transport() {
-            self.play();
-            self.say(format!("{}, running.", self.session.title));
-        }
-    }
-
-    /// Leaves the lesson, if one is open, for a scenario at its start.
-    pub(super) fn leave_lesson_for(&mut self, scenario: usize) {
-        if self.lesson.open.is_none() {
-            return;
-        }
+    /// Leaves the lesson, if one is open, for a scenario at its start. Returns the run that the lesson had interrupted.
+    pub(super) fn leave_lesson_for(&mut self, scenario: usize) -> Option<ParkedRun> {
+        let interrupted = self.lesson.parked.take()?;
         // The lesson's commands and its node mean nothing in another room.
         self.bar.queue.clear();
         self.selection.node = None;
-        self.lesson.puzzle = None;
+        self.close_puzzle();
+
         // Before the lesson is closed, so that its run is not stored.
         self.load(scenario, None);
-        self.close_lesson();
-        self.refresh();
+        self.go_paused(Place::Playground);
+        Some(*interrupted)
     }
 
-    /// Shows the lesson's room with the controls of the playground.
-    fn close_lesson(&mut self) {
-        self.lesson.left = self.lesson.open.take();
-        self.lesson.parked = None;
-        if self.lesson.puzzle.take().is_some() {
-            self.story.room = RoomContext::default();
+    /// Brings back the run that the lesson has interrupted. If that was given up, the lesson's room stays.
+    pub(super) fn close_lesson(&mut self) {
+        let lesson = self.lesson.open.take();
+
+        if let Some(parked) = self.lesson.parked.take() {
+            self.bar.queue.clear();
+            self.resume(*parked);
+        } else {
+            self.lesson.left = lesson;
+            self.session.stop_at = None;
+            self.session.playback.speed = REAL_TIME;
+            self.show_view(View::Both);
         }
-        self.session.stop_at = None;
-        self.session.playback.speed = REAL_TIME;
-        self.show_room();
-        self.show_view(View::Both);
-    }
-
-    /// Leaves the lesson, if one is open, for the run that it has interrupted.
-    pub(super) fn back_from_lesson(&mut self) {
-        let Some(parked) = self.lesson.parked.take() else {
-            return;
-        };
-        let speed = parked.session.playback.speed;
-        self.lesson.puzzle = None;
-        self.bar.queue.clear();
-        // Before the lesson is closed, so that its run is not stored.
-        self.begin(parked.session);
-        self.lesson.open = None;
-        self.session.playback.speed = speed;
-        self.selection.node = parked.selected;
-        self.is_greeting = parked.is_greeting;
-        self.show_view(parked.view);
-        self.resume_run(parked.stored_at);
-        self.jumped();
     }
 
     /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.
@@ -292,7 +237,7 @@ impl App {
             view.text.clone_from(&self.lesson.view.text);
         }
         let mut step_context = lesson.step_context();
-        if let Some(plan) = &self.places.plan {
+        if let Some(plan) = self.route.plan() {
             plan.adapt(&mut view, &mut step_context);
         }
         view.titles[view.at] += &self.room_suffix();
@@ -341,8 +286,8 @@ impl App {
     }
 
     pub(super) fn view_lesson_tools(&self) -> Html {
-        if let Some((homework, part)) = self.homework.open.as_ref().zip(self.homework_part()) {
-            return homework_toolbar(&self.dispatch, homework, part);
+        if let Route::Homework(homework, Some(part)) = &self.route {
+            return homework_toolbar(&self.dispatch, homework, *part);
         }
 
         lesson_toolbar(
@@ -379,7 +324,7 @@ impl App {
 
     /// Tells screen readers the words that have appeared in the open lesson or puzzle.
     pub(super) fn announce_lesson(&mut self) {
-        if self.lesson.open.is_none() {
+        if !self.route.has_lesson() {
             return;
         }
 

@@ -15,8 +15,15 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         EventListenerOptions::enable_prevent_default(),
     );
     let keys = EventListener::new_with_options(&window(), "keydown", options, move |event| {
-        if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-            link.send_message(Msg::Key(event.clone()));
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
+            return;
+        };
+        // Yew may put a message off until the browser has handled the key, which is too late to prevent that or to move the focus.
+        let action = link.get_component().map(|app| app.take_key(event));
+        match action {
+            Some(Some(action)) => link.send_message(Msg::Act(action)),
+            Some(None) => {}
+            None => link.send_message(Msg::Key(event.clone())),
         }
     });
     // While an input method composes a character, it gets the keys, whatever has the focus.

@@ -5,20 +5,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::App;
-use super::browser::{self, Area};
+use super::browser::Area;
 use crate::base::english::counted;
+use crate::components::room::context::RoomContext;
 use crate::components::share::share_puzzle_dialog;
 use crate::components::stage::{Scene, stage};
 use crate::components::teaching::puzzle::PuzzlePage;
-use crate::display::implied_links::implied_links;
-use crate::display::seat_plan::SeatPlan;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
-use crate::display::suspicions::suspicions;
 use crate::page::action::{Dialog, HomeworkAction, LessonAction, Place, View};
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::{OpenLesson, progress};
+use crate::page::room::implied_links::implied_links;
+use crate::page::room::seat_plan::SeatPlan;
+use crate::page::room::suspicions::suspicions;
+use crate::page::route::Route;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
+use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::lesson::puzzle::review::deciding_layer;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 
@@ -35,15 +38,44 @@ impl App {
             return;
         };
 
-        puzzle.is_homework = self.homework_part().is_some();
+        puzzle.is_homework = self.route.homework().is_some();
         let game = puzzle.game();
         self.story.room.seats = Some(Rc::new(SeatPlan::of(game.run())));
         if let Some(person) = game.goal().people(game.run()).first() {
             self.story.pick(*person);
         }
+
+        if let Some(play) = self.play_key().and_then(|key| Area::Tab.get(&key)) {
+            puzzle.resume(&play);
+        }
         self.lesson.puzzle = Some(Box::new(puzzle));
         self.show_view(View::Both);
         self.set_puzzle_up();
+    }
+
+    /// Stores the user's play, so that it outlasts a reload or a visit to another screen.
+    fn keep_play(&self) {
+        let play = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .and_then(|puzzle| puzzle.play_so_far());
+        if let Some((key, play)) = self.play_key().zip(play) {
+            // Without storage the puzzle begins again.
+            let _ = Area::Tab.set(&key, &play);
+        }
+    }
+
+    /// Closes the puzzle, if one is open. A play that has won is over: next time the puzzle begins again.
+    pub(super) fn close_puzzle(&mut self) {
+        let Some(puzzle) = self.lesson.puzzle.take() else {
+            return;
+        };
+
+        if let Some(key) = self.play_key().filter(|_| puzzle.is_solved()) {
+            Area::Tab.remove(&key);
+        }
+        self.story.room = RoomContext::default();
     }
 
     /// Returns the open puzzle and its room, if it is built in.
@@ -53,23 +85,21 @@ impl App {
 
     /// Returns the room to practise in next. A plan and a homework have their own way on.
     fn another_room(&self) -> Option<PuzzleRoom> {
-        let is_free = self.places.plan.is_none() && self.homework.open.is_none();
-        self.puzzle_room()
-            .filter(|room| is_free && room.has_rooms())
-            .map(PuzzleRoom::next)
+        match self.route {
+            Route::Puzzle(room) if room.has_rooms() => Some(room.next()),
+            _ => None,
+        }
     }
 
-    /// Shows the moves in the address, if it has led to a puzzle.
-    pub(super) fn watch_shared_moves(&mut self) {
-        match self
-            .lesson
-            .puzzle
-            .as_mut()
-            .map(|puzzle| puzzle.watch_address(&browser::query()))
-        {
-            Some(Ok(())) => self.set_puzzle_up(),
-            Some(Err(why)) => self.refuse(why),
-            None => {}
+    /// Shows the moves of an address, if it has led to a puzzle.
+    pub(super) fn watch_moves(&mut self, moves: Option<String>) {
+        let Some((puzzle, moves)) = self.lesson.puzzle.as_mut().zip(moves) else {
+            return;
+        };
+
+        match puzzle.watch(&moves) {
+            Ok(()) => self.set_puzzle_up(),
+            Err(why) => self.refuse(why),
         }
     }
 
@@ -87,7 +117,7 @@ impl App {
             | LessonAction::Leave => return false,
             LessonAction::AnotherRoom => {
                 if let Some(room) = self.another_room() {
-                    self.open_lesson(OpenLesson::puzzle(room));
+                    self.go(Route::Puzzle(room));
                 }
             }
             LessonAction::Next if puzzle.is_won() && puzzle.is_homework => {
@@ -101,6 +131,7 @@ impl App {
             }
             _ => {
                 if puzzle.act(action) {
+                    self.keep_play();
                     self.selection.node = None;
                     self.set_puzzle_up();
                 } else {
@@ -141,8 +172,8 @@ impl App {
     /// Updates the words, and what picture, rules and cards are told. Playback stops at a turn and at the outcome.
     pub(super) fn refresh_puzzle(&mut self) {
         let onward = match (self.is_last_of_series(), self.mode.is_embedded) {
-            _ if let Some(plan) = &self.places.plan => plan.onward_label(),
-            _ if self.homework.open.is_some() => "Back to the list",
+            _ if let Some(plan) = self.route.plan() => plan.onward_label(),
+            _ if self.route.homework().is_some() => "Back to the list",
             (false, _) => "Next puzzle",
             (true, false) => "All puzzles",
             (true, true) => "Play again",
@@ -268,7 +299,7 @@ impl App {
     pub(super) fn share_dialog(&self) -> Dialog {
         if self.own_solution().is_some() {
             SHARE_SOLUTION
-        } else if self.lesson.open.is_some() {
+        } else if self.route.has_lesson() {
             Dialog::Code
         } else {
             Dialog::Share(Extent::default())

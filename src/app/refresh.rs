@@ -10,9 +10,8 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::display::caption;
-use crate::display::following::playground_titles;
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
-use crate::display::highlight::Highlights;
+use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Matrix, Topic, matrix};
 use crate::display::snapshot::cards::{TABLE_ROWS_MAX, Viewer};
 use crate::display::snapshot::{self, Frame, keep_if_equal};
@@ -20,6 +19,7 @@ use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Dialog, Place, Tab, Theme, View};
 use crate::page::notices::{self, Words};
+use crate::page::room::following::playground_titles;
 use crate::page::story::Story;
 
 use crate::scenario::link::Extent;
@@ -75,6 +75,8 @@ impl App {
         self.refresh_comparison();
         self.refresh_words();
         self.refresh_panel();
+        self.refresh_form();
+        self.refresh_message();
         self.refresh_answer();
         self.refresh_frame();
         self.refresh_title();
@@ -92,7 +94,7 @@ impl App {
     /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
     pub(super) fn refresh_panel(&mut self) {
         // The panel of the user's protocol takes the inspector's place, and always shows a node.
-        let is_writing = self.writing.open.is_some();
+        let is_writing = self.place() == Place::Write;
         let first = self.snapshot.nodes.first().filter(|_| is_writing);
         let selected = self.selection.node.or(first.map(|node| node.id));
         let named = self.story.room.named_card.map(|card| card.node);
@@ -127,7 +129,7 @@ impl App {
                     .node
                     .and_then(|id| self.snapshotter.detail(simulation, id));
                 log.filter.range = self.selection.range;
-                let mut rows = snapshot::log(simulation, &log.filter, log.rows + 1);
+                let mut rows = snapshot::brief_log(simulation, &log.filter, log.rows + 1);
                 panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
                 rows.truncate(log.rows);
                 panel.log = Rc::new(rows);
@@ -142,8 +144,6 @@ impl App {
             Tab::Flights => {
                 let (rows, total) = snapshot::flights(simulation, &log.filter.text);
                 (panel.flights, panel.flights_total) = (Rc::new(rows), total);
-                let caught = |number| snapshot::flight(simulation, number).map(Rc::new);
-                panel.caught = self.selection.message.and_then(caught);
             }
             Tab::Send => self.refresh_draft(),
         }
@@ -158,7 +158,7 @@ impl App {
         let open = &self.story.room.full_card_nodes;
         let mut in_sight: Vec<NodeId> = selected.into_iter().collect();
         if self.stage.view == View::Cards
-            || self.stage.view == View::Both && self.writing.open.is_none()
+            || self.stage.view == View::Both && self.place() != Place::Write
         {
             let listed = run.members().ids().get(self.stage.cards_in_sight.clone());
             in_sight.extend(listed.into_iter().flatten().chain(open.iter()));
@@ -223,10 +223,11 @@ impl App {
         self.refresh_lit();
     }
 
-    /// Updates the highlights: those of the thing under the pointer, or else of the answer.
+    /// Updates the highlights: those of the open message or the thing under the pointer, or else of the answer.
     pub(super) fn refresh_lit(&mut self) {
-        let mut lit = match self.selection.pointed {
-            _ if self.lesson.open.is_some() => self.heard_in_lesson(),
+        let open_message = self.story.room.open_message.map(Pointed::Message);
+        let mut lit = match open_message.or(self.selection.pointed) {
+            _ if self.route.has_lesson() => self.heard_in_lesson(),
             Some(pointed) => Highlights::of(self.session.run(), pointed),
             None => match &self.inspector.panel.answer {
                 Some(answer) => Highlights::of_chain(answer.node, answer.origin, &answer.chain),
@@ -241,7 +242,7 @@ impl App {
 
     /// Returns the nodes under the pointer, or else those in the caption. While time passes they stay the same, so that no name moves.
     fn named_first(&self, lit: &Highlights) -> Vec<NodeId> {
-        if self.selection.pointed.is_some() && self.lesson.open.is_none() {
+        if self.selection.pointed.is_some() && !self.route.has_lesson() {
             return lit.nodes.clone();
         }
         if self.session.is_moving() {
@@ -282,7 +283,7 @@ impl App {
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
         if has_picture {
             let followed = self.followed_news().map(|news| news.origin);
-            self.moving.set_titles(if self.lesson.open.is_some() {
+            self.moving.set_titles(if self.route.has_lesson() {
                 self.lesson_titles()
             } else if self.story.room.exchange.is_some() {
                 Vec::new()
@@ -433,7 +434,7 @@ impl App {
 
     /// Tells screen readers a text. A lesson has [its own words](Self::announce_lesson), which nothing may cut short.
     pub(super) fn say(&mut self, text: impl Into<AttrValue>) {
-        if self.lesson.open.is_none() {
+        if !self.route.has_lesson() {
             self.voice.spoken = text.into();
         }
     }
@@ -447,11 +448,14 @@ impl App {
         let is_playing = self.session.playback.is_playing;
         let state = if is_playing { "running" } else { "paused" };
         let title = match self.place() {
-            place if place == Place::Playground || self.lesson.open.is_some() => {
+            place if place == Place::Playground || self.route.has_lesson() => {
                 format!("{} ({state}) - Watercooler", self.session.title)
             }
             place => {
-                let name = self.places.page.map_or(place.label(), |page| page.title);
+                let name = self
+                    .route
+                    .experiment()
+                    .map_or(place.label(), |page| page.title);
                 format!("{name} - Watercooler")
             }
         };

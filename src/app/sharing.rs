@@ -25,6 +25,7 @@ use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
 use crate::page::action::{Action, Dialog, Figure, FileKind, Format, Place, TimeAction};
 use crate::page::notices::Words;
+use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
 use crate::scenario::loader::{
     LoadProgress, LoadedRun, Loader, check_size, is_script, is_script_name,
@@ -33,7 +34,6 @@ use crate::scenario::storage::SavedRun;
 use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::lesson::link::open_link_body;
-use crate::teaching::lesson::rooms::PuzzleRoom;
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body, restore_failure_story};
 
 /// The quiet time before the address and the storage are updated, in milliseconds. Browsers block a page
@@ -88,7 +88,7 @@ impl App {
             return match open_link_body(lesson) {
                 Ok((text, warning)) => {
                     self.open_lesson_file("the link", &text);
-                    self.watch_shared_moves();
+                    self.watch_moves(Address::read(&browser::query()).moves);
                     if let Some(warning) = warning {
                         self.add_note(warning);
                     }
@@ -318,6 +318,9 @@ impl App {
         let echo = format!("{what}: {}", opened.title);
         self.windows.dialog = None;
         self.begin(Session::opened(opened));
+        if self.route.showcase().is_some() {
+            self.go(Place::Playground);
+        }
         let echo = self.session.done_message().map_or(echo, str::to_owned);
         self.bar.echo = Echo::Done(echo.into());
         self.set_stored_at(place);
@@ -333,8 +336,8 @@ impl App {
         let selected = selected.map(|port| run.directory().at_port(port));
         self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));
         // An address can name an experiment together with the run that it is about.
-        if let Some(page) = self.places.page {
-            self.open_page(page);
+        if self.route.experiment().is_some() {
+            self.go(self.route.clone());
         }
         if let Some((sweep, until)) = sweep
             && let Err(why) = self.sweep(sweep, until)
@@ -378,7 +381,7 @@ impl App {
     /// Returns the link to what is on the screen; empty for a built-in lesson, which the query names.
     fn shared_link(&self, extent: Extent) -> String {
         match (&self.lesson.open, self.sweep_in_sight()) {
-            _ if self.homework.open.is_some() => String::new(),
+            _ if self.route.homework().is_some() => String::new(),
             (Some(lesson), _) if lesson.slug().is_some() => String::new(),
             (Some(lesson), _) => format!("{LESSON}{}", encode_link_body(&lesson.lesson().text)),
             (None, Some(sweep)) => self.session.link_to_sweep(sweep),
@@ -389,19 +392,16 @@ impl App {
     /// Returns the option of the address that names the lesson or the experiment on the screen.
     fn shared_option(&self) -> Option<String> {
         match &self.lesson.open {
-            _ if let Some(homework) = &self.homework.open => Some(homework.options()),
+            _ if let Some(homework) = self.route.homework() => Some(homework.options()),
             Some(lesson) => {
-                let name = lesson
-                    .room()
-                    .map(PuzzleRoom::options)
-                    .or(lesson.slug().map(|slug| format!("lesson={slug}")));
+                let name = Route::of_lesson(lesson).map(|route| route.options());
                 name.into_iter()
                     .chain(self.shared_moves())
                     .reduce(|name, moves| format!("{name}&{moves}"))
             }
             // The link to a sweep leads to its page by itself.
             None if self.sweep_in_sight().is_some() => None,
-            None => self.places.page.map(|page| page.option.to_owned()),
+            None => self.route.experiment().map(|page| page.option.to_owned()),
         }
     }
 
@@ -415,7 +415,7 @@ impl App {
         let has_code = self.place() == Place::Write && self.session.run().script().is_some();
         let query = match &option {
             Some(option) => format!("?{option}"),
-            None if has_code => Place::Write.query(None, ""),
+            None if has_code => Route::Place(Place::Write).query(None, ""),
             None => String::new(),
         };
         let frame = format!(
@@ -534,11 +534,7 @@ impl App {
         self.keeper.settled = Some(self.run_and_commands());
         let link = self.store_link_for_crash();
         // A lesson or a part of a plan begins again when the page is loaded again, and its run is not stored.
-        if link == self.written
-            || self.lesson.open.is_some()
-            || self.places.plan.is_some()
-            || self.is_only_greeting()
-        {
+        if link == self.written || self.route.is_guided() || self.is_only_greeting() {
             return false;
         }
         let is_too_long = link.len() > ADDRESS_CHARS_MAX;

@@ -13,7 +13,6 @@ use crate::command::Completion;
 use crate::components::inspector::panel::{MessageDraft, PanelData};
 use crate::components::room::command_bar::Echo;
 use crate::components::share::ShareData;
-use crate::display::following::Choice;
 use crate::display::geometry::Density;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::lanes::{Aspect, LaneLog, Lanes, RumorColours};
@@ -29,7 +28,10 @@ use crate::page::lesson::figure::Figure;
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::puzzle::view::PuzzleView;
 use crate::page::lesson::{LessonView, OpenLesson, StepContext};
+use crate::page::message::{MessageView, Opening};
 use crate::page::notices::Words;
+use crate::page::room::following::Choice;
+use crate::page::room::node_form::{NodeDraft, NodeFormView};
 
 /// A run with a number of commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,8 +163,6 @@ pub(super) struct Selection {
     pub(super) rumor: Option<u64>,
     /// The room's choice of news at the time when the user chose in a chart. Until it changes, the charts do not follow the room.
     pub(super) rumor_chosen_under: Option<Choice>,
-    /// The message that the user has caught.
-    pub(super) message: Option<u64>,
     /// The part of the run.
     pub(super) range: Option<(SimTime, SimTime)>,
 }
@@ -177,6 +177,7 @@ pub(super) struct Stage {
     pub(super) density: Option<Density>,
     /// The indexes of the nodes whose full cards are on the screen.
     pub(super) cards_in_sight: std::ops::Range<usize>,
+    pub(super) form: FormState,
 }
 
 /// The inspector.
@@ -196,10 +197,26 @@ pub(super) struct SendState {
     pub(super) delivered: Option<(RunId, SimTime, Rc<Preview>)>,
 }
 
+/// The form for a new node.
+#[derive(Default)]
+pub(super) struct FormState {
+    pub(super) draft: NodeDraft,
+    pub(super) view: Option<Rc<NodeFormView>>,
+}
+
+/// The message whose panel is open.
+pub(super) struct OpenMessage {
+    pub(super) opening: Opening,
+    pub(super) view: Rc<MessageView>,
+    /// The state of the run that the view is of.
+    pub(super) revision: Revision,
+}
+
 /// The open menu or window.
 #[derive(Default)]
 pub(super) struct WindowState {
     pub(super) menu: Option<MenuAt>,
+    pub(super) message: Option<OpenMessage>,
     pub(super) dialog: Option<Dialog>,
     /// Whether playback resumes when the window that paused it is closed.
     pub(super) plays_on: bool,
@@ -237,7 +254,7 @@ pub(super) struct LessonState {
     pub(super) parked: Option<Box<ParkedRun>>,
 }
 
-/// A run that waits while a lesson has the room.
+/// A run that waits while a lesson or another scenario has the room.
 pub(super) struct ParkedRun {
     pub(super) session: Session,
     pub(super) stored_at: Option<StoredAt>,

@@ -125,8 +125,7 @@ impl App {
     /// Returns whether the run is worth keeping: not that of an embedded page or of a lesson, and not one that only greeted the user.
     pub(super) fn is_own_run(&self) -> bool {
         !self.mode.is_embedded
-            && self.lesson.open.is_none()
-            && self.places.plan.is_none()
+            && !self.route.is_guided()
             && self.session.has_begun()
             && !self.is_only_greeting()
     }

@@ -3,21 +3,19 @@
 use super::App;
 use super::browser::Area;
 use crate::components::room::context::RoomContext;
-use crate::display::exchange::Target;
-use crate::display::following::Choice;
 use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::geometry::pane::open_cards;
-use crate::display::highlight::Pointed;
-use crate::display::implied_links::implied_links;
+use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
 use crate::display::news::News;
-use crate::display::seat_plan::Planner;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
-use crate::display::suspicions::suspicions;
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, View};
 use crate::page::lesson::progress;
 use crate::page::notices::Words;
+use crate::page::room::following::Choice;
+use crate::page::room::implied_links::implied_links;
+use crate::page::room::seat_plan::Planner;
+use crate::page::room::suspicions::suspicions;
 use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::showcase::{Showcase, Timing};
@@ -45,10 +43,14 @@ pub(super) struct StoryState {
 
 impl StoryState {
     /// Forgets what belongs to the run that is left.
-    pub(super) fn forget_run(&mut self) {
+    pub(super) fn forget_run(&mut self, is_another_run: bool) {
         *self = Self {
             cards_fit: self.cards_fit,
             offers_lesson: self.offers_lesson,
+            room: RoomContext {
+                opening_count: self.room.opening_count + u64::from(is_another_run),
+                ..RoomContext::default()
+            },
             ..Self::default()
         };
     }
@@ -79,13 +81,16 @@ impl App {
             }
             RoomAction::CardsInSight(indexes) => return self.show_cards(indexes),
             RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),
+            RoomAction::Message(action) => return self.act_on_message(action),
             // A lesson has its own story.
-            _ if self.lesson.open.is_some() => return,
+            _ if self.route.has_lesson() => return,
             RoomAction::Try(line) => return self.try_line(&line),
             RoomAction::NewFavourite(node) => {
                 let line = favourite::command(&self.snapshot, node);
                 return line.map_or((), |line| self.try_line(&line));
             }
+            RoomAction::SetFavourite(node, title) => return self.set_favourite(node, title),
+            RoomAction::Form(action) => return self.act_on_form(action),
             RoomAction::Hurry(node) => {
                 self.play();
                 return self.hurry(News::newest(self.session.run(), node));
@@ -95,16 +100,7 @@ impl App {
                 return self.tell_choice();
             }
             RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
-            RoomAction::FollowPointed => {
-                let Some(Pointed::Entry(number)) = self.selection.pointed else {
-                    return;
-                };
-                let (target, news) = (Target::of_entry(run, number), self.pointed_news());
-                if self.follow_exchange(target) {
-                    return;
-                }
-                follow(news)
-            }
+            RoomAction::FollowPointed => return,
             RoomAction::LeaveExchange => Some(Choice::Automatic),
             RoomAction::ReplayExchange => return self.replay_exchange(),
             RoomAction::ShowRules(is_wanted) => {
@@ -114,7 +110,18 @@ impl App {
                 }
                 return self.refresh();
             }
-            RoomAction::FollowMessage(number) => follow(News::in_message(run, number)),
+            RoomAction::FollowMessage(_) => {
+                let Some(message) = self.close_message() else {
+                    return;
+                };
+                if !matches!(self.stage.view, View::Both | View::Picture) {
+                    self.show_view(View::Both);
+                }
+                if self.follow_exchange(message.exchange.clone()) {
+                    return;
+                }
+                follow(message.news)
+            }
             RoomAction::FollowLatest => Some(Choice::Automatic),
             RoomAction::FollowAll => Some(Choice::Everything),
         };
@@ -132,14 +139,6 @@ impl App {
         self.show_story(story);
         self.refresh_panel();
         self.say(self.voice.words.text.clone());
-    }
-
-    /// Returns the news in the line of a log that the pointer is on.
-    fn pointed_news(&self) -> Option<News> {
-        let Pointed::Entry(number) = self.selection.pointed? else {
-            return None;
-        };
-        News::in_packet(&self.session.run().journal().get(number)?.what.said()?)
     }
 
     /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
@@ -163,6 +162,21 @@ impl App {
                 .teller
                 .choose(self.session.run(), Choice::News(news));
             self.tell_choice();
+        }
+    }
+
+    /// Gives a node a typed favourite, or one from the shelf. A paused room stays paused.
+    fn set_favourite(&mut self, node: NodeId, title: Option<String>) {
+        let line = match title {
+            Some(title) => favourite::typed_command(&self.snapshot, node, title),
+            None => favourite::command(&self.snapshot, node),
+        };
+        let Some(line) = line else { return };
+
+        if self.session.playback.is_playing {
+            self.try_line(&line);
+        } else {
+            self.apply(&format!("watercooler {line}"));
         }
     }
 
@@ -217,9 +231,9 @@ impl App {
         if self.lesson.puzzle.is_some() {
             return;
         }
-        if self.lesson.open.is_some() {
+        if self.route.has_lesson() {
             self.story.offers_lesson = false;
-            return self.story.forget_run();
+            return self.story.forget_run(false);
         }
         let is_playing = self.session.playback.is_playing;
         let has_new_step = self.with_teller(|teller, situation, history| {
@@ -305,7 +319,7 @@ impl App {
         }
     }
 
-    /// Decides whose cards are open in a large room, and whose names the picture shows.
+    /// Decides whose cards are open in a large room, whose rows all cards show, and whose names the picture shows.
     pub(super) fn refresh_open_cards(&mut self, selected: Option<NodeId>) {
         let (nodes, state) = (&self.snapshot.nodes, &mut self.story);
         if let Some(node) = selected {
@@ -322,6 +336,21 @@ impl App {
         let actors: Vec<NodeId> = actors
             .filter_map(|index| Some(nodes.get(*index)?.id))
             .collect();
+        let members = self.session.run().members();
+        let topics = origin
+            .iter()
+            .chain(story)
+            .chain(&actors)
+            .chain(state.room.shared_rows.iter());
+        let topics = topics
+            .chain(members.ids())
+            .copied()
+            .filter(|id| members.get(*id).is_some());
+        let mut shared_rows = open_cards(&state.room.shared_rows, topics.clone(), SHARED_ROW_COUNT);
+        // The cards of those nodes have a row to spare.
+        let spare = topics.clone().find(|id| !shared_rows.contains(id));
+        shared_rows.extend(spare);
+
         let story = actors
             .iter()
             .copied()
@@ -344,7 +373,6 @@ impl App {
                 .chain(story.clone())
                 .chain(kept)
                 .chain(others);
-            let members = self.session.run().members();
             open = open_cards(
                 &state.room.full_card_nodes,
                 wanted.filter(|id| members.get(*id).is_some()),
@@ -355,6 +383,7 @@ impl App {
             .chain(open.iter().copied().take(LABELLED_MAX))
             .filter(|_| followed.is_some())
             .collect();
+        keep_if_equal(&mut state.room.shared_rows, shared_rows);
         keep_if_equal(&mut state.room.always_named_nodes, named);
         keep_if_equal(&mut state.room.full_card_nodes, open);
     }

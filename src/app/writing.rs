@@ -12,13 +12,13 @@ use crate::components::room::command_bar::Echo;
 use crate::components::teaching::writing::node::NodePanel;
 use crate::components::teaching::writing::{WritingContext, WritingPanel};
 use crate::display::highlight::Pointed;
-use crate::display::memory::Memory;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, DraftsAction, Place, View, WriteAction};
 use crate::page::writing::Writing;
 use crate::page::writing::bug_hunt::BugHunt;
 use crate::page::writing::drafts::Drafts;
+use crate::page::writing::memory::Memory;
 use crate::page::writing::protocol_script::ProtocolScript;
 use crate::scenario::loader::LoadedRun;
 use crate::teaching::exercise::PROTOCOL_NAME;
@@ -121,18 +121,10 @@ impl WritingState {
 impl App {
     pub(super) fn act_on_writing(&mut self, action: &WriteAction) {
         match action {
-            WriteAction::Open => self.resume_writing(),
+            WriteAction::Open => self.go(Place::Write),
+            WriteAction::Close => self.go(Place::Playground),
             WriteAction::Bugs(action) => self.act_on_bugs(*action),
             WriteAction::Drafts(action) => self.act_on_drafts(*action),
-            WriteAction::Close => {
-                self.writing.open = None;
-                self.refresh_panel();
-                if let Some(names) = self.writing.drafts.unsaved_names() {
-                    self.refuse(format!(
-                        "{names} could not be saved; go to Write and press Download before you close the page"
-                    ));
-                }
-            }
             WriteAction::Example(at) => {
                 let writing = self.writing.drafts.open_example(*at);
                 self.show_writing(writing);
@@ -292,16 +284,17 @@ impl App {
         self.say_echo();
     }
 
-    /// Opens the editor with what it had last.
-    pub(super) fn resume_writing(&mut self) {
-        self.voice.notes.retain(|note| note != HAS_SCRIPT);
-        match self.writing.parked.take() {
-            Some(writing) => self.show_editor(*writing),
-            None if self.writing.open.is_none() => {
-                let writing = self.writing.drafts.open_last();
-                self.show_writing(writing);
-            }
-            None => {}
+    /// Puts what is written aside, and says if it could not be saved.
+    pub(super) fn close_editor(&mut self) {
+        let Some(writing) = self.writing.open.take() else {
+            return;
+        };
+
+        self.writing.parked = Some(writing);
+        if let Some(names) = self.writing.drafts.unsaved_names() {
+            self.refuse(format!(
+                "{names} could not be saved; go to Write and press Download before you close the page"
+            ));
         }
     }
 
@@ -311,14 +304,26 @@ impl App {
             self.show_view(self.stage.room);
         }
         self.writing.hunt = None;
-        self.writing.guard_unsaved_drafts();
-        self.show_editor(writing);
+        self.writing.parked = Some(Box::new(writing));
+
+        if self.place() == Place::Write {
+            self.open_editor();
+        } else {
+            self.go_paused(Place::Write);
+        }
     }
 
-    fn show_editor(&mut self, writing: Writing) {
-        self.show_room();
-        self.writing.parked = None;
-        let was_closed = self.writing.open.replace(Box::new(writing)).is_none();
+    /// Opens the editor with what was put aside, or else with the last draft.
+    pub(super) fn open_editor(&mut self) {
+        self.voice.notes.retain(|note| note != HAS_SCRIPT);
+        let writing = match self.writing.parked.take() {
+            Some(writing) => writing,
+            None if self.writing.open.is_none() => Box::new(self.writing.drafts.open_last()),
+            None => return,
+        };
+        self.writing.guard_unsaved_drafts();
+
+        let was_closed = self.writing.open.replace(writing).is_none();
         let is_view_in_address = self.mode.view == Some(self.stage.view);
         if was_closed && !is_view_in_address && !self.shows_case() {
             self.show_view(self.stage.room);
@@ -421,9 +426,7 @@ impl App {
         }
         self.writing.hunt = None;
         self.writing.parked = Some(Box::new(writing));
-        if Place::of_query(&browser::query()) != Place::Write {
-            self.voice.notes.push(HAS_SCRIPT.to_owned());
-        }
+        self.voice.notes.push(HAS_SCRIPT.to_owned());
     }
 
     /// Opens a run of the code in the editor, and points something out when it has reached its moment.

@@ -53,7 +53,7 @@ impl Command {
             Self::Nemesis(Nemesis::Calm(None)) => "ended all schedules".to_owned(),
             Self::Nemesis(Nemesis::Calm(Some(number))) => format!("ended schedule {number}"),
             Self::Nemesis(_) => format!("scheduled {line}"),
-            Self::Script { name, .. } => format!("let all nodes run the script {name}"),
+            Self::Script { name, .. } => format!("let all nodes run the script “{name}”"),
             Self::Protocol(_) => {
                 let without_versions = arguments.split(' ').flat_map(|word| word.split('@').next());
                 let words: Vec<&str> = without_versions.collect();

@@ -144,7 +144,7 @@ pub mod measure_table {
     pub use crate::components::charts::measure_table::measure_table;
 }
 pub mod menu {
-    pub use crate::components::room::node_menu::{NodeMenu, NodeMenuProps};
+    pub use crate::compat::node_menu::{NodeMenu, NodeMenuProps};
 }
 pub mod nemesis_panel {
     pub use crate::components::inspector::scheduled_faults::{
@@ -216,10 +216,12 @@ pub mod tree_view {
 }
 pub mod verbs {
     pub use self::frequent as at_hand;
-    pub use crate::components::room::node_actions::{
-        NodeAction as Verb, fault_actions as troubles, freeze_or_thaw_command as freeze_or_thaw,
-        frequent_actions as frequent, general_actions as all,
-        kill_or_restart_command as kill_or_restart,
+    pub use crate::compat::node_actions::{
+        NodeAction as Verb, fault_actions as troubles, frequent_actions as frequent,
+        general_actions as all,
+    };
+    pub use crate::page::things::person::{
+        freeze_or_thaw_command as freeze_or_thaw, kill_or_restart_command as kill_or_restart,
     };
 }
 pub mod writing_panel {

@@ -135,6 +135,7 @@ pub mod sheet {
     pub use crate::display::svg::{PIXELS_MAX, Shape, Svg as Sheet, escaped};
 }
 pub mod snapshot {
+    pub use crate::compat::flight::flight;
     pub use crate::display::snapshot::{
         ACCOUNTS_MAX, Account, Amount, BookRow, COLOURS_MAX, COMMANDS_MAX, Change, Dot,
         FLIGHT_ROWS_MAX, Fault, FaultBadge as Sign, FlightDetail, FlightRow, Frame, HealthView,
@@ -142,8 +143,8 @@ pub mod snapshot {
         LinkTraffic as LinkBudget, LogFilter, LogRow, NODES_LISTED_MAX, NodeTraffic as NodeBudget,
         NodeView, PeerView, Preview as Rehearsal, SPANS_LISTED_MAX, ScheduleView, Snapshot,
         Snapshotter as Camera, Snapshotter, Status, Summary, Tone, TrafficView as Budget, WayMark,
-        bytes, caption, flight, flights, frame, happened, log, preview as rehearse, progress,
-        seconds, story, traffic as budget,
+        bytes, caption, flights, frame, happened, log, preview as rehearse, progress, seconds,
+        story, traffic as budget,
     };
 }
 pub mod spread {

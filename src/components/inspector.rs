@@ -113,7 +113,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                     type="button"
                     class="quiet sign sheet-close"
                     aria-label="Close the inspector"
-                    title="Close the inspector (I)"
+                    title="Close the inspector"
                     onclick={send_on_click(dispatch, Action::Inspector)}
                 >
                     { icon(lucide::X) }

@@ -12,6 +12,7 @@ use super::widgets::popover::Popover;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction, Place};
 use crate::page::lesson_plan::LessonPlan;
+use crate::page::route::Route;
 use crate::scenario::link::Extent;
 
 #[derive(PartialEq, Properties)]
@@ -42,7 +43,9 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         });
         let aria_current = (place == props.place).then_some("page");
         html! {
-            <a href={format!("./{}", place.query(None, ""))} aria-current={aria_current} {onclick}>{ place.label() }</a>
+            <a href={format!("./{}", Route::Place(place).query(None, ""))} aria-current={aria_current} {onclick}>
+                { place.label() }
+            </a>
         }
     });
     let dialog_button = |class: &'static str, icon_path, label: &'static str, dialog| {
@@ -56,7 +59,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
             <button
                 type="button"
                 class="quiet"
-                title="Large and light, for a projector (P)"
+                title="Large and light, for a projector"
                 aria-pressed={props.is_presenting.to_string()}
                 onclick={send_on_click(dispatch, Action::Present)}
             >

@@ -1,12 +1,15 @@
 //! The room: the cards and the picture of the nodes, and the controls that change them.
 
+pub(crate) mod action_panel;
 pub(crate) mod caption;
 pub(crate) mod card;
 pub(crate) mod cards;
 pub(crate) mod command_bar;
 pub(crate) mod context;
+pub(crate) mod favourite_field;
+pub(crate) mod message_panel;
 pub(crate) mod meter;
-pub(crate) mod node_actions;
+pub(crate) mod node_form;
 pub(crate) mod node_menu;
 pub(crate) mod peers;
 pub(crate) mod picture;

@@ -18,8 +18,7 @@ use super::widgets::controls::button;
 use crate::display::animation::Animation;
 use crate::display::chart::tree::Across;
 use crate::display::curves::Curves;
-use crate::display::following::UNFOLLOWED_MAX;
-use crate::display::geometry::{Density, FULL_CARDS_MAX};
+use crate::display::geometry::{Density, FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::display::highlight::Highlights;
 use crate::display::infection_tree::Tree;
 use crate::display::lanes::{Aspect, Lanes, Range};
@@ -310,13 +309,17 @@ impl Scene<'_> {
     }
 }
 
-/// Returns the CSS class that gives the picture of a larger room more space.
-fn crowd_class(node_count: usize) -> Option<&'static str> {
-    (node_count > UNFOLLOWED_MAX).then_some(if node_count > FULL_CARDS_MAX {
-        "crowd-large"
+/// Returns the CSS class that divides the width between picture and cards.
+pub(crate) fn crowd_class(node_count: usize) -> Option<&'static str> {
+    /// The most cards that fit beside the picture in its usual width.
+    const FEW_MAX: usize = 6;
+    if node_count > FULL_CARDS_MAX {
+        Some("crowd-large")
+    } else if node_count > WHOLE_TABLES_MAX {
+        Some("crowd-medium")
     } else {
-        "crowd-medium"
-    })
+        (node_count > FEW_MAX).then_some("crowd-small")
+    }
 }
 
 /// The chart of the guesses if the room computes an average, otherwise its children: the picture. That of an exchange has the chart

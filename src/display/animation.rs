@@ -37,13 +37,11 @@ impl Animation {
     }
 
     /// Returns the titles of the messages in the latest frame.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn titles(&self) -> Rc<Titles> {
         Rc::clone(&self.0.titles.borrow())
     }
 
     /// Sets the titles for the frames that follow.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn set_titles(&self, titles: Titles) {
         *self.0.titles.borrow_mut() = Rc::new(titles);
     }

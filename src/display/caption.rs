@@ -20,7 +20,6 @@ use crate::simulation::{Simulation, Status};
 mod cuts;
 mod nodes;
 mod settings;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod suspicion;
 
 /// The most nodes that are listed by name.
@@ -51,7 +50,6 @@ pub fn paused_caption(
 
 /// Returns the caption of a paused run on the page, with times as people say them, if the run stands at something that
 /// the story of the room does not tell: a command, the mistake of a script, the action of a schedule, or many false alarms.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn incident(
     run: &Simulation,
     snapshot: &Snapshot,
@@ -69,7 +67,6 @@ pub(crate) fn incident(
 }
 
 /// Returns the most telling event since an entry of the log, with its time as people say it: `1.2 s ada was frozen.`
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn event_since(run: &Simulation, since: u64) -> Option<String> {
     let entry = telling_entry(run, since)?;
     Some(

@@ -18,7 +18,6 @@ mod kinds;
 
 pub(crate) mod detection;
 pub(crate) mod overlay;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod pauses;
 pub(crate) mod protocol_comparison;
 pub(crate) mod sweep;

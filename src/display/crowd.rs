@@ -6,7 +6,6 @@ use crate::display::geometry::px;
 use crate::display::raster::Colour;
 use crate::display::svg::Shape;
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rings;
 
 /// The colours of a theme.

@@ -9,14 +9,12 @@ pub use self::cards::{Density, GAP, columns, density, tight_rows};
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unused_imports)
 )]
-pub(crate) use self::cards::{FULL_CARDS_MAX, full_columns};
+pub(crate) use self::cards::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
 pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod cards;
 mod names;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod pane;
 mod seating;
 mod viewport;
@@ -332,6 +330,7 @@ pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
 
 #[cfg(test)]
 mod tests {
+    use super::cards::full_columns;
     use super::*;
 
     #[test]

@@ -27,7 +27,6 @@ pub use messages::followed;
 use messages::{claims, distance_covered, ended, in_flight};
 
 mod arrangement;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod colours;
 pub(crate) mod drawing;
 mod events;

@@ -8,16 +8,11 @@ use crate::display::geometry::{
     Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, on_circle, oval, ring,
 };
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod figure;
 mod force;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rings;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod untangle;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod waiting;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod walls;
 
 /// A layout of the picture.

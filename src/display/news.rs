@@ -52,12 +52,6 @@ impl News {
         })
     }
 
-    /// Returns the news in a message in flight that has a single rumor.
-    pub(crate) fn in_message(run: &Simulation, number: u64) -> Option<Self> {
-        let (_, flight) = run.network().find(number)?;
-        Self::in_packet(&flight.packet)
-    }
-
     /// Returns the current favourite of the one node whose favourite a command has changed.
     pub(crate) fn changed_by(run: &Simulation, command: &Command) -> Option<Self> {
         match command {

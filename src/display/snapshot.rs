@@ -12,7 +12,8 @@ use crate::message::{HOME, NodeId, WireMessage};
 use crate::protocol::ProtocolConfig;
 
 pub use self::faults::Fault;
-pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flight, flights, progress};
+pub(crate) use self::flight::flight_row;
+pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flights, progress};
 pub use self::frame::{Dot, Frame, frame};
 pub use self::links::{LinkMark, WayMark};
 pub use self::log::{LogFilter, caption, log, story};
@@ -26,25 +27,26 @@ pub use self::traffic::{
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unused_imports)
 )]
-pub(crate) use self::{cuts::CutLinks, frame::frame_following, log::telling_entry};
+pub(crate) use self::{
+    cuts::CutLinks,
+    frame::frame_following,
+    log::{brief_log, telling_entry},
+};
 pub use crate::analysis::narration::{LogRow, Tone};
 pub use crate::base::time::seconds;
 pub use crate::invariants::InvariantResult;
 pub use crate::simulation::{Islands, Status, Summary};
 
 mod capture;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod cards;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod cuts;
 mod faults;
 mod flight;
 mod frame;
-pub(super) mod links;
+pub(crate) mod links;
 mod log;
 mod nemesis;
 mod preview;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod titles;
 mod traffic;
 

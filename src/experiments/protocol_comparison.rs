@@ -22,7 +22,6 @@ const WORK_MAX: u64 = 20_000_000;
 const BEFORE: u32 = 2;
 
 /// The room for visitors who have not made their own. It has enough people and few enough links for protocols to differ.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) const EXAMPLE: &str = "\
 # Forty people with six links each
 
@@ -109,7 +108,6 @@ impl ProtocolComparison {
     }
 
     /// Names the fastest, the cheapest and the dearest protocol, and counts those that leave someone out; `None` until all have run.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn conclusion(&self) -> Option<String> {
         let (mut finishers, mut incomplete) = (Vec::new(), 0);
         for entrant in &self.entrants {

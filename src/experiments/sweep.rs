@@ -17,7 +17,6 @@ use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun
 pub use job::SweepJob;
 pub use results::{Contrast, Gauge, GridPoint};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod conclusion;
 mod job;
 mod results;
@@ -62,13 +61,13 @@ pub struct RunResult {
 
 impl RunResult {
     fn new(run: u64, values: Values) -> Self {
-        let count = |name| values.get(name).unwrap_or(0);
+        let count = |measure| values.value(measure).unwrap_or(0);
         Self {
             run,
             agreed_at: values.value(MeasureId::Agreed).map(SimTime::from_micros),
-            messages: count("messages"),
-            bytes: count("bytes"),
-            coverage_ppm: count("coverage") as u32,
+            messages: count(MeasureId::Messages),
+            bytes: count(MeasureId::Bytes),
+            coverage_ppm: count(MeasureId::Coverage) as u32,
             values,
         }
     }

@@ -196,7 +196,6 @@ pub(crate) fn own_commands(a: &Run, b: &Run, words: fn(&Command) -> String) -> [
 }
 
 /// Says what the user did in only one of two runs.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn what_differs(names: [&str; 2], a: &Run, b: &Run) -> String {
     describe_differences(names, &own_commands(a, b, Command::past_tense), "you")
 }

@@ -156,7 +156,6 @@ impl Playback {
     }
 
     /// Passes the next stretch of simulated time in a moment, and then goes on at the chosen speed.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn hurry(&mut self, wait: Span) {
         let left_us = wait.as_micros() as f64;
         self.hurry = Hurry {
@@ -166,7 +165,6 @@ impl Playback {
     }
 
     /// Sets the pace of the next frame, in place of real time. The chosen speed multiplies it.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn set_stride(&mut self, stride: Option<Stride>) {
         self.stride = stride;
     }

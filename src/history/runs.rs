@@ -25,7 +25,6 @@ mod checkpoints;
 mod difference;
 mod forking;
 mod marks;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 mod retracing;
 mod seeking;
 mod undo;

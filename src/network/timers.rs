@@ -70,7 +70,6 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the timers of a node with their times, unordered.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn timers(&self, of: NodeId) -> impl Iterator<Item = (SimTime, &W)> {
         self.queue
             .all()

@@ -336,6 +336,41 @@ pub enum CrowdAction {
     Open(usize),
 }
 
+/// An action on the form for a new node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FormAction {
+    /// Reports the name now in its field.
+    Name(String),
+    /// Reports the port now in its field.
+    Port(String),
+    /// Reports the title now in its field.
+    Book(String),
+    /// Chooses the node to join through by its name, or nobody by an empty one.
+    Introducer(String),
+    /// Adds the node.
+    Submit,
+}
+
+/// An action on the panel of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MessageAction {
+    /// Opens the first of these messages, which a node has sent together.
+    Open {
+        /// Their numbers.
+        numbers: Vec<u64>,
+        /// The middle of the thing that was pressed, in CSS pixels of the window.
+        at: (i32, i32),
+        /// The width of that thing, if the panel may stand at its side; otherwise 0.
+        width: u32,
+    },
+    /// Shows another of those messages, by its number.
+    Copy(u64),
+    /// Takes the message to the Send tab.
+    Edit,
+}
+
 /// An action on the story of the room.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -344,6 +379,12 @@ pub enum RoomAction {
     Try(String),
     /// Gives a node a new favourite, and hurries to its next round.
     NewFavourite(NodeId),
+    /// Gives a node a favourite that the user has typed, or without a title a random one.
+    SetFavourite(NodeId, Option<String>),
+    /// Acts on the form for a new node.
+    Form(FormAction),
+    /// Acts on the panel of a message.
+    Message(MessageAction),
     /// Hurries to a node's next round.
     Hurry(NodeId),
     /// Accepts the dare to keep a node's next favourite from another.
@@ -360,9 +401,9 @@ pub enum RoomAction {
         /// The node that the row is about.
         origin: NodeId,
     },
-    /// Follows the exchange of the line of a log under the pointer, or else its book.
+    /// Has no effect: a line of a log opens its message.
     FollowPointed,
-    /// Follows the book in the message with this number.
+    /// Follows the exchange of the message with this number, or else its book.
     FollowMessage(u64),
     /// Follows the latest change in a large room, and nothing in a small one.
     FollowLatest,
@@ -425,7 +466,7 @@ pub enum Action {
     Unask,
     /// Highlights what the pointer is on, or nothing.
     Point(Option<Pointed>),
-    /// Selects the message with this number, or deselects.
+    /// Opens the message with this number, or closes the open one.
     Catch(Option<u64>),
     /// Limits log, diagram and charts to this part of the run, or removes the limit.
     Range(Option<(SimTime, SimTime)>),

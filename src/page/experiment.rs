@@ -21,7 +21,7 @@ pub(crate) const CROWD_PAGE: ExperimentPage = ExperimentPage {
     title: "A rumor among 100,000",
 };
 
-const PAGES: [ExperimentPage; 5] = [
+pub(super) const PAGES: [ExperimentPage; 5] = [
     ExperimentPage {
         dialog: Dialog::Sweep,
         place: Place::Experiments,
@@ -60,24 +60,5 @@ impl ExperimentPage {
         PAGES
             .iter()
             .find(|page| page.option.strip_prefix("experiments=") == Some(value))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_address_leads_to_its_page_and_keeps_other_options() {
-        for page in &PAGES {
-            let query = Place::query_with(Some(page.option), "?check&theme=dark");
-            assert_eq!(query, format!("?{}&theme=dark", page.option));
-            assert_eq!(Place::of_query(&query), page.place);
-        }
-        assert_eq!(
-            ExperimentPage::named("published"),
-            ExperimentPage::of(Dialog::Papers)
-        );
-        assert_eq!(ExperimentPage::named(""), None);
     }
 }

@@ -43,6 +43,22 @@ impl<'a> Joining<'a> {
     }
 }
 
+/// Returns the node through which a newcomer joins unless the user chooses another: one in the largest group, running if possible.
+pub(crate) fn introducer(snapshot: &Snapshot) -> Option<&NodeView> {
+    let living = snapshot
+        .nodes
+        .iter()
+        .filter(|node| node.status != Status::Dead);
+    let first = || {
+        living
+            .min_by_key(|node| node.status != Status::Up)
+            .map(|node| &**node)
+    };
+    Joining::of(snapshot)
+        .map(|joining| joining.introducer)
+        .or_else(first)
+}
+
 /// Returns the command of *Add node*. The topology alone could link the node to a small group.
 pub(crate) fn add_node_command(snapshot: &Snapshot) -> String {
     match Joining::of(snapshot) {

@@ -1,4 +1,4 @@
-//! Keyboard shortcuts, on any keyboard layout.
+//! Keyboard shortcuts on any keyboard layout, and the words that the command bar takes for buttons.
 
 use std::borrow::Cow;
 
@@ -88,6 +88,33 @@ fn letter(said: &str, has_shift: bool) -> Cow<'static, str> {
     }
 }
 
+/// Returns whether a key types a letter, in any script.
+pub(crate) fn is_letter(key: &str) -> bool {
+    let mut chars = key.chars();
+    chars.next().is_some_and(char::is_alphabetic) && chars.next().is_none()
+}
+
+/// A word that the command bar takes for a button. It is no command, because it changes no run.
+pub(crate) struct TimeWord {
+    pub action: TimeAction,
+    pub meaning: &'static str,
+}
+
+impl TimeWord {
+    /// Returns the word that a typed line consists of.
+    pub(crate) fn of(line: &str) -> Option<Self> {
+        let line = line.trim().to_lowercase();
+        let (action, meaning) = match line.trim_start_matches("watercooler").trim_start() {
+            "play" => (TimeAction::Play, "lets time pass"),
+            "pause" => (TimeAction::Pause, "stops the time"),
+            "undo" => (TimeAction::Undo, "takes back the last command"),
+            "redo" => (TimeAction::Redo, "gives the undone command again"),
+            _ => return None,
+        };
+        Some(Self { action, meaning })
+    }
+}
+
 /// Returns whether some keyboards need Alt to type this character.
 #[must_use]
 pub fn is_typed_with_alt(key: &str) -> bool {
@@ -167,6 +194,12 @@ pub fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
 
 /// The shortcuts and their explanations.
 pub const KEYS: [(&str, &str); 25] = [
+    ("A letter", "begins a command, without a click into the bar"),
+    ("/ or Ctrl + K", "go to the command bar"),
+    (
+        "Tab, ↑ and ↓",
+        "in the command bar: complete; previous and next command",
+    ),
     ("Space", "play or pause"),
     (". and ,", "one event forward, one back"),
     ("> and <", "one round forward, one back"),
@@ -174,27 +207,20 @@ pub const KEYS: [(&str, &str); 25] = [
         "Home and End",
         "to the start of the run, to its live edge, then to the last planned command; on a slider, to its ends",
     ),
-    (
-        "M and Shift + M",
-        "to the next mark on the strip, to the previous one",
-    ),
     ("Ctrl + Z, Ctrl + Shift + Z", "undo, redo the last command"),
-    ("B", "set a bookmark here"),
     ("[ and ]", "slower, faster"),
     (
         "1 to 7",
         "change the view: both, cards, picture, knowledge, messages, spread, tree",
     ),
-    ("C", "compare with another run or another setting"),
-    ("/ or Ctrl + K", "go to the command bar"),
-    (
-        "Tab, ↑ and ↓",
-        "in the command bar: complete; previous and next command",
-    ),
     ("Arrows", "in a row of buttons: from one to the next"),
     (
         "Arrows, Enter",
         "from node to node; in the picture, Enter opens the actions of a node, its links and its messages",
+    ),
+    (
+        "↑ and ↓, Enter",
+        "in the log of a card: from message to message; open the message",
     ),
     (
         "+, − and 0, Shift + arrows",
@@ -204,19 +230,22 @@ pub const KEYS: [(&str, &str); 25] = [
         "Arrows, + and -, 0",
         "in Messages: from event to event, from lane to lane; zoom in, zoom out, show all",
     ),
-    ("F", "freeze or thaw the selected node"),
-    ("K", "kill or restart the selected node"),
-    ("N", "add a node"),
-    ("L", "filter the log"),
-    ("I", "open or close the inspector"),
-    ("S", "share the run"),
-    (
-        "P",
-        "projector mode, for any presentation remote: Page Down and Page Up go from mark to mark, F5 plays and pauses, \
-         B shows a QR code for phones",
-    ),
     ("?", "this help"),
     ("Esc", "close what is open, leave the command bar"),
+    (
+        "Page Down, Page Up, F5, B",
+        "in Present, for any remote: from mark to mark; play or pause; a QR code for phones",
+    ),
+    (
+        "M and Shift + M",
+        "in Present: to the next mark on the timeline, to the previous one",
+    ),
+    ("N", "in Present: add a node"),
+    ("F", "in Present: freeze or thaw the selected node"),
+    ("K", "in Present: kill or restart the selected node"),
+    ("C, I and L", "in Present: Compare, the inspector, its log"),
+    ("S", "in Present: share the run"),
+    ("P", "leave Present; in a lesson, also enter it"),
 ];
 
 #[cfg(test)]

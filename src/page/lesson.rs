@@ -18,16 +18,11 @@ use crate::teaching::lesson::{
 
 use fixes::{FixOrder, FixView};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod figure;
 pub(crate) mod fixes;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod progress;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod puzzle;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod thumbnail;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod worksheet;
 
 /// A point in a lesson at which time is paused.
@@ -81,7 +76,6 @@ pub enum Cue {
 }
 
 /// The lessons that follow each other.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 #[derive(Clone, Debug)]
 pub(crate) enum Series {
     /// Built-in ones, which are read when they are opened.
@@ -127,7 +121,6 @@ impl PartialEq for Series {
 }
 
 /// The parts of the page that [`LessonView`] does not describe.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StepContext {
     pub series: Series,
@@ -242,7 +235,6 @@ impl OpenLesson {
     }
 
     /// Opens a built-in puzzle.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn puzzle(room: PuzzleRoom) -> Self {
         Self {
             lesson: room.lesson(),
@@ -252,7 +244,6 @@ impl OpenLesson {
     }
 
     /// Returns the open puzzle and its room, if it is built in.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn room(&self) -> Option<PuzzleRoom> {
         self.room.or_else(|| PuzzleRoom::named(self.slug()?))
     }
@@ -586,7 +577,6 @@ impl OpenLesson {
     }
 
     /// Returns the choices for the picture: those of the stop that playback leads to.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn show(&self) -> PictureOptions {
         let presentation = &self.presentation;
         let show = match self.moment_of(self.towards.unwrap_or(self.place)) {
@@ -598,7 +588,6 @@ impl OpenLesson {
     }
 
     /// Returns what the page shows besides the [view](Self::view).
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn step_context(&self) -> StepContext {
         let (lesson, places) = (self.lesson(), self.places());
         let place = self.towards.unwrap_or(self.place);

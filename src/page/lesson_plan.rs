@@ -3,10 +3,8 @@
 use super::experiment::CROWD_PAGE;
 use super::lesson::worksheet::suits_paper;
 use super::lesson::{LessonView, StepContext};
-use super::place::PART_OPTION;
 use crate::base::text::{nearest, printable};
 use crate::protocol::guide::entries;
-use crate::scenario::link::query_value;
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS, Lesson, find_built_in};
@@ -86,9 +84,8 @@ fn names(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ']).filter(|name| !name.is_empty())
 }
 
-/// Returns a sentence for each unknown name in the plan of a query.
-pub(super) fn mistakes(query: &str) -> Vec<String> {
-    let list = query_value(query, "lesson").unwrap_or_default();
+/// Returns a sentence for each unknown name in the list of a plan.
+pub(super) fn mistakes(list: &str) -> Vec<String> {
     let sentence = |name| {
         let lessons = LESSONS
             .iter()
@@ -107,7 +104,7 @@ pub(super) fn mistakes(query: &str) -> Vec<String> {
             printable(name)
         )
     };
-    names(&list)
+    names(list)
         .filter(|name| Part::named(name).is_none())
         .map(sentence)
         .collect()
@@ -122,22 +119,15 @@ pub(crate) struct LessonPlan {
 }
 
 impl LessonPlan {
-    /// Reads the plan in the query of an address. A single lesson is none: it leads on through its own series.
-    pub(crate) fn of_query(query: &str) -> Option<Self> {
-        let list = query_value(query, "lesson").filter(|list| built_in(list).is_none())?;
-        if query_value(query, "homework").is_some() {
+    /// Reads a list of parts, and opens the one nearest to an index. A single lesson is no plan: it leads on through its own series.
+    pub(super) fn of(list: &str, index: usize) -> Option<Self> {
+        if built_in(list).is_some() {
             return None;
         }
 
-        let parts: Vec<Part> = names(&list).filter_map(Part::named).collect();
-        let last = parts.len().checked_sub(1)?;
-        let number: usize = query_value(query, "part")
-            .and_then(|number| number.parse().ok())
-            .unwrap_or(1);
-        Some(Self {
-            parts,
-            at: number.saturating_sub(1).min(last),
-        })
+        let parts: Vec<Part> = names(list).filter_map(Part::named).collect();
+        let at = index.min(parts.len().checked_sub(1)?);
+        Some(Self { parts, at })
     }
 
     /// Returns the options of an address that open it at a part.
@@ -147,7 +137,7 @@ impl LessonPlan {
         if at == 0 {
             format!("lesson={list}")
         } else {
-            format!("lesson={list}&{PART_OPTION}{}", at + 1)
+            format!("lesson={list}&part={}", at + 1)
         }
     }
 
@@ -210,9 +200,10 @@ pub(crate) fn is_at_end(context: &StepContext) -> bool {
 mod tests {
     use super::*;
     use crate::page::mode::Mode;
+    use crate::page::route::Address;
 
     fn plan(query: &str) -> LessonPlan {
-        LessonPlan::of_query(query).expect(query)
+        Address::read(query).route.plan().expect(query).clone()
     }
 
     #[test]
@@ -223,7 +214,7 @@ mod tests {
         assert_eq!(plan.printed_lessons().len(), 2);
 
         for query in ["", "?lesson=ttl", "?lesson=,", "?lesson=42,43"] {
-            assert_eq!(LessonPlan::of_query(query), None, "{query}");
+            assert_eq!(Address::read(query).route.plan(), None, "{query}");
         }
     }
 

@@ -4,7 +4,7 @@ use super::experiment::ExperimentPage;
 use super::lesson_plan::{LessonPlan, mistakes};
 use crate::page::action::{Dialog, Theme, View};
 use crate::scenario::file::SCENARIOS;
-use crate::teaching::homework::Homework;
+use crate::scenario::link::query_value;
 use crate::teaching::lesson::{LESSONS, find_built_in};
 
 /// The controls of an embedded page.
@@ -51,7 +51,7 @@ impl Mode {
     pub fn parse(query: &str) -> (Self, Vec<String>) {
         let mut mode = Self::default();
         let mut notes = Vec::new();
-        let is_homework = Homework::of_address(query) != Ok(None);
+        let is_homework = query_value(query, "homework").is_some();
         for pair in query.trim_start_matches('?').split('&') {
             let (name, value) = pair.split_once('=').unwrap_or((pair, "1"));
             let mut wrong = |values: &str| {
@@ -78,8 +78,11 @@ impl Mode {
             );
             match (name, value) {
                 ("lesson", _) if is_homework => {}
-                ("lesson", _) if LessonPlan::of_query(pair).is_some() => {
-                    notes.extend(mistakes(pair));
+                ("lesson", _)
+                    if let Some(list) = query_value(pair, name)
+                        && LessonPlan::of(&list, 0).is_some() =>
+                {
+                    notes.extend(mistakes(&list));
                 }
                 ("lesson", slug) => {
                     mode.lesson = find_built_in(slug).map(|(series, at)| series[at].slug);
@@ -88,7 +91,7 @@ impl Mode {
                         wrong(&format!("one of {}", slugs.join(", ")));
                     }
                 }
-                ("scenario", _) if named_scenario(pair).is_none() => {
+                ("scenario", _) if scenario_named(value).is_none() => {
                     wrong("the name of a built-in scenario, like a-flood");
                 }
                 ("write", _) => mode.is_writing = true,
@@ -143,12 +146,8 @@ impl Mode {
     }
 }
 
-/// Returns the index of the built-in scenario that the query part of an address names: `?scenario=a-flood`.
-pub(crate) fn named_scenario(query: &str) -> Option<usize> {
-    let slug = query
-        .trim_start_matches('?')
-        .split('&')
-        .find_map(|pair| pair.strip_prefix("scenario="))?;
+/// Returns the index of the built-in scenario with this name in addresses.
+pub(super) fn scenario_named(slug: &str) -> Option<usize> {
     SCENARIOS.iter().position(|scenario| scenario.slug == slug)
 }
 
@@ -158,15 +157,6 @@ mod tests {
 
     #[test]
     fn the_address_names_a_scenario() {
-        assert_eq!(
-            [
-                "?autoplay=1&scenario=fifty-people",
-                "?scenario=fifty",
-                "?explore"
-            ]
-            .map(named_scenario),
-            [Some(2), None, None]
-        );
         let (mode, notes) = Mode::parse("?scenario=fifty-people");
         assert!(mode.is_set && notes.is_empty());
         assert_eq!(Mode::parse("?scenario=fifty").1.len(), 1);

@@ -4,6 +4,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 
 pub(crate) mod menu;
+pub(crate) mod person;
 pub(crate) mod reach;
 #[cfg(test)]
 mod tests;
@@ -34,6 +35,23 @@ pub(crate) struct ThingAction {
     pub effect: Effect,
 }
 
+impl ThingAction {
+    /// Returns a button that sends an action.
+    fn sending(thing: Thing, icon: Icon, label: &str, action: Action) -> Self {
+        Self {
+            thing,
+            icon,
+            label: label.to_owned(),
+            effect: Effect::Send(action),
+        }
+    }
+
+    /// Returns a button that gives a command.
+    fn command(thing: Thing, icon: Icon, label: &str, line: String) -> Self {
+        Self::sending(thing, icon, label, Action::Command(line))
+    }
+}
+
 /// The icon of a button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
@@ -49,12 +67,20 @@ pub(crate) enum Icon {
     Delay,
     Duplicate,
     Details,
+    Book,
+    Send,
+    Inspect,
+    Follow,
+    Fault,
+    Repair,
 }
 
 /// The effect of a button.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
     Send(Action),
-    /// Waits for a click on one of these people, and sends that person's action.
+    /// Waits for the choice of one of these people, and sends that person's action.
     PickPerson(Vec<(NodeId, Action)>),
+    /// Shows a field with the person's favourite.
+    EditFavourite(NodeId),
 }

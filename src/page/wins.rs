@@ -1,9 +1,11 @@
-//! The moves with which the user has won puzzles, and the name for homework, in the browser's storage.
+//! The moves with which the user has won puzzles, plays that are under way, and the name for homework, in the browser's storage.
 //!
 //! Each win has a key of its own, so no tab undoes that of another.
 
 use std::collections::BTreeMap;
 
+use super::lesson::OpenLesson;
+use crate::base::rng::{Fingerprint, Seed};
 use crate::scenario::storage::backend::Storage;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::homework::{Homework, Student};
@@ -13,6 +15,8 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 pub(crate) const STUDENT_KEY: &str = "watercooler.student";
 /// The beginning of the keys of wins, with the version of their format.
 const PREFIX: &str = "watercooler.wins.1";
+/// The same for plays, which each tab has of its own.
+const PLAY_PREFIX: &str = "watercooler.play.1";
 
 /// The homework and the student that a win counts for; `None` for practice.
 pub(crate) type Owner<'a> = Option<(&'a Homework, &'a Student)>;
@@ -80,15 +84,23 @@ impl Wins {
 }
 
 fn key(owner: Owner<'_>, room: PuzzleRoom) -> String {
-    match owner {
-        Some((homework, student)) => format!(
-            "{PREFIX} {} {} {}",
-            room.options(),
-            homework.name,
-            student.key
-        ),
-        None => format!("{PREFIX} {}", room.options()),
-    }
+    format!("{PREFIX} {}{}", room.options(), owner_suffix(owner))
+}
+
+/// Returns the key of the play in an open puzzle. One from a file goes by its text.
+pub(crate) fn play_key(owner: Owner<'_>, puzzle: &OpenLesson) -> String {
+    let room = puzzle.room().map(PuzzleRoom::options).unwrap_or_else(|| {
+        let mut fingerprint = Fingerprint::new(Seed(0));
+        fingerprint.add_text(&puzzle.lesson().text);
+        fingerprint.to_string()
+    });
+    format!("{PLAY_PREFIX} {room}{}", owner_suffix(owner))
+}
+
+fn owner_suffix(owner: Owner<'_>) -> String {
+    owner.map_or(String::new(), |(homework, student)| {
+        format!(" {} {}", homework.name, student.key)
+    })
 }
 
 #[cfg(test)]

@@ -15,16 +15,12 @@ use crate::teaching::trace::Trace;
 use messages::Messages;
 use report::{CostChart, Problem, Report, ScrollRequest, rows};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod assignment;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod bug_hunt;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod drafts;
+pub(crate) mod memory;
 mod messages;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod protocol_script;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod report;
 
 pub use crate::compat::renamed::page_writing::*;
@@ -273,7 +269,6 @@ impl Writing {
 
     /// Returns a room of the step as a file, with the code, if the exercise has a question: the first that has failed, or else the first.
     /// The playground's room would have no requests.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn room_of_step(&self) -> Option<String> {
         let rooms = &self
             .exercise
@@ -289,7 +284,6 @@ impl Writing {
     }
 
     /// Returns whether the code compiles.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn compiles(&self) -> bool {
         self.grading.compile_error().is_none()
     }
@@ -303,7 +297,6 @@ impl Writing {
     }
 
     /// Returns the commands that the search for a bug gives before the script, so that its rounds are those of the rooms.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn search_settings(&self) -> Option<String> {
         self.exercise
             .question
@@ -331,7 +324,6 @@ impl Writing {
     }
 
     /// Takes the warnings that the nodes on the page got.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn note_warnings(&mut self, warnings: Vec<Mistake>) {
         self.room_warnings = warnings;
     }
@@ -410,7 +402,6 @@ impl Writing {
     }
 
     /// Returns the results in detail, and the requests to the editor.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn report(&self) -> Report {
         let rooms = report::rooms(self.grading.items(), self.step);
         let problem = self

@@ -99,6 +99,13 @@ impl Protocol for State {
             "Of two rows about the same node, keep the newer.",
         ],
         varied_rule,
+        unit: |kind| {
+            if kind == CHECKSUM {
+                "checksum"
+            } else {
+                super::guide::VERSION
+            }
+        },
         arrows: &[
             "your table?",
             "here is mine",

@@ -117,6 +117,7 @@ impl Protocol for State {
             "Got a set? Merge it with yours. Nothing is overwritten.",
         ],
         varied_rule,
+        unit: |_| "number",
         arrows: &[
             "merge: {}",
             "got it",

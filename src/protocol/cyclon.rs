@@ -73,6 +73,7 @@ impl Protocol for State {
             "Got an offer? Answer with a few of your own peers.",
             "Link to the nodes that you got, in place of those you gave.",
         ],
+        unit: |_| "age",
         arrows: &["take {}", "take {}"],
         labels: &["View size", "Shuffle length"],
         ..Guide::USUAL

@@ -2,6 +2,10 @@
 
 use super::{Dissemination, Layer, Membership, ProtocolConfig, ProtocolInfo};
 use crate::base::time::Span;
+use crate::message::Kind;
+
+/// The [unit](Guide::unit) of the numbers in a digest.
+pub(crate) const VERSION: &str = "version";
 
 /// What a protocol is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,6 +92,8 @@ pub struct Guide {
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
     /// it is about, `{news}` for its first opinion, and `{weight}` for the weight of a sum.
     pub(crate) arrows: &'static [&'static str],
+    /// Returns what the number beside each node is in a kind of packet, such as `version` or `age`; empty if it means nothing.
+    pub(crate) unit: fn(Kind) -> &'static str,
     /// Whether two nodes compare their tables: of books, or of members.
     pub(crate) compares: bool,
     /// A short label for each of its [options](ProtocolInfo::options).
@@ -109,6 +115,7 @@ impl Guide {
         rules: &[],
         varied_rule: |_, _| None,
         arrows: &[],
+        unit: |_| VERSION,
         compares: false,
         labels: &[],
         needs_rounds: true,
@@ -155,7 +162,6 @@ impl Entry {
     }
 
     /// Returns all its [rules](Self::rule), in order.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn rules(&self, config: &ProtocolConfig) -> Vec<&'static str> {
         (1..=u8::MAX)
             .map_while(|number| self.rule(number, config))

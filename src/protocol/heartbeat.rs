@@ -85,6 +85,7 @@ impl Protocol for State {
             "Much later, forget the dead node.",
         ],
         varied_rule,
+        unit: |_| "count",
         arrows: &["my counts"],
         compares: true,
         labels: &[

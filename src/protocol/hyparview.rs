@@ -108,6 +108,7 @@ impl Protocol for State {
             "Accept if you have room, or if the asker has nobody.",
         ],
         varied_rule,
+        unit: |_| "",
         arrows: &[
             "let me join",
             "{} is new",

@@ -289,7 +289,6 @@ impl NodeState {
     }
 
     /// Returns the microseconds by which its clock was set ahead, which may exceed the longest span.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn micros_ahead(&self) -> u64 {
         self.ahead
     }

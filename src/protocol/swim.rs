@@ -152,6 +152,7 @@ impl Protocol for State {
             "A suspect that does not object in time is dead.",
         ],
         varied_rule,
+        unit: |_| "incarnation",
         arrows: &[
             "ping",
             "ack",

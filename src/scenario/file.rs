@@ -3,6 +3,7 @@
 //! A file has one command per line. A line without a time takes effect at the time the file has reached; a line that begins with `at
 //! 2.5s` waits for a `run` to reach that time. The comment at the top is the title and the story.
 
+use crate::base::comment::values;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::SimTime;
 use crate::command::{
@@ -133,7 +134,6 @@ impl Scenario {
     }
 
     /// Returns a paragraph of the story, counted from 0; empty if it has fewer.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn paragraph(&self, place: usize) -> String {
         let (_, story) = heading(self.text);
         story.into_iter().nth(place).unwrap_or_default()
@@ -142,8 +142,7 @@ impl Scenario {
     /// Returns what the user is asked to try, and the commands that do it: the line `# task: LABEL -> COMMAND`.
     #[must_use]
     pub fn task(&self) -> Option<(&'static str, &'static str)> {
-        let mut lines = self.text.lines().rev();
-        lines.find_map(|line| line.strip_prefix("# task: ")?.split_once(" -> "))
+        values(self.text, "task").last()?.split_once(" -> ")
     }
 
     /// Returns eight hexadecimal digits that identify the commands of the scenario. They do not depend on its title, its story or its

@@ -1,6 +1,7 @@
 //! Each protocol's own scenario, and whether the timing of another room suits a protocol.
 
 use super::file::{SCENARIOS, Scenario};
+use crate::base::comment::values;
 use crate::base::time::Span;
 use crate::command::{Command, Statement, parse, statements};
 use crate::display::exchange::Promise;
@@ -74,16 +75,8 @@ impl Showcase {
 
     /// Returns the exchange that shows its idea, or the one that shows what its task does: the lines `# exchange:` and `# then:`.
     pub(crate) fn promise(self, is_broken: bool) -> Option<Promise> {
-        let key = if is_broken {
-            "# then: "
-        } else {
-            "# exchange: "
-        };
-        self.scenario()
-            .text
-            .lines()
-            .find_map(|line| line.strip_prefix(key))
-            .map(Promise::parse)
+        let key = if is_broken { "then" } else { "exchange" };
+        values(self.scenario().text, key).next().map(Promise::parse)
     }
 
     /// Returns its protocol.

@@ -9,7 +9,6 @@ use crate::base::sort;
 use crate::display::snapshot::seconds;
 use crate::scenario::link::{Link, LinkError};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod backend;
 
 /// The prefix of all keys. The first version used the prefix alone as the key of its only run.

@@ -2,11 +2,13 @@
 
 use std::fmt;
 
-use crate::base::text::quoted;
+use crate::base::comment::{Comment, Field, single_spaced};
+use crate::base::text::{nearest, quoted};
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
 
-const EXPECT_NO_BUG: &str = "# expect: no bug";
+const KEY: &str = "expect";
+const NO_BUG: &str = "no bug";
 const WITHIN: &str = " within ";
 
 /// `# expect: no bug`, or `# expect: no bug within 30s`.
@@ -17,34 +19,146 @@ pub(crate) struct NoBugExpectation {
 }
 
 impl NoBugExpectation {
-    /// Returns that of a scenario, if it has one.
+    /// Returns the first of a scenario, if it has one.
     ///
     /// # Errors
-    /// One sentence if its time cannot be read.
+    /// One sentence if a line expects no bug, and the rest of it cannot be read.
     pub(crate) fn find(scenario: &str) -> Result<Option<Self>, String> {
-        let mut suffixes = scenario
-            .lines()
-            .filter_map(|line| line.trim().strip_prefix(EXPECT_NO_BUG));
-        let Some(suffix) = suffixes.find(|suffix| suffix.is_empty() || suffix.starts_with(WITHIN))
-        else {
-            return Ok(None);
+        let mut first = None;
+        for (number, line) in (1..).zip(scenario.lines()) {
+            if let Some(rest) = after_no_bug(line) {
+                let expectation =
+                    Self::read(&rest).map_err(|why| format!("line {number}: {why}"))?;
+                first.get_or_insert(expectation);
+            }
+        }
+        Ok(first)
+    }
+
+    fn read(rest: &str) -> Result<Self, String> {
+        if rest.is_empty() {
+            return Ok(Self { time_limit: None });
+        }
+        let Some(time) = rest.strip_prefix(WITHIN) else {
+            let value = quoted(&format!("{NO_BUG}{rest}"));
+            return Err(format!(
+                "{value} cannot be expected; write # {KEY}: {NO_BUG}, or # {KEY}: {NO_BUG}{WITHIN}30s"
+            ));
         };
-        let parse_time = |time: &str| match Moment::parse(time.trim()) {
-            Ok(moment) => Ok(moment.at.since(SimTime::ZERO)),
+
+        match Moment::parse(time) {
+            Ok(moment) => Ok(Self {
+                time_limit: Some(moment.at.since(SimTime::ZERO)),
+            }),
             Err(_) => Err(format!(
-                "{} is no time; write it like {EXPECT_NO_BUG}{WITHIN}30s",
+                "{} is no time; write it like # {KEY}: {NO_BUG}{WITHIN}30s",
                 quoted(time)
             )),
-        };
-        let time_limit = suffix.strip_prefix(WITHIN).map(parse_time).transpose()?;
-        Ok(Some(Self { time_limit }))
+        }
     }
+
+    /// Returns a warning for each line of a scenario that looks like an expectation, and is none.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+    pub(crate) fn near_misses(scenario: &str) -> Vec<String> {
+        let lines = (1..).zip(scenario.lines());
+        let missed = lines.filter(|(_, line)| after_no_bug(line).is_none() && is_near_miss(line));
+
+        missed
+            .map(|(number, _)| format!("line {number} is only a comment; to judge the run, write # {KEY}: {NO_BUG} on a line of its own"))
+            .collect()
+    }
+}
+
+/// Returns what follows `# expect: no bug` in a line, in lower case, with single spaces and without a full stop.
+fn after_no_bug(line: &str) -> Option<String> {
+    let field = Field::of(line).filter(|field| field.is_plain && field.key() == KEY)?;
+    let value = single_spaced(field.value).to_lowercase();
+
+    Some(
+        value
+            .strip_prefix(NO_BUG)?
+            .trim_end_matches(['.', ' '])
+            .to_owned(),
+    )
+}
+
+/// Returns whether a line has the key with another value, or nearly the key before nearly the value. The comment may follow a command.
+fn is_near_miss(line: &str) -> bool {
+    let Some(comment) = line.find('#').and_then(|start| Comment::of(&line[start..])) else {
+        return false;
+    };
+    if Field::of(line).is_some_and(|field| field.key() == KEY) {
+        return true;
+    }
+
+    let text = comment.text().to_lowercase();
+    let mut words = text
+        .split(|letter: char| !letter.is_alphabetic())
+        .filter(|word| !word.is_empty());
+    let is_like_key = words
+        .next()
+        .is_some_and(|word| word.starts_with(KEY) || nearest(word, [KEY].into_iter()).is_some());
+    is_like_key && words.collect::<String>().starts_with("nobug")
 }
 
 impl fmt::Display for NoBugExpectation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(EXPECT_NO_BUG)?;
+        write!(f, "# {KEY}: {NO_BUG}")?;
         self.time_limit
             .map_or(Ok(()), |time| write!(f, "{WITHIN}{time}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns what a line means: the expectation as it is written, an error, a warning, or nothing.
+    fn meaning(line: &str) -> String {
+        let text = format!("new 3\n{line}");
+        match (
+            NoBugExpectation::find(&text),
+            NoBugExpectation::near_misses(&text).len(),
+        ) {
+            (Ok(Some(expectation)), 0) => expectation.to_string(),
+            (Err(why), 0) if why.starts_with("line 2: ") => "error".to_owned(),
+            (Ok(None), 1) => "warning".to_owned(),
+            (Ok(None), 0) => "comment".to_owned(),
+            other => panic!("{line}: {other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_line_is_read_or_refused_or_warned_of() {
+        for (lines, expected) in [
+            (
+                "# Expect: no bug|#expect:no bug|  # EXPECT :  No\u{a0} Bug . \r",
+                "# expect: no bug",
+            ),
+            (
+                "# Expect: No bug  within 30s.|# expect: no bug within 30S",
+                "# expect: no bug within 30s",
+            ),
+            (
+                "# expect: no bugs|# expect: no bug after 3s|# expect: no bug within|# expect: no bug within a day",
+                "error",
+            ),
+            (
+                "# expect no bug|# expects: no bug|# expct: no bugs|## expect: no bug|# expect：no bug",
+                "warning",
+            ),
+            (
+                "# expect: no-bug|# expect: all hear|run 2s # expect: no bug|# Expected: no bug",
+                "warning",
+            ),
+            (
+                "# Expect a delay.|# We expect no bug here.|#     expect(a, b);|# except: Ada|book ada \"#1\"",
+                "comment",
+            ),
+        ] {
+            for line in lines.split('|') {
+                assert_eq!(meaning(line), expected, "{line}");
+            }
+        }
     }
 }

@@ -207,8 +207,20 @@ impl Simulation {
 
     /// Adds a node to the directory with an unused name: a random one from the list, or the next free one after it.
     pub(super) fn draw_name(&mut self, id: NodeId) {
+        let first = self.draw_person(id);
+        Rc::make_mut(&mut self.directory).add_unnamed(id, first);
+    }
+
+    fn draw_person(&self, id: NodeId) -> usize {
         let people = u32::try_from(PEOPLE.len()).unwrap_or(u32::MAX);
         let stream = Stream::new(self.names, Purpose::Name, u64::from(id.0));
-        Rc::make_mut(&mut self.directory).add_unnamed(id, stream.draw(0).below(people) as usize);
+        stream.draw(0).below(people) as usize
+    }
+
+    /// Returns the name and the port that `new 1` would give to a node.
+    pub(crate) fn next_newcomer(&self) -> (String, u16) {
+        let port = self.free_port(FIRST_PORT).unwrap_or(FIRST_PORT);
+        let first = self.draw_person(self.directory.next_at_port(port));
+        (self.directory.free_name(first), port)
     }
 }

@@ -211,6 +211,13 @@ impl Simulation {
         self.find(node).ok()
     }
 
+    /// Returns the usual form of a command that was typed at a prompt of this room.
+    pub(crate) fn usual_line(&self, typed: &str) -> String {
+        let ids = self.members.ids().iter();
+        let names = ids.filter_map(|id| self.directory.name(*id).map(|name| &**name));
+        crate::command::usual_line(typed, &names.collect::<Vec<_>>())
+    }
+
     /// Returns whether a reference names a node, alone or with others.
     #[must_use]
     pub fn means(&self, node: &NodeRef, id: NodeId) -> bool {

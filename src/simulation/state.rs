@@ -297,7 +297,6 @@ impl Simulation {
     }
 
     /// Returns a node's row about an origin, unless that is a deletion which the node has forgotten.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn remembered_row(&self, id: NodeId, origin: NodeId) -> Option<KnownBook> {
         let node = &self.members.get(id)?.node;
         let at = Circumstances {

@@ -3,6 +3,7 @@
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
 //! docs/lessons.md describes the format.
 
+use crate::base::comment::Field;
 use crate::base::text::{is_blank, nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
@@ -10,7 +11,7 @@ use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
-use crate::teaching::comments::{comment_text, split_at_arrow};
+use crate::teaching::arrow::split_at_arrow;
 
 pub use built_in::{BuiltInLesson, FAILURE_LESSONS, LESSONS, find_built_in, restore_failure_story};
 pub(crate) use count::format_run_time;
@@ -18,19 +19,14 @@ pub use count::{Count, fill_placeholders, find_node, informed_nodes};
 pub use link::{LINK_PREFIX, decode_link_body, encode_link_body};
 use puzzle::{Puzzle, is_puzzle};
 
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod built_in;
 mod count;
 pub(crate) mod fixes;
 pub(crate) mod link;
 pub(crate) mod lint;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod presentation;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod puzzle;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rehearsal;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) mod rooms;
 
 /// The most bytes of a lesson. The page sets it up as soon as it opens, so it has to be small.
@@ -188,17 +184,13 @@ struct KeyedLine<'a> {
 impl<'a> KeyedLine<'a> {
     /// Reads a line of a file; `None` if it is no comment with a key.
     fn parse(line: &'a str) -> Option<Self> {
-        let (head, value) = comment_text(line)?.split_once(':')?;
+        let Field { head, value, .. } = Field::of(line).filter(|field| field.is_plain)?;
         let (key, time) = KEYS
             .into_iter()
             .find_map(|key| Some((key, strip_words(head, key)?)))?;
         // Times are the only words that a key takes: a sentence with a colon is no line of a lesson.
         let takes_time = matches!(key, "at" | "after");
-        (takes_time != time.is_empty()).then_some(Self {
-            key,
-            time,
-            value: value.trim_matches(is_blank),
-        })
+        (takes_time != time.is_empty()).then_some(Self { key, time, value })
     }
 }
 

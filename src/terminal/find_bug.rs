@@ -175,17 +175,22 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
     })
 }
 
-/// Returns the line by which a source expects no bug, if it is a scenario that has one.
-pub(super) fn expectation(source: &Source) -> Result<Option<NoBugExpectation>, String> {
-    match source {
-        Source::File(file) => {
-            let found = file
-                .text()
-                .map_or(Ok(None), |read| NoBugExpectation::find(&read.text));
-            found.map_err(|why| format!("{}: {why}", source.name()))
-        }
-        Source::Link(_) => Ok(None),
+/// Returns the line by which a source expects no bug, if it is a scenario that has one. Warns of lines that only look like it.
+pub(super) fn expectation(
+    program: &'static str,
+    source: &Source,
+) -> Result<Option<NoBugExpectation>, String> {
+    let Source::File(file) = source else {
+        return Ok(None);
+    };
+    let Ok(read) = file.text() else {
+        return Ok(None);
+    };
+
+    for warning in NoBugExpectation::near_misses(&read.text) {
+        say(program, &format!("{}: {warning}", source.name()));
     }
+    NoBugExpectation::find(&read.text).map_err(|why| format!("{}: {why}", source.name()))
 }
 
 /// Judges a run as a search does, and reports its bug. Returns whether it has none.

@@ -3,11 +3,15 @@
 use clap::{Arg, CommandFactory as _};
 
 use super::arguments::Arguments;
+use super::interactive_run::{OWN_VERBS, OWN_WORDS};
 use super::output::{print, print_by};
 use crate::base::text::nearest;
 use crate::command::{GRAMMAR, help};
 use crate::experiments::lab::{PARAMETERS, Parameter};
 use crate::scenario::file::SCENARIOS;
+
+/// The heading between the help for a subcommand and that for the command of the same name.
+pub(super) const IN_A_ROOM: &str = "\nIn a room and in scenarios:\n\n";
 
 /// Returns the description of all arguments: `lab` has an option for each parameter, and `run` lists the built-in scenarios.
 pub(super) fn command() -> clap::Command {
@@ -39,13 +43,17 @@ pub(super) fn explain(topic: Option<&str>) -> Result<bool, String> {
         print(&help(None).unwrap_or_default());
         return Ok(true);
     }
+    if OWN_VERBS.contains(&topic) {
+        print(OWN_WORDS);
+        return Ok(true);
+    }
     let of_language = help(Some(topic));
     all.build();
     let of_task = all
         .find_subcommand_mut(topic)
         .map(|task| task.render_help().to_string());
     let text = match (of_task, of_language) {
-        (Some(task), Some(line)) => format!("{task}\nIn a room and in scenarios:\n\n{line}"),
+        (Some(task), Some(line)) => format!("{task}{IN_A_ROOM}{line}"),
         (Some(text), None) | (None, Some(text)) => text,
         (None, None) => {
             let near = nearest(topic, GRAMMAR.iter().map(|form| form.verb));

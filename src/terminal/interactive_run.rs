@@ -7,7 +7,7 @@ use super::input::{is_script, opened, opened_lines, script_line};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::run::{about_broken, about_mistake, about_warning};
-use crate::base::text::quoted;
+use crate::base::text::{printable, quoted};
 use crate::command::{
     Command, Moment, Parsed, Piece, Statement, Until, Vocabulary, help, parse, statements,
 };
@@ -55,7 +55,7 @@ pub(super) enum Answer {
 pub(super) const OWN_VERBS: [&str; 8] =
     ["open", "save", "show", "step", "log", "why", "undo", "quit"];
 /// Their meaning.
-const OWN_WORDS: &str = "\
+pub(super) const OWN_WORDS: &str = "\
 In the terminal also:
 open FILE
     adds the nodes and links of a graph; a .rhai file is a script for all nodes
@@ -204,7 +204,12 @@ impl InteractiveRun {
             ("save", path) => return self.save(path.trim_matches('"')),
             _ => {}
         }
-        self.follow_text(text)
+
+        let usual = self.simulation().usual_line(text);
+        if usual != text && parse(&usual).is_ok() {
+            say(self.program, &format!("taken as: {}", printable(&usual)));
+        }
+        self.follow_text(&usual)
     }
 
     /// Follows a statement of the command language.

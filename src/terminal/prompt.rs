@@ -32,7 +32,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
     let is_watched = has_keyboard && std::io::stdout().is_terminal();
     if !first.is_empty() {
         let line = line_of(first);
-        if parse(&line).is_err()
+        if parse(&room.simulation().usual_line(&line)).is_err()
             && !OWN_VERBS.contains(&first[0].as_str())
             && let Some(why) = unknown(&first[0])
         {

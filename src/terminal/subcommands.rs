@@ -15,7 +15,7 @@ use super::experiments::{RUNS_USUAL, list, runs};
 use super::find_bug::{expectation, find_bug, judge};
 use super::grade;
 use super::graph::GraphFigures;
-use super::help::{command, explain};
+use super::help::{IN_A_ROOM, command, explain};
 use super::input::{self, Source};
 use super::output::{finish, print, print_by, say};
 use super::progress::Progress;
@@ -27,7 +27,7 @@ use super::sweep_file::Results;
 use super::sweep_table::SweepTable;
 use super::{figures, prompt, summary, tables};
 use crate::base::text::{nearest, printable};
-use crate::command::parse;
+use crate::command::{help, parse};
 use crate::display::snapshot::traffic;
 use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Parameters, Trials, experiment};
 use crate::scenario::link::{Extent, Link};
@@ -45,6 +45,9 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
         Ok(matches) => matches,
         Err(e) if matches!(e.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {
             print_by(|| e.print());
+            if let Some(of_language) = arguments.first().and_then(|verb| help(Some(verb))) {
+                print(&format!("{IN_A_ROOM}{of_language}"));
+            }
             return finish(PROGRAM, Ok(true));
         }
         Err(e) => return finish(PROGRAM, Err(sentence(&e))),
@@ -64,6 +67,9 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
         });
     let done = match task {
         None => prompt::open(PROGRAM, &[]),
+        Some(Task::Line(line)) if line.iter().any(|word| word == "--help" || word == "-h") => {
+            explain(Some(&line[0].to_lowercase()))
+        }
         Some(Task::Line(line)) => prompt::open(PROGRAM, &line),
         Some(Task::Run(arguments)) => run_source(arguments),
         Some(Task::Sweep(arguments)) => sweep(&arguments),
@@ -114,7 +120,7 @@ fn finished(
 ) -> Result<(FinishedRun, Option<NoBugExpectation>), String> {
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
-    let expected = expectation(&source)?.filter(|_| arguments.until.is_none());
+    let expected = expectation(PROGRAM, &source)?.filter(|_| arguments.until.is_none());
     let run = if is_for_link { run } else { run_to_mistake };
     let ended = run(&Request {
         program: PROGRAM,

@@ -501,8 +501,9 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
     const SHELL: [&str; 3] = ["app", "components", "main"];
     let mut violations = String::new();
     for source in sources() {
-        // That file has released components.
-        if SHELL.contains(&layer(source.module())) || source.path == "compat/frame.rs" {
+        let has_released_components =
+            ["compat/frame.rs", "compat/node_menu.rs"].contains(&&*source.path);
+        if SHELL.contains(&layer(source.module())) || has_released_components {
             continue;
         }
         let code = source.code();

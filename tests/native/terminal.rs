@@ -128,6 +128,24 @@ bob:8002  Emma            (dead)
 }
 
 #[test]
+fn the_prompt_names_the_usual_command_for_what_it_understands() {
+    let output = fed(&["add", "ada"], "book Ada Moby Dick\nstop all\nstart all\n");
+
+    let notes = ["new ada", "book ada \"Moby Dick\"", "restart all"]
+        .map(|line| format!("watercooler: taken as: {line}\n"));
+    assert_eq!(text(&output.stderr), notes.concat());
+    assert!(text(&output.stdout).contains("ada:8001  Moby Dick"));
+}
+
+#[test]
+fn every_verb_explains_itself() {
+    for form in watercooler::command::GRAMMAR {
+        let help = printed(&[form.verb, "--help"]);
+        assert!(help.contains(form.usage), "{}: {help}", form.verb);
+    }
+}
+
+#[test]
 fn every_undo_goes_one_line_further_back() {
     let why = refused(&[], "new ada\nnew bob\nundo\nundo\nundo\n");
     assert_eq!(why, "line 5: there is nothing to undo");

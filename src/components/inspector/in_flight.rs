@@ -3,15 +3,14 @@
 use yew::prelude::*;
 
 use super::panel::InspectorProps;
-use crate::base::english::counted;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVEL_MAX, button, log_filter_field, paragraph, send_on_click, table_cell, table_head,
-    toggle_button,
+    BAR_LEVEL_MAX, log_filter_field, paragraph, table_cell, table_head, toggle_button,
 };
+use crate::components::widgets::handlers::open_message_action;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::snapshot::{FlightDetail, FlightRow, progress, seconds};
-use crate::page::action::{Action, BarAction, RoomAction, Tab};
+use crate::display::snapshot::{FlightRow, progress, seconds};
+use crate::page::action::{Action, Tab};
 
 /// The button that switches from the `current_tab` list, the log or the messages in flight, to the other.
 pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) -> Html {
@@ -52,7 +51,6 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
                 <span class="total">{ format!("{total} in flight") }</span>
                 { in_flight_toggle(dispatch, Tab::Flights) }
             </div>
-            { for props.panel.caught.as_deref().map(|message| selected_message_section(message, dispatch)) }
             { list }
             if rows.len() < total && !rows.is_empty() {
                 { paragraph("more", format!("The list shows {} of {total}.", rows.len())) }
@@ -61,7 +59,7 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
     }
 }
 
-/// The table row of a message, with a bar for its progress. A click selects it.
+/// The table row of a message, with a bar for its progress. A click opens it.
 fn message_row(
     row: &FlightRow,
     now: SimTime,
@@ -76,81 +74,22 @@ fn message_row(
         }
     };
     let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
+    let number = row.number;
     let route = format!("{} → {}", row.from, row.to);
     let cells = [("", route), ("said", row.said.clone()), ("number", ttl)];
     html! {
         <tr
             class={highlights.has_message(row.number).then_some("lit")}
             data-point={Pointed::Message(row.number).to_string()}
-            onclick={send_on_click(dispatch, Action::Catch(Some(row.number)))}
+            onclick={dispatch.reform(move |event: MouseEvent| open_message_action(&event, vec![number]))}
         >
             <td class="number">
-                <button
-                    type="button"
-                    class="why"
-                    aria-label={format!("Select message {}", row.number)}
-                    onclick={send_on_click(dispatch, Action::Catch(Some(row.number)))}
-                >
+                <button type="button" class="why" aria-label={format!("Open message {}", row.number)}>
                     { row.number }
                 </button>
             </td>
             { for cells.map(|(class, text)| table_cell((class, text.into()))) }
             <td class="at">{ arrival }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>
         </tr>
-    }
-}
-
-/// The actions on a selected message: the button's label, and the end of the command `message N`.
-const MESSAGE_ACTIONS: [(&str, &str); 7] = [
-    ("Drop", "drop"),
-    ("Deliver now", "deliver"),
-    ("Delay 500 ms", "delay 500ms"),
-    ("Hold", "hold"),
-    ("Release", "release"),
-    ("Duplicate", "duplicate"),
-    ("Swap with the next", "swap"),
-];
-
-/// The selected message, with its actions.
-fn selected_message_section(message: &FlightDetail, dispatch: &Callback<Action>) -> Html {
-    let row = &message.row;
-    let number = row.number;
-    let action_buttons = MESSAGE_ACTIONS.map(|(label, subcommand)| {
-        let action = Action::Command(format!("message {number} {subcommand}"));
-        button(dispatch, "small", label, action)
-    });
-    let prefill_action = |subcommand: String| {
-        Action::Bar(BarAction::Fill(format!(
-            "watercooler message {number} {subcommand}"
-        )))
-    };
-    let json = message.json.as_ref();
-    let edit_button = json.map(|json| {
-        let json_line: String = json.lines().map(str::trim).collect::<Vec<_>>().join(" ");
-        button(
-            dispatch,
-            "small",
-            "Edit…",
-            prefill_action(format!("edit {json_line}")),
-        )
-    });
-    let hops_text = counted(message.hops.into(), "link");
-    html! {
-        <section class="answer" aria-label="The selected message">
-            <div class="run-top">
-                <h2>{ format!("Message {number}, {} → {}", row.from, row.to) }</h2>
-                { button(dispatch, "small quiet", "Deselect", Action::Catch(None)) }
-            </div>
-            { paragraph("note", format!("{} On arrival, its news will have crossed {hops_text}.", message.cause)) }
-            <p class="variations">
-                { for action_buttons }
-                { for edit_button }
-                { button(dispatch, "small", "Redirect…", prefill_action("to ".to_owned())) }
-                if json.is_some() {
-                    { button(dispatch, "small", "Follow its book", Action::Room(RoomAction::FollowMessage(number))) }
-                }
-            </p>
-            if let Some(json) = json { <pre translate="no" class="caught-json">{ json }</pre> }
-        </section>
     }
 }

@@ -9,10 +9,10 @@ use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{
     button, log_filter_field, paragraph, send_on_click, table_cell, table_head, toggle_button,
 };
+use crate::components::widgets::handlers::open_message_action;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
-use crate::journal::NOBODY;
 use crate::page::action::{Action, FileKind, LogAction, Tab};
 
 /// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
@@ -96,7 +96,7 @@ pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)
     }
 }
 
-/// The table row of a log entry. A click selects its node.
+/// The table row of a log entry. A click opens its message.
 fn entry_row(row: &LogRow, highlights: &Highlights, dispatch: &Callback<Action>) -> Html {
     let is_highlighted = row
         .message
@@ -108,7 +108,6 @@ fn entry_row(row: &LogRow, highlights: &Highlights, dispatch: &Callback<Action>)
     };
     let ttl = row.ttl.map_or(String::new(), |ttl| ttl.to_string());
     let cells = [
-        ("at", seconds(row.at)),
         ("", parties),
         ("said", row.said.clone()),
         ("number", ttl),
@@ -120,8 +119,21 @@ fn entry_row(row: &LogRow, highlights: &Highlights, dispatch: &Callback<Action>)
             class={classes!(format!("tone-{}", row.tone.name()), is_highlighted.then_some("lit"))}
             title={row.sentence.clone()}
             data-point={Pointed::Entry(row.number).to_string()}
-            onclick={(row.node != NOBODY).then(|| send_on_click(dispatch, Action::Select(Some(row.node))))}
+            onclick={row.message.map(|number| dispatch.reform(move |event: MouseEvent| open_message_action(&event, vec![number])))}
         >
+            <td class="at">
+                if let Some(number) = row.message {
+                    <button
+                        type="button"
+                        class="why"
+                        aria-label={format!("{}: open message {number}", seconds(row.at))}
+                    >
+                        { seconds(row.at) }
+                    </button>
+                } else {
+                    { seconds(row.at) }
+                }
+            </td>
             { for cells.map(|(class, text)| table_cell((class, text.into()))) }
         </tr>
     }

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::node_actions::send_on_first_click;
 use crate::components::widgets::controls::{button, send_on_click};
+use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;

@@ -4,25 +4,30 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_actions::{self, send_on_first_click};
+use super::action_panel::icon_path;
 use crate::base::english::{counted, plural};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells,
 };
-use crate::components::widgets::handlers::context_menu_action;
+use crate::components::widgets::handlers::{
+    context_menu_action, send_if_some, send_on_first_click,
+};
 use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::is_within;
 use crate::display::geometry::Density;
 use crate::display::geometry::pane::CardLines;
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, initial, own_colour};
-use crate::display::shade::Shade;
 use crate::display::snapshot::cards::CardView;
 use crate::display::snapshot::{BookRow, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt};
 use crate::page::notices::side_letter;
+use crate::page::room::shade::Shade;
+use crate::page::things::person::status_actions;
+use crate::page::things::{Effect, Icon};
 
 mod body;
 mod log;
@@ -68,9 +73,12 @@ pub(super) struct RoomCardProps {
     /// Time is passing.
     #[prop_or_default]
     pub is_playing: bool,
-    /// The origin of the followed news.
+    /// The nodes whose rows it shows below its own if its table is not whole.
     #[prop_or_default]
-    pub followed_origin: Option<NodeId>,
+    pub shared_rows: Option<Rc<Vec<NodeId>>>,
+    /// The number of the message that is open.
+    #[prop_or_default]
+    pub open_message: Option<u64>,
     /// What the node's colour stands for: the person, the followed news, or its answer.
     #[prop_or_default]
     pub shade: Shade,
@@ -123,33 +131,47 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         (!props.lines.has_headings).then_some("no-headings"),
         props.shade.class(),
     );
-    let oncontextmenu = dispatch.reform(move |event: MouseEvent| context_menu_action(&event, id));
+    // A field keeps the browser's menu, with Paste.
+    let oncontextmenu = send_if_some(dispatch, move |event: MouseEvent| {
+        (!is_within(&event, "input")).then(|| context_menu_action(&event, id))
+    });
     let on_select = send_on_click(dispatch, Action::Select(Some(id)));
     let tabindex = if card_props.is_stop { "0" } else { "-1" };
-    let action_buttons = node_actions::frequent_actions(node)
-        .into_iter()
-        .map(|action| {
-            let label = format!("{} {}", action.label, node.name);
-            let (class, content) = match density {
-                Density::Full => ("quiet verb", html! { { action.label } }),
-                Density::Cell | Density::Tile | Density::Compact => {
-                    ("quiet sign", icon(action.sign))
-                }
-            };
-            html! {
-                <button
-                    key={action.label}
-                    {class}
-                    data-place={action.place}
-                    {tabindex}
-                    aria-label={label.clone()}
-                    title={label}
-                    onclick={send_on_first_click(dispatch, action.action)}
-                >
-                    { content }
-                </button>
-            }
-        });
+    let actions = if is_small {
+        Vec::new()
+    } else {
+        status_actions(node)
+    };
+    let action_buttons = actions.into_iter().filter_map(|action| {
+        let Effect::Send(sent) = action.effect else {
+            return None;
+        };
+        let label = format!("{} {}", action.label, node.name);
+        let (class, content) = if density == Density::Full {
+            ("quiet verb", html! { { action.label.clone() } })
+        } else {
+            ("quiet sign", icon(icon_path(action.icon)))
+        };
+        // The button that replaces a pressed one has the same place, and gets the focus.
+        let place = if action.icon == Icon::Power {
+            "kill"
+        } else {
+            "freeze"
+        };
+        Some(html! {
+            <button
+                key={action.label}
+                {class}
+                data-place={place}
+                {tabindex}
+                aria-label={label.clone()}
+                title={label}
+                onclick={send_on_first_click(dispatch, sent)}
+            >
+                { content }
+            </button>
+        })
+    });
     let body = match (density, &props.content) {
         (Density::Full, Some(full_content)) => {
             body::full_body(props, full_content, status_line(node), *is_hovered)
@@ -180,7 +202,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
                         <button
                             class="quiet dots"
                             {tabindex}
-                            aria-haspopup="menu"
+                            aria-haspopup="true"
                             aria-label={format!("More for {}", node.name)}
                             onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
                         />

@@ -8,21 +8,21 @@ use yew::prelude::*;
 
 use super::card::{CardProps, RoomCard};
 use super::context::RoomContext;
-use super::node_actions::send_on_first_click;
+use super::node_form::NodeForm;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
-use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::is_within;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::pane::{CardLines, CardNeeds, Pane, Sizes};
-use crate::display::geometry::{Density, FULL_CARDS_MAX, GAP, columns, full_columns};
+use crate::display::geometry::{Density, FULL_CARDS_MAX, GAP, columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
 use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::joining::{Joining, add_node_command};
+use crate::page::joining::Joining;
 use scrolling::{OutOfSight, use_cards_in_sight, use_scroll_to_named, use_scroll_to_top_at_start};
 
 mod scrolling;
@@ -42,7 +42,7 @@ pub struct CardsProps {
     pub text: f64,
     /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
-    /// The cards are narrower and leave out the ports, so that more of them fit on a projector.
+    /// The cards are narrower and lower, so that more of them fit on a projector.
     pub is_presenting: bool,
 }
 
@@ -51,6 +51,9 @@ const CARDS_MAX: usize = 300;
 
 /// The padding of the pane above and below its cards, together, in CSS pixels.
 const PANE_PADDING_PX: f64 = 6.0;
+
+/// The smallest cell that has room for the form for a new node, in CSS pixels at the default text size.
+const FORM_PX: (f64, f64) = (200.0, 236.0);
 
 /// The data from which the cards of a room are built.
 struct CardBuilder<'a> {
@@ -65,6 +68,8 @@ struct CardBuilder<'a> {
     tab_stop_index: usize,
     /// What each full card has room for.
     lines: CardLines,
+    /// A free cell among full cards is large enough for the form.
+    does_form_fit: bool,
 }
 
 /// Where a card stands.
@@ -91,8 +96,10 @@ pub fn Cards(props: &CardsProps) -> Html {
     let context = use_context::<RoomContext>().unwrap_or_default();
     let has_tiles =
         props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || context.shows_rules);
+    let card_contents = use_context::<CardViews>().unwrap_or_default();
+    let needs = needs_of(nodes.len(), &card_contents);
     let tile_layout =
-        has_tiles.then(|| Pane::of(nodes.len(), unscaled_width, unscaled_height, sizes));
+        has_tiles.then(|| Pane::of(nodes.len(), unscaled_width, unscaled_height, sizes, needs));
     let top_row = use_state_eq(|| 0);
     let rendered_range = match tile_layout {
         Some(tile_layout) => {
@@ -110,34 +117,33 @@ pub fn Cards(props: &CardsProps) -> Html {
     } else {
         Density::Full
     });
+    // Gaps and paddings do not grow with the text.
+    let (inner_height, gap) = ((height - PANE_PADDING_PX) / props.text, GAP / props.text);
+    let grid = sizes.grid(
+        rendered_range.len(),
+        (unscaled_width, inner_height),
+        gap,
+        needs,
+    );
     let columns = match density {
-        Density::Full => full_columns(nodes.len(), unscaled_width / sizes.card_scale),
+        Density::Full => grid.columns,
         Density::Tile => sizes.tile_columns(unscaled_width),
         Density::Compact | Density::Cell => columns(unscaled_width / sizes.card_scale, density),
     };
-    let card_contents = use_context::<CardViews>().unwrap_or_default();
-    let needs = CardNeeds {
-        table_rows: if card_contents.contents().all(|content| content.has_books) {
-            nodes.len()
-        } else {
-            0
-        },
-        extra_lines: card_contents
-            .contents()
-            .map(|content| content.extra_lines())
-            .max()
-            .unwrap_or(0),
+
+    // A puzzle needs its tiles in sight more than whole tables.
+    let least_height = if context.allowed_actions.is_some() {
+        0.0
+    } else {
+        sizes.height_with(1, needs)
     };
-    // Gaps and paddings do not grow with the text.
-    let (inner_height, gap) = ((height - PANE_PADDING_PX) / props.text, GAP / props.text);
-    let row_count = rendered_range.len().div_ceil(columns);
-    let rows = sizes.rows(row_count, inner_height, gap, needs);
-    let (card_columns, card_height) = tile_layout.map_or((columns, rows.height), |tile_layout| {
-        (
-            tile_layout.card_columns,
-            tile_layout.card_height(inner_height, sizes),
-        )
+    let (card_columns, card_height) = tile_layout.map_or((columns, grid.height), |tile_layout| {
+        let height = tile_layout
+            .card_height(inner_height, sizes)
+            .max(least_height);
+        (tile_layout.card_columns, height)
     });
+    let card_width = unscaled_width / card_columns as f64 - gap;
     let builder = CardBuilder {
         props,
         card_contents,
@@ -145,11 +151,8 @@ pub fn Cards(props: &CardsProps) -> Html {
         colour_indexes: colours(nodes.iter().map(|node| node.port)),
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
-        lines: sizes.lines(
-            unscaled_width / card_columns as f64 - gap,
-            card_height,
-            needs,
-        ),
+        lines: sizes.lines(card_width, card_height, needs),
+        does_form_fit: card_width >= FORM_PX.0 && card_height >= FORM_PX.1,
     };
     let tile_row_height = sizes.tile_height * props.text;
     let onscroll = tile_layout.map(|_| {
@@ -185,9 +188,9 @@ pub fn Cards(props: &CardsProps) -> Html {
             format!("--rumor: var(--person-{colour}); ")
         });
     let style = format!(
-        "{followed_colour_style}--card-height: {:.2}px; --free-card-height: {:.2}px; --rows: {}; --tile-rows: {}",
-        rows.height * props.text - 0.01,
-        sizes.free_height(needs) * props.text,
+        "{followed_colour_style}--card-height: {:.2}px; --least-card-height: {:.2}px; --rows: {}; --tile-rows: {}",
+        grid.height * props.text - 0.01,
+        least_height * props.text,
         builder.lines.table,
         tile_layout.map_or(0, |tile_layout| tile_layout.tile_rows)
     );
@@ -197,12 +200,31 @@ pub fn Cards(props: &CardsProps) -> Html {
                 if density == Density::Cell { { cells_legend() } }
                 if let Some(tile_layout) = tile_layout { { builder.full_cards(tile_layout) } }
                 { builder.list(density, columns, onscroll) }
-                if full_count > 0 && rows.in_sight < row_count {
+                if full_count > 0 && grid.scrolls {
                     <OutOfSight {container} above={in_sight.start} below={full_count.saturating_sub(in_sight.end)} />
                 }
             }
         </div>
     }
+}
+
+/// Returns what the full cards of a room need space for.
+fn needs_of(node_count: usize, cards: &CardViews) -> CardNeeds {
+    let longest = |length: fn(&CardView) -> usize| {
+        cards
+            .contents()
+            .map(|content| length(content))
+            .max()
+            .unwrap_or(0)
+    };
+    let has_tables = cards.contents().all(|content| content.has_books);
+
+    let rows = if has_tables {
+        node_count.max(longest(|content| content.table.len()))
+    } else {
+        0
+    };
+    CardNeeds::of(node_count, rows, longest(CardView::extra_lines))
 }
 
 impl CardBuilder<'_> {
@@ -225,6 +247,7 @@ impl CardBuilder<'_> {
         let row_step = i32::try_from(columns).unwrap_or(1);
         let onkeydown = send_if_some(&self.props.dispatch, move |event: KeyboardEvent| {
             let offset = match event.key().as_str() {
+                _ if is_within(&event, "form") => return None,
                 "ArrowRight" => 1,
                 "ArrowLeft" => -1,
                 "ArrowDown" => row_step,
@@ -234,7 +257,10 @@ impl CardBuilder<'_> {
             event.prevent_default();
             Some(Action::Walk(offset))
         });
-        let has_free_cell = density == Density::Full && !count.is_multiple_of(columns);
+        let has_form = density == Density::Full
+            && !count.is_multiple_of(columns)
+            && self.does_form_fit
+            && self.context.is_interactive;
         html! {
             <ul
                 class={classes!("cards", density.name())}
@@ -245,7 +271,7 @@ impl CardBuilder<'_> {
             >
                 if skipped_above > 0 { { spacer(skipped_above) } }
                 <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
-                if has_free_cell { { add_node_cell(&self.props.dispatch, &add_node_command(&self.props.snapshot)) } }
+                if has_form { <li class="free-place"><NodeForm dispatch={&self.props.dispatch} /></li> }
                 if skipped_below > 0 && is_virtualised {
                     { spacer(skipped_below) }
                 } else if skipped_below > 0 {
@@ -307,11 +333,6 @@ impl CardBuilder<'_> {
             };
             full_card.map_or_else(fallback_content, |card| Rc::clone(&card.content))
         });
-        let audience = self
-            .context
-            .followed_news
-            .as_ref()
-            .map(|followed| &followed.audience);
         let is_in_puzzle = self.context.allowed_actions.is_some();
         let join_command = if density == Density::Full && node.peer_count() == 0 && !is_in_puzzle {
             Joining::of(&props.snapshot).and_then(|joining| joining.command(node))
@@ -326,7 +347,8 @@ impl CardBuilder<'_> {
                 colour_index={self.colour_indexes[index]}
                 lines={if density == Density::Full { self.lines } else { CardLines::ALL }}
                 is_playing={full_card.is_some() && self.card_contents.is_playing}
-                followed_origin={audience.map(|audience| audience.news.origin)}
+                shared_rows={(density == Density::Full).then(|| Rc::clone(&self.context.shared_rows))}
+                open_message={self.context.open_message.filter(|_| density == Density::Full)}
                 shade={self.context.shade(index)}
                 has_full_card={!has_tile && self.context.full_card_nodes.contains(&node.id)}
                 {has_tile}
@@ -334,19 +356,6 @@ impl CardBuilder<'_> {
                 {is_in_puzzle}
             />
         }
-    }
-}
-
-/// The button in the free cell after the last card.
-fn add_node_cell(dispatch: &Callback<Action>, command: &str) -> Html {
-    html! {
-        <li class="free-place">
-            <button type="button" onclick={send_on_first_click(dispatch, Action::Command(command.to_owned()))}>
-                { icon(lucide::PLUS) }
-                <strong>{ "Add a node" }</strong>
-                <code translate="no">{ format!("watercooler {command}") }</code>
-            </button>
-        </li>
     }
 }
 

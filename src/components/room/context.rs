@@ -3,16 +3,17 @@
 use std::rc::Rc;
 
 use crate::display::exchange::view::ExchangeView;
-use crate::display::following::{Choice, Followed};
-use crate::display::membership::Standing;
 use crate::display::question::Verdict;
-use crate::display::seat_plan::SeatPlan;
-use crate::display::shade::Shade;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
-use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
+use crate::page::room::following::{Choice, Followed};
+use crate::page::room::membership::Standing;
+use crate::page::room::seat_plan::SeatPlan;
+use crate::page::room::shade::Shade;
+use crate::page::room::suspicions::Suspicion;
 use crate::page::things::ThingAction;
+use crate::page::things::person::Features;
 use crate::protocol::guide::Entry;
 use crate::scenario::showcase::Timing;
 
@@ -49,6 +50,14 @@ pub(crate) struct RoomContext {
     pub standing: Option<Standing>,
     /// The nodes with full cards in a large room.
     pub full_card_nodes: Rc<Vec<NodeId>>,
+    /// The nodes whose rows all cards show where no table is whole, the first most urgently.
+    pub shared_rows: Rc<Vec<NodeId>>,
+    /// The number of the message that is open.
+    pub open_message: Option<u64>,
+    /// The page has an inspector.
+    pub has_inspector: bool,
+    /// The number of runs that were opened before this one. Dragged people go back to their seats when it changes.
+    pub opening_count: u64,
     /// The card that the user's latest command names.
     pub named_card: Option<NamedCard>,
     /// The nodes whose names the picture shows even where others have no room.
@@ -71,9 +80,19 @@ pub(crate) struct NamedCard {
     pub node: NodeId,
     /// The number of the command in its run.
     pub command: usize,
+    /// The command has added this one node, so even the page scrolls to it.
+    pub is_newcomer: bool,
 }
 
 impl RoomContext {
+    /// Returns the parts of the page that a node's menu may lead to.
+    pub(crate) fn features(&self) -> Features {
+        Features {
+            has_books: self.has_books,
+            has_inspector: self.has_inspector,
+        }
+    }
+
     /// Copies the verdicts on all answers from the cards.
     pub(crate) fn update_verdicts(&mut self, cards: &CardViews) {
         let answers = cards.question().and_then(|view| view.answers.as_ref());

@@ -11,13 +11,13 @@ use yew::prelude::*;
 
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
-use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, Side};
+use crate::page::room::following::UNFOLLOWED_MAX;
 
 use super::context::RoomContext;
 use board::InteractivePicture;

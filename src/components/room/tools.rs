@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::node_form::NodeForm;
 use super::scenario_menu::ScenarioMenu;
 use super::sliders::Sliders;
 use crate::base::english::{capital, counted};
@@ -103,6 +104,8 @@ pub(crate) struct RoomToolbarProps {
 /// The most letters of a button's value, such as the protocol, that leave room for its label.
 const SHORT_VALUE_CHARS_MAX: usize = 9;
 
+const NAME_A_NODE: &str = "Add a node with a name, a port or a book";
+
 fn command(line: &str) -> Action {
     Action::Command(line.to_owned())
 }
@@ -123,7 +126,7 @@ struct RoomButton {
 impl RoomButton {
     fn add_node(summary: &ToolbarSummary) -> Self {
         Self {
-            class: "",
+            class: "add-node",
             icon_path: lucide::PLUS,
             accessible_name: "Add node",
             label: "Add node",
@@ -223,6 +226,14 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
                 { RoomButton::add_node(summary).into_html(dispatch) }
+                <Popover
+                    class="wordless name-node"
+                    label={NAME_A_NODE}
+                    title={NAME_A_NODE}
+                    face={icon(lucide::PENCIL)}
+                >
+                    <NodeForm {dispatch} takes_focus=true />
+                </Popover>
                 { RoomButton::freeze_or_thaw(summary).into_html(dispatch) }
                 { RoomButton::split_or_heal(summary).into_html(dispatch) }
                 { overflow_menu(props) }
@@ -271,16 +282,10 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             Some(Action::View(view)),
         )
     };
-    let other_views = available_view_kinds(props).filter(|kind| *kind != View::Both);
+    let other_views = View::KINDS.into_iter().filter(|kind| *kind != View::Both);
     let other_views = other_views.map(|view| {
-        view_item(
-            if view == View::Tree {
-                ""
-            } else {
-                "narrow-only"
-            },
-            view,
-        )
+        let is_in_toolbar = view != View::Tree && (view != View::Compare || props.can_compare);
+        view_item(if is_in_toolbar { "narrow-only" } else { "" }, view)
     });
     let open_protocols = Action::Dialog(Some(Dialog::Protocol));
     html! {
@@ -313,7 +318,7 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
     }
 }
 
-/// The buttons that switch between the views, and the one that closes the inspector.
+/// The buttons that switch between the views.
 fn view_toolbar(props: &RoomToolbarProps) -> Html {
     let dispatch = &props.dispatch;
     // The tree is in the menu, and has a button only while it is shown.
@@ -339,22 +344,5 @@ fn view_toolbar(props: &RoomToolbarProps) -> Html {
             </button>
         }
     });
-    html! {
-        <Toolbar class="view-tools off-narrow" label="View">
-            <div class="views">{ for buttons }</div>
-            // The menu opens the inspector, and this closes it.
-            if props.is_inspector_open == Some(true) {
-                <button
-                    type="button"
-                    class="quiet wordless"
-                    aria-label="Inspector"
-                    title="Inspector (I)"
-                    aria-expanded="true"
-                    onclick={send_on_click(dispatch, Action::Inspector)}
-                >
-                    { icon(lucide::PANEL_RIGHT) }
-                </button>
-            }
-        </Toolbar>
-    }
+    html! { <Toolbar class="view-tools off-narrow" label="View"><div class="views">{ for buttons }</div></Toolbar> }
 }

@@ -1,4 +1,4 @@
-//! The page of a homework: the student's puzzles, or the teacher's marks once it has been given files.
+//! The student's side of a homework: the name, the puzzles, and the file to hand in.
 
 use yew::prelude::*;
 
@@ -10,11 +10,9 @@ use crate::page::action::{Action, HomeworkAction};
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::hand_in::HandIn;
 
-use marking::Marking;
 pub(super) use setting::SetHomework;
 
-mod files;
-mod marking;
+pub(crate) mod marking;
 mod setting;
 
 const NAME_FIELD: &str = "student-name";
@@ -72,7 +70,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
     });
 
     html! {
-        <Marking {dispatch} homework={homework.clone()}>
+        <>
             <div class="place-top"><h2>{ homework.title() }</h2></div>
             <label for={NAME_FIELD}>{ "Your name or number" }</label>
             <input
@@ -104,7 +102,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
                     { "Download to hand in" }
                 </button>
             </div>
-        </Marking>
+        </>
     }
 }
 

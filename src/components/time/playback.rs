@@ -17,7 +17,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Snapshot, seconds};
 use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, TimeAction, Travel};
 
 /// Properties of [`Transport`]. Their names are public API.
 #[derive(PartialEq, Properties)]
@@ -180,7 +180,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-/// The menu with the slider for the speed, and the choice of the size of a step.
+/// The menu with the slider for the speed, the size of a step, and the marks.
 fn speed_menu(
     dispatch: &Callback<Action>,
     speed_index: usize,
@@ -206,9 +206,13 @@ fn speed_menu(
             </button>
         }
     };
+    let time_button = |icon_path, label: &'static str, action| {
+        let onclick = send_on_click(dispatch, Action::Time(action));
+        html! { <button type="button" data-stays="" {onclick}>{ icon(icon_path) }{ label }</button> }
+    };
     let button_content = html! { <><span class="unseen">{ "Speed " }</span><span class="pace">{ speed.label }</span></> };
     html! {
-        <Popover class="upward quiet speed" title="Speed, and the size of a step" face={button_content}>
+        <Popover class="upward quiet speed" title="Speed, steps and marks" face={button_content}>
             <label class="group" for="speed">{ "Speed" }</label>
             <input
                 id="speed"
@@ -227,6 +231,10 @@ fn speed_menu(
                 { unit_button(StepUnit::Event) }
                 { unit_button(StepUnit::Round) }
             </div>
+            <p class="group">{ "Marks on the timeline" }</p>
+            { time_button(lucide::BOOKMARK, "Bookmark", TimeAction::Bookmark) }
+            { time_button(lucide::CHEVRON_LEFT, "Previous mark", TimeAction::Mark(Travel::Back)) }
+            { time_button(lucide::CHEVRON_RIGHT, "Next mark", TimeAction::Mark(Travel::On)) }
         </Popover>
     }
 }

@@ -5,7 +5,7 @@ use web_sys::{HtmlSelectElement, SubmitEvent};
 use yew::prelude::*;
 
 use crate::message::NodeId;
-use crate::page::action::{Action, MenuAt};
+use crate::page::action::{Action, MenuAt, MessageAction, RoomAction};
 
 /// Returns a callback that stores its argument in a state.
 pub(crate) fn state_setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
@@ -35,6 +35,20 @@ pub(crate) fn send_if_some<E: 'static>(
     Callback::from(move |event| {
         if let Some(action) = action_for(event) {
             dispatch.emit(action);
+        }
+    })
+}
+
+/// Returns a click handler that ignores the second click of a double click. That would repeat the action, or undo it if the button has
+/// turned into its opposite.
+pub(crate) fn send_on_first_click<T: Clone + 'static>(
+    callback: &Callback<T>,
+    value: T,
+) -> Callback<MouseEvent> {
+    let callback = callback.clone();
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            callback.emit(value.clone());
         }
     })
 }
@@ -91,6 +105,28 @@ pub(crate) fn context_menu_action(event: &MouseEvent, node: NodeId) -> Action {
     event.prevent_default();
     let (x, y) = (event.client_x().into(), event.client_y().into());
     Action::Menu(Some(MenuAt { node, x, y }))
+}
+
+/// Returns the action that opens the first of some messages at the line or the row that was pressed.
+pub(crate) fn open_message_action(event: &Event, numbers: Vec<u64>) -> Action {
+    let target: web_sys::Element = event.target_unchecked_into();
+    let line = target
+        .closest("li, tr")
+        .ok()
+        .flatten()
+        .unwrap_or(target)
+        .get_bounding_client_rect();
+
+    let at = (
+        line.left() + line.width() / 2.0,
+        line.top() + line.height() / 2.0,
+    );
+    let at = (at.0 as i32, at.1 as i32);
+    Action::Room(RoomAction::Message(MessageAction::Open {
+        numbers,
+        at,
+        width: line.width() as u32,
+    }))
 }
 
 /// Returns the value of the input, text area or select that an event comes from.

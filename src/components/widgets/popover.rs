@@ -4,12 +4,12 @@
 //! submitted form, and after a click on a `type="button"` in it, unless that or a part around it has `data-stays`. Its content exists
 //! only while it is open.
 
-use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node, SubmitEvent};
 use yew::prelude::*;
 
 use super::disclosure::use_disclosure;
+use super::floating::use_dismiss;
 use super::handlers::consume_event;
 
 /// Properties of [`Popover`].
@@ -104,37 +104,6 @@ pub fn Popover(props: &PopoverProps) -> Html {
             if is_open { <div class="popover-panel" tabindex="-1" {onclick} {onsubmit}>{ props.children.clone() }</div> }
         </details>
     }
-}
-
-/// While `is_open`, calls `on_dismiss` for a press outside of `root`, and for Escape anywhere.
-#[hook]
-fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()>) {
-    let root = root.clone();
-    use_effect_with(is_open, move |is_open| {
-        let document = web_sys::window().and_then(|window| window.document());
-        let listeners = document.filter(|_| *is_open).map(|document| {
-            let on_escape = on_dismiss.clone();
-            let pointer_listener = EventListener::new(&document, "pointerdown", move |event| {
-                let target = event
-                    .target()
-                    .and_then(|target| target.dyn_into::<Node>().ok());
-                if root
-                    .cast::<Node>()
-                    .is_some_and(|root| !root.contains(target.as_ref()))
-                {
-                    on_dismiss.emit(());
-                }
-            });
-            let key_listener = EventListener::new(&document, "keydown", move |event| {
-                let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
-                if key.as_deref() == Some("Escape") {
-                    on_escape.emit(());
-                }
-            });
-            [pointer_listener, key_listener]
-        });
-        move || drop(listeners)
-    });
 }
 
 /// Returns whether the target of an event, or an element around it, matches a selector.

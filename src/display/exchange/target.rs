@@ -1,7 +1,6 @@
 //! Which exchange is wanted: that of a message, of a line of a log, or the one that a scenario promises.
 
 use crate::base::time::{SimTime, Span};
-use crate::display::snapshot::cards::IN_FLIGHT;
 use crate::message::NodeId;
 use crate::protocol::Layer;
 use crate::simulation::Simulation;
@@ -136,39 +135,6 @@ pub(crate) enum Target {
 }
 
 impl Target {
-    /// Returns the target for a message in flight.
-    pub(crate) fn of_message(run: &Simulation, number: u64) -> Option<Self> {
-        let (_, flight) = run.network().find(number)?;
-        Some(Self::Message {
-            number,
-            sent_at: flight.sent_at,
-        })
-    }
-
-    /// Returns the target for a line of a log.
-    pub(crate) fn of_entry(run: &Simulation, number: u64) -> Option<Self> {
-        if let Some(message) = number.checked_sub(IN_FLIGHT) {
-            return Self::of_message(run, message);
-        }
-        let entry = run.journal().get(number)?;
-        Some(
-            match entry
-                .what
-                .transit()
-                .filter(|transit| transit.from.is_some())
-            {
-                Some(transit) => Self::Message {
-                    number: transit.number,
-                    sent_at: transit.sent_at,
-                },
-                None => Self::Deed {
-                    node: entry.node,
-                    at: entry.at,
-                },
-            },
-        )
-    }
-
     /// Returns the target that promises less, if there is one.
     pub(crate) fn weaker(&self) -> Option<Self> {
         let Self::Promise {

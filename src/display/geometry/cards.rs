@@ -55,6 +55,9 @@ pub const GAP: f64 = 8.0;
 /// The most nodes that get full cards.
 pub(crate) const FULL_CARDS_MAX: usize = 24;
 
+/// The most nodes whose cards have whole tables.
+pub(crate) const WHOLE_TABLES_MAX: usize = 12;
+
 /// The width above which a full card would only gain empty space, in CSS pixels.
 const WIDEST: f64 = 480.0;
 

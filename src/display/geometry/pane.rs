@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::cards::{Density, GAP, columns};
+use super::cards::{Density, GAP, WHOLE_TABLES_MAX, columns, full_columns};
 use crate::message::NodeId;
 
 /// The least sizes of the parts, each with the gap to the next, in CSS pixels at the default text size. `cards.css` has the same.
@@ -10,6 +10,8 @@ use crate::message::NodeId;
 pub(crate) struct Sizes {
     /// The width of a full card, relative to the usual one.
     pub card_scale: f64,
+    /// The width of the narrowest full card, which a room takes only to show more whole tables at once.
+    narrow_card: f64,
     /// The height of a full card above tiles.
     card_height: f64,
     /// The height of a full card's name, line of peers, borders and margins.
@@ -25,11 +27,13 @@ pub(crate) struct Sizes {
     pub tile_height: f64,
 }
 
-/// The fewest lines of a card's log.
-const LOG_LINES_MIN: usize = 4;
-/// The fewest lines of a table that does not fit, and the number from which it shares further space with the log.
-const TABLE_LINES_MIN: usize = 4;
-const TABLE_LINES_USUAL: usize = 6;
+/// The lines of a card's log before columns are added, and the fewest before the cards scroll.
+const LOG_LINES_USUAL: usize = 4;
+const LOG_LINES_MIN: usize = 3;
+/// The rows that all cards of a larger room show below their own.
+pub(crate) const SHARED_ROW_COUNT: usize = 3;
+/// The most lines of a table in a small room, which strangers and nodes that have left make longer.
+const TABLE_LINES_MAX: usize = WHOLE_TABLES_MAX + 4;
 /// The height of the line that counts the cards out of sight.
 const FOOTER: f64 = 18.0;
 /// The padding of a card's lines, on both sides together.
@@ -38,9 +42,28 @@ const CARD_EDGES: f64 = 22.0;
 /// The content that the full cards of a room need space for.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CardNeeds {
-    pub table_rows: usize,
+    table_lines: usize,
     /// The lines that the protocols add.
-    pub extra_lines: usize,
+    extra_lines: usize,
+    is_whole: bool,
+}
+
+impl CardNeeds {
+    /// Returns the needs of a room whose longest table has so many rows; 0 if its cards have no tables.
+    pub(crate) fn of(nodes: usize, longest_table: usize, extra_lines: usize) -> Self {
+        let is_whole = nodes <= WHOLE_TABLES_MAX;
+        // A node's own row, the shared ones, and the line that counts the others.
+        let most = if is_whole {
+            TABLE_LINES_MAX
+        } else {
+            SHARED_ROW_COUNT + 2
+        };
+        Self {
+            table_lines: longest_table.min(most),
+            extra_lines,
+            is_whole,
+        }
+    }
 }
 
 /// What a full card has room for.
@@ -65,20 +88,22 @@ impl CardLines {
     };
 }
 
-/// The rows of full cards in a pane without tiles.
+/// The full cards in a pane without tiles.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Rows {
-    /// The number that fill the pane.
-    pub in_sight: usize,
-    /// The height of each.
+pub(crate) struct Grid {
+    pub columns: usize,
+    /// Not all rows are in sight.
+    pub scrolls: bool,
+    /// The height of each card.
     pub height: f64,
 }
 
 impl Sizes {
     pub(crate) const DESK: Self = Self {
         card_scale: 1.0,
+        narrow_card: 212.0,
         card_height: 272.0 + GAP,
-        card_frame: 57.0,
+        card_frame: 55.0,
         table_row: 19.0,
         line: 17.0,
         letter: 6.8,
@@ -86,9 +111,10 @@ impl Sizes {
         tile_width: 92.0,
         tile_height: 28.0,
     };
-    /// Cards have no ports and headings, and tiles are flat: nobody scrolls there.
+    /// Cards have no headings, and tiles are flat: nobody scrolls there.
     pub(crate) const PROJECTOR: Self = Self {
         card_scale: 0.8,
+        narrow_card: 204.0,
         card_height: 186.0 + GAP,
         card_frame: 43.0,
         table_row: 15.5,
@@ -99,69 +125,79 @@ impl Sizes {
         tile_height: 22.0,
     };
 
-    /// Returns the height of a card with so many lines of table, and the shortest log.
-    fn height_with(self, table_lines: usize, needs: CardNeeds) -> f64 {
-        let table_lines = table_lines.min(needs.table_rows) + usize::from(self.has_headings);
+    /// Returns the height of a card without headings, with so many lines of log.
+    pub(crate) fn height_with(self, log_lines: usize, needs: CardNeeds) -> f64 {
         self.card_frame
-            + table_lines as f64 * self.table_row
-            + (needs.extra_lines + LOG_LINES_MIN) as f64 * self.line
+            + needs.table_lines as f64 * self.table_row
+            + (needs.extra_lines + log_lines) as f64 * self.line
     }
 
-    /// Returns the height of a card where the page scrolls, so that no pane limits it.
-    pub(crate) fn free_height(self, needs: CardNeeds) -> f64 {
-        let is_short = needs.table_rows <= TABLE_LINES_USUAL + 2;
-        let table_lines = if is_short {
-            needs.table_rows
-        } else {
-            TABLE_LINES_USUAL
-        };
-        // One more, so that rounding takes no line away.
-        self.height_with(table_lines, needs) + 1.0
+    /// Returns the height of a card that lacks nothing.
+    fn usual_height(self, needs: CardNeeds) -> f64 {
+        self.height_with(LOG_LINES_USUAL, needs)
+            + f64::from(u8::from(self.has_headings)) * self.table_row
     }
 
-    /// Fills the height of a pane with as many of `count` rows as fit whole. `gap` is the space between them.
-    pub(crate) fn rows(self, count: usize, height: f64, gap: f64, needs: CardNeeds) -> Rows {
-        let least = self.height_with(TABLE_LINES_MIN, needs);
-        let fitting = |height: f64| ((height + gap) / (least + gap)) as usize;
-        let height = if fitting(height) < count && count > 1 {
-            height - FOOTER
+    /// Arranges `count` full cards in a pane. To keep whole tables in sight it adds columns, then shortens the log, and then scrolls.
+    /// `gap` is the space between the cards.
+    pub(crate) fn grid(
+        self,
+        count: usize,
+        (width, height): (f64, f64),
+        gap: f64,
+        needs: CardNeeds,
+    ) -> Grid {
+        let fewest = full_columns(count, width / self.card_scale);
+        let narrow = ((width + gap) / (self.narrow_card + gap)) as usize;
+        let most = if needs.is_whole {
+            narrow.max(fewest)
         } else {
-            height
+            fewest
         };
-        let in_sight = fitting(height).min(count).max(1);
-        Rows {
-            in_sight,
-            height: ((height + gap) / in_sight as f64 - gap).max(least),
+
+        let share = |height: f64, rows: usize| (height + gap) / rows.max(1) as f64 - gap;
+        let (usual, least) = (
+            self.usual_height(needs),
+            self.height_with(LOG_LINES_MIN, needs),
+        );
+        for wanted in [usual, least] {
+            let fits = |columns: &usize| share(height, count.div_ceil(*columns)) >= wanted;
+            if let Some(columns) = (fewest..=most).find(fits) {
+                let height = share(height, count.div_ceil(columns));
+                return Grid {
+                    columns,
+                    scrolls: false,
+                    height,
+                };
+            }
+        }
+
+        // Whole rows fill the pane. A single one leaves its spare height to the tables of the next.
+        let rows = ((height - FOOTER + gap) / (least + gap)) as usize;
+        Grid {
+            columns: most,
+            scrolls: true,
+            height: match rows {
+                0 | 1 if most == 1 => usual,
+                0 | 1 => least,
+                _ => share(height - FOOTER, rows),
+            },
         }
     }
 
-    /// Divides a card of this size. The log keeps its least lines unless the table would have no row. A table gives up its headings if it
-    /// is whole without them.
+    /// Divides a card of this size. The headings go before the log has fewer than its least lines, and the table keeps its rows as long as
+    /// the log has one.
     pub(crate) fn lines(self, width: f64, height: f64, needs: CardNeeds) -> CardLines {
-        let spare = height - self.height_with(0, needs);
-        let mut fitting = (spare / self.table_row) as usize;
-        // A single line only counts the rows that are left out.
-        if fitting <= 1 {
-            let from_log = (LOG_LINES_MIN - 1) as f64 * self.line;
-            fitting = (((spare + from_log) / self.table_row) as usize).min(needs.table_rows);
-        }
+        /// Rounding must take no line away.
+        const TOLERANCE: f64 = 0.1;
+        let spare = height + TOLERANCE - self.height_with(0, needs);
+        let lacking = ((self.line - spare) / self.table_row).ceil() as usize;
 
-        let gives_up_headings = self.has_headings && fitting + 1 == needs.table_rows;
-        let wanted = if fitting >= needs.table_rows {
-            needs.table_rows
-        } else {
-            TABLE_LINES_USUAL
-        };
-        let table = if gives_up_headings {
-            needs.table_rows
-        } else {
-            fitting.min(wanted) + fitting.saturating_sub(wanted) / 2
-        };
         CardLines {
-            table,
-            has_headings: self.has_headings && !gives_up_headings,
-            log: ((height - self.card_frame - table.min(needs.table_rows) as f64 * self.table_row)
-                / self.line) as usize,
+            table: needs.table_lines.saturating_sub(lacking),
+            has_headings: self.has_headings
+                && spare >= self.table_row + LOG_LINES_MIN as f64 * self.line,
+            log: ((spare / self.line) as usize + needs.extra_lines).max(LOG_LINES_USUAL),
             letters: ((width - CARD_EDGES) / self.letter) as usize,
         }
     }
@@ -190,17 +226,24 @@ pub(crate) struct Pane {
 
 impl Pane {
     /// Divides a pane, whose size is given at the default text size. It has a row of cards, and more if all tiles are in sight.
-    pub(crate) fn of(nodes: usize, width: f64, height: f64, sizes: Sizes) -> Self {
+    pub(crate) fn of(
+        nodes: usize,
+        width: f64,
+        height: f64,
+        sizes: Sizes,
+        needs: CardNeeds,
+    ) -> Self {
+        let card_height = sizes
+            .card_height
+            .max(sizes.height_with(LOG_LINES_MIN, needs) + GAP);
         let (card_columns, tile_columns) = (
             columns(width / sizes.card_scale, Density::Full),
             sizes.tile_columns(width),
         );
         let wanted_rows = nodes.div_ceil(tile_columns);
-        let card_rows =
-            ((height - wanted_rows as f64 * sizes.tile_height) / sizes.card_height) as usize;
+        let card_rows = ((height - wanted_rows as f64 * sizes.tile_height) / card_height) as usize;
         let card_rows = card_rows.min(OPEN_MAX / card_columns).max(1);
-        let fitting_rows =
-            ((height - card_rows as f64 * sizes.card_height) / sizes.tile_height) as usize;
+        let fitting_rows = ((height - card_rows as f64 * card_height) / sizes.tile_height) as usize;
         Self {
             full_card_count: card_rows * card_columns,
             card_columns,
@@ -260,7 +303,13 @@ mod tests {
     #[test]
     fn cards_take_the_space_that_the_tiles_leave() {
         let pane = |nodes, width, height| {
-            let pane = Pane::of(nodes, width, height, Sizes::DESK);
+            let pane = Pane::of(
+                nodes,
+                width,
+                height,
+                Sizes::DESK,
+                CardNeeds::of(nodes, nodes, 0),
+            );
             (pane.full_card_count, pane.tile_rows)
         };
         assert_eq!(
@@ -275,54 +324,71 @@ mod tests {
     }
 
     #[test]
-    fn rows_are_whole_and_the_table_makes_way_for_the_log() {
-        for (nodes, extra_lines, height, expected) in [
-            (5, 0, 525.0, (2, 5, true)),
-            (5, 1, 525.0, (2, 5, true)),
-            (6, 0, 525.0, (2, 6, true)),
-            (8, 0, 525.0, (2, 5, true)),
-            (24, 1, 525.0, (2, 4, true)),
-            (5, 0, 455.0, (2, 5, false)),
-            (5, 0, 300.0, (1, 6, true)),
-            (8, 0, 1000.0, (3, 8, true)),
+    fn whole_tables_get_columns_then_a_shorter_log_and_then_scroll() {
+        for (nodes, pane, expected) in [
+            (5, (850.0, 525.0), (3, false, true)),
+            (7, (930.0, 600.0), (4, false, true)),
+            (8, (930.0, 525.0), (4, false, false)),
+            (9, (930.0, 525.0), (4, true, false)),
+            (12, (930.0, 525.0), (4, true, false)),
+            (12, (1_340.0, 890.0), (6, false, true)),
         ] {
-            let needs = CardNeeds {
-                table_rows: nodes,
-                extra_lines,
-            };
-            let rows = Sizes::DESK.rows(nodes.div_ceil(3), height, GAP, needs);
-            let lines = Sizes::DESK.lines(280.0, rows.height, needs);
+            let needs = CardNeeds::of(nodes, nodes, 0);
+            let grid = Sizes::DESK.grid(nodes, pane, GAP, needs);
+            let lines = Sizes::DESK.lines(280.0, grid.height, needs);
             assert_eq!(
-                (rows.in_sight, lines.table, lines.has_headings),
+                (grid.columns, grid.scrolls, lines.has_headings),
                 expected,
-                "{nodes} in {height}"
-            );
-            let footer = if rows.in_sight * 3 < nodes {
-                FOOTER
-            } else {
-                0.0
-            };
-            let filled = rows.in_sight as f64 * (rows.height + GAP) - GAP + footer;
-            assert!(
-                (filled - height).abs() < 0.01,
-                "{nodes} fill {filled} of {height}"
+                "{nodes} in {pane:?}"
             );
         }
     }
 
     #[test]
-    fn a_low_card_shortens_its_log_before_it_loses_all_rows() {
-        let needs = CardNeeds {
-            table_rows: 4,
-            extra_lines: 0,
+    fn up_to_twelve_nodes_every_table_is_whole_in_every_pane() {
+        for sizes in [Sizes::DESK, Sizes::PROJECTOR] {
+            for nodes in 1..=WHOLE_TABLES_MAX {
+                for pane in [
+                    (366.0, 0.0),
+                    (500.0, 300.0),
+                    (850.0, 525.0),
+                    (1_290.0, 890.0),
+                ] {
+                    let needs = CardNeeds::of(nodes, nodes, nodes % 3);
+                    let height = sizes.grid(nodes, pane, GAP, needs).height;
+                    assert_eq!(
+                        sizes.lines(280.0, height, needs).table,
+                        nodes,
+                        "{nodes} in {pane:?}"
+                    );
+                    assert!(
+                        height >= sizes.height_with(LOG_LINES_MIN, needs),
+                        "{nodes} in {pane:?}"
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_low_card_shortens_its_log_before_it_loses_rows() {
+        let table = |height| {
+            Sizes::PROJECTOR
+                .lines(280.0, height, CardNeeds::of(4, 4, 0))
+                .table
         };
-        let lines = Sizes::PROJECTOR.lines(280.0, 125.0, needs);
-        assert_eq!((lines.table, lines.log), (4, 1));
+        assert_eq!([125.0, 115.0].map(table), [4, 3]);
     }
 
     #[test]
     fn every_tile_can_be_scrolled_to() {
-        let pane = Pane::of(5_000, 580.0, 531.0, Sizes::DESK);
+        let pane = Pane::of(
+            5_000,
+            580.0,
+            531.0,
+            Sizes::DESK,
+            CardNeeds::of(5_000, 5_000, 0),
+        );
         assert_eq!(
             [0, 400, 826].map(|top| pane.rows_around(5_000, top)),
             [0..66, 371..437, 768..834]

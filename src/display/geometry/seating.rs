@@ -63,7 +63,6 @@ impl Seating {
     }
 
     /// Returns the seats stretched by so many CSS pixels, with the same margins above and below.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn heightened(&self, by: f64) -> Self {
         let heights = || self.seats.iter().map(|seat| seat.place.y);
         let (top, bottom) = (

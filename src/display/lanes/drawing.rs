@@ -65,7 +65,6 @@ fn class(fate: MessageOutcome, tint: Tint, is_dense: bool) -> &'static str {
 }
 
 /// The lines of messages that look alike.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) struct MessagePath {
     pub(crate) colour: Option<usize>,
     pub(crate) path: Shape,

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::{BookRow, COLOURS_MAX, NodeView, Snapshot, Snapshotter};
+use super::{BookRow, NodeView, Snapshot, Snapshotter};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
-use crate::display::geometry::FULL_CARDS_MAX;
+use crate::display::geometry::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::display::people::colours;
 use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
@@ -15,8 +15,7 @@ use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) use log::LogLine;
-
-pub(crate) use sent::IN_FLIGHT;
+pub(super) use log::outcome_of_entry;
 
 mod log;
 mod sent;
@@ -227,7 +226,7 @@ impl CardView {
             Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
         }
         // A table that is whole says the same.
-        if self.keeps_watch && self.table.len() > COLOURS_MAX {
+        if self.keeps_watch && room.len() > WHOLE_TABLES_MAX {
             groups.splice(..0, self.opinions());
         }
         if !groups.is_empty() {

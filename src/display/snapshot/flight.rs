@@ -47,51 +47,6 @@ pub struct FlightDetail {
     pub cause: String,
 }
 
-/// Returns a message in flight by its number; `None` if there is none.
-#[must_use]
-pub fn flight(run: &Simulation, number: u64) -> Option<FlightDetail> {
-    let mut flights = run.network().flights_unsorted();
-    let flight = flights.find(|flight| flight.number == number)?;
-    let directory = run.directory();
-    let row = flight_row(run, flight);
-    let json = flight.packet.rumor().map(|message| {
-        let wire = directory.write_out(message);
-        serde_json::to_string_pretty(&wire).expect("texts and numbers can always be written")
-    });
-    Some(FlightDetail {
-        cause: cause(run, flight, &row.from),
-        hops: flight.hops,
-        json,
-        row,
-    })
-}
-
-fn cause(run: &Simulation, flight: &Flight, from: &Rc<str>) -> String {
-    let at = |at: SimTime| super::seconds(at);
-    match (flight.from, flight.parent) {
-        (None, _) => format!("Delivered by you at {}.", at(flight.sent_at)),
-        (Some(_), 0) => format!("{from} started it at {}.", at(flight.sent_at)),
-        (Some(id), parent) => {
-            let teller = run.members().get(id).and_then(|member| {
-                let mut entries = run.journal().of_node(member.last_entry);
-                entries.find_map(|(_, entry)| {
-                    let transit = entry.what.arrival()?;
-                    (transit.number == parent).then_some(transit.from)
-                })
-            });
-            let told = match teller {
-                None => String::new(),
-                Some(None) => " from you".to_owned(),
-                Some(Some(teller)) => format!(" from {}", run.directory().label(teller)),
-            };
-            format!(
-                "{from} sent it at {}, because message {parent} had come{told}.",
-                at(flight.sent_at)
-            )
-        }
-    }
-}
-
 /// Returns the messages in flight that were sent first, and the total number.
 #[must_use]
 pub fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize) {
@@ -114,7 +69,7 @@ pub fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize)
     )
 }
 
-fn flight_row(simulation: &Simulation, flight: &Flight) -> FlightRow {
+pub(crate) fn flight_row(simulation: &Simulation, flight: &Flight) -> FlightRow {
     let directory = simulation.directory();
     let said = Narrator { directory }.brief(&flight.packet);
     let ttl = flight.packet.rumor().map(|message| message.ttl);

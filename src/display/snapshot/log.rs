@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::cards::outcome_of_entry;
 use crate::analysis::narration::{LogRow, Narrator};
 use crate::base::time::{SimTime, seconds};
 use crate::display::lanes::is_of;
@@ -29,6 +30,34 @@ pub struct LogFilter {
 /// Returns the latest matching rows, latest first, at most `max`.
 #[must_use]
 pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<LogRow>> {
+    matching_rows(simulation, filter, max, row_of)
+}
+
+/// Returns the [`log`] with the words of the cards for its effects.
+pub(crate) fn brief_log(
+    simulation: &Simulation,
+    filter: &LogFilter,
+    max: usize,
+) -> Vec<Rc<LogRow>> {
+    matching_rows(simulation, filter, max, |simulation, number, entry| {
+        let mut wording = Narrator::of(simulation).wording(entry);
+        wording.ttl = wording.ttl.filter(|_| simulation.choice().about().floods);
+
+        let (effect, tone) = outcome_of_entry(simulation, number, entry, &wording);
+        LogRow {
+            effect,
+            tone,
+            ..wording.row(number, entry)
+        }
+    })
+}
+
+fn matching_rows(
+    simulation: &Simulation,
+    filter: &LogFilter,
+    max: usize,
+    row_of: fn(&Simulation, u64, &Entry) -> LogRow,
+) -> Vec<Rc<LogRow>> {
     let text = filter.text.to_lowercase();
     let is_about = |entry: &Entry| filter.node.is_none_or(|node| is_of(entry, node));
     let contains = |row: &LogRow| {

@@ -21,34 +21,6 @@ fn the_progress_of_a_message_follows_the_time() {
 }
 
 #[test]
-fn a_message_in_flight_has_its_cause() {
-    let run = |lines: &str| room(&format!("{RUMOR}{lines}"));
-    let caught = |run: &Simulation| {
-        let (rows, _) = flights(run, "");
-        flight(run, rows[0].number).expect("it is in flight")
-    };
-    let first = caught(&run("run 500ms"));
-    assert_eq!(
-        first.cause,
-        "ada sent it at 0.000 s, because message 1 had come from you."
-    );
-    assert_eq!((&*first.row.to, first.hops), ("bob", 1));
-    assert_eq!(
-        first.json.as_deref(),
-        Some(
-            "{\n  \"uuid\": \"x\",\n  \"address\": \"9.9.9.9\",\n  \"port\": \"9\",\n  \"version\": 1,\
-             \n  \"ttl\": 7,\n  \"payload\": \"Dune\"\n}"
-        )
-    );
-    let second = caught(&run("run 1500ms"));
-    assert_eq!(
-        second.cause,
-        "bob sent it at 1.000 s, because message 2 had come from ada."
-    );
-    assert_eq!(flight(&run("run 5s"), 2), None, "it has arrived");
-}
-
-#[test]
 fn faults_have_the_commands_that_undo_them() {
     let text = "new ada:1\nnew bob:2\nnew cyd:3\npartition ada | bob\nisolate cyd\ncut ada -> cyd\nhold bob -> cyd\n\
                 order kept\nloss burst 10% 5 from ada\nlatency cities ada <-> bob\nbandwidth 64kB/s to cyd\nduplicate 3%\n";

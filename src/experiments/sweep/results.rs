@@ -114,7 +114,6 @@ pub enum Gauge {
 
 impl Gauge {
     /// The time until everyone agreed.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) const TIME: Self = Self::Measure(MeasureId::Agreed as usize);
 
     /// Returns its name and its description.

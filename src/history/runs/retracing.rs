@@ -16,7 +16,28 @@ impl History {
         self.retrace_in_slices(from..=until, 1, &|_| false)
     }
 
-    /// Does the same in up to `slices` slices, and stops after the first that leaves a replay which `is_enough`.
+    /// Returns the current run just before and just after the step that logged an entry at an instant. The second has the step's trail.
+    pub(crate) fn around_entry(&self, number: u64, at: SimTime) -> Option<[Simulation; 2]> {
+        let live = &self.current().live.simulation;
+        let mut before = if at == SimTime::ZERO {
+            live.unbegun_with_trail()
+        } else {
+            self.before(at)
+        };
+        let has_entry = |run: &Simulation| run.journal().length() > number;
+
+        let mut scout = before.clone();
+        scout.follow_to(live, at, u64::MAX, &has_entry).ok()?;
+        let is_last_before = |run: &Simulation| run.steps() + 1 >= scout.steps();
+        before.follow_to(live, at, u64::MAX, &is_last_before).ok()?;
+
+        let mut after = before.clone().with_trail();
+        after.follow_to(live, at, u64::MAX, &has_entry).ok()?;
+        Some([before, after])
+    }
+
+    /// Does the same as [`retrace`](Self::retrace) in up to `slices` slices, and stops after the first that leaves a replay which
+    /// `is_enough`.
     pub(crate) fn retrace_in_slices(
         &self,
         period: RangeInclusive<SimTime>,

@@ -6,7 +6,6 @@ use crate::history::playback::SPEEDS;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::LessonAction;
-use crate::scenario::link::query_value;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::moves::{Allowance, Move};
@@ -19,6 +18,8 @@ pub(crate) mod view;
 
 /// The longest that the user waits for the next turn or the outcome, in real seconds. A longer stretch is played faster.
 const WAIT_SECONDS_MAX: f64 = 8.0;
+/// Stands for the turn in a play that has its outcome.
+const OVER: &str = "over";
 
 /// The source of moves that are watched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -186,19 +187,56 @@ impl OpenPuzzle {
         (self.is_solved() && !self.game.moves().is_empty()).then(|| notation::write(&self.game))
     }
 
-    /// Begins to show the moves in the query of an address, if it has any.
+    /// Begins to show the moves of an address.
     ///
     /// # Errors
     /// One sentence if they cannot be made in this puzzle.
-    pub(crate) fn watch_address(&mut self, query: &str) -> Result<(), String> {
-        let Some(list) = query_value(query, "moves") else {
-            return Ok(());
-        };
-
-        let moves = notation::read(&self.start, &list)
+    pub(crate) fn watch(&mut self, list: &str) -> Result<(), String> {
+        let moves = notation::read(&self.start, list)
             .ok_or("the moves in the address do not fit this puzzle; copy the link again, whole")?;
         self.begin_again(Some((Source::Link, moves)));
         Ok(())
+    }
+
+    /// Returns the user's play as a text like `2 1.8006`: the index of the turn that it waits in, or `over`, and its moves. It is empty
+    /// before the first move, and `None` while moves are watched.
+    pub(crate) fn play_so_far(&self) -> Option<String> {
+        let game = self.towards.as_ref().unwrap_or(&self.game);
+        let moves = notation::write(game);
+
+        self.watched.is_none().then(|| match game.outcome() {
+            _ if moves.is_empty() => moves,
+            Some(_) => format!("{OVER} {moves}"),
+            None => format!("{} {moves}", game.turn()),
+        })
+    }
+
+    /// Goes on with a [play](Self::play_so_far), each move of which can be taken back. One that does not fit the puzzle changes nothing.
+    pub(crate) fn resume(&mut self, play: &str) {
+        let Some((turn, list)) = play.split_once(' ') else {
+            return;
+        };
+        let Some(moves) = notation::read(&self.start, list) else {
+            return;
+        };
+        let game = match turn.parse() {
+            Ok(turn) => self.start.replayed(&moves, turn),
+            Err(_) => self.start.played_out(&moves),
+        };
+
+        let mut before = self.start.clone();
+        for (count, made) in moves.iter().enumerate() {
+            if before.turn() < made.turn {
+                self.earlier.push(before);
+            }
+            self.earlier
+                .push(self.start.replayed(&moves[..count], made.turn));
+            before = self.start.replayed(&moves[..=count], made.turn);
+        }
+        if before.turn() < game.turn() || game.outcome().is_some() {
+            self.earlier.push(before);
+        }
+        self.put(game);
     }
 
     fn allowance(&self) -> &Allowance {

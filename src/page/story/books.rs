@@ -6,11 +6,11 @@ use crate::analysis::diagnosis::{Remedy, Wording, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent, whole};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
-use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::news::{Audience, News};
-use crate::display::prospect::Stop;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
+use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room::prospect::Stop;
 use crate::simulation::Status;
 
 /// The shortest wait for a node's round that is worth skipping.

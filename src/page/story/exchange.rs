@@ -58,13 +58,6 @@ impl Tracker {
         true
     }
 
-    /// Takes back the choice of an exchange.
-    pub(crate) fn unchoose(&mut self) {
-        if matches!(self.wish, Wish::Chosen(_)) {
-            self.wish = Wish::Automatic;
-        }
-    }
-
     pub(crate) fn stop(&mut self) {
         (self.wish, self.exchange, self.target) = (Wish::Nothing, None, None);
     }

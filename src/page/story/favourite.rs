@@ -1,6 +1,7 @@
-//! The command that gives a node a new favourite by one click.
+//! The commands that give a node a new favourite: a typed one, or one from the shelf.
 
 use crate::base::names::SHELF;
+use crate::command::{Command, NodeRef, Target};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::joining::called;
@@ -31,4 +32,10 @@ pub(crate) fn command(snapshot: &Snapshot, id: NodeId) -> Option<String> {
     };
     let title = others.clone().find(is_free).or_else(|| others.next())?;
     Some(format!("book {} \"{title}\"", called(node)))
+}
+
+/// Returns the command that gives a node a typed title.
+pub(crate) fn typed_command(snapshot: &Snapshot, id: NodeId, title: String) -> Option<String> {
+    let target = Target::Node(NodeRef::Name(snapshot.node(id)?.name.to_string()));
+    Some(Command::Book { target, title }.to_string())
 }

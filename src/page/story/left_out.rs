@@ -3,9 +3,9 @@
 use super::{Offer, Situation};
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy, Wording};
 use crate::base::english::whole;
-use crate::display::prospect::Stop;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
+use crate::page::room::prospect::Stop;
 
 /// The most causes in a caption.
 const CAUSES_MAX: usize = 3;

@@ -5,8 +5,8 @@ use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::display::exchange::Target;
-use crate::display::membership::Standing;
 use crate::page::action::Action;
+use crate::page::room::membership::Standing;
 use crate::scenario::showcase::Showcase;
 
 /// How far the user has come in a protocol's scenario.

@@ -7,10 +7,10 @@ use super::exchange::Tracker;
 use super::showcase::Progress;
 use super::{Figures, Situation, Story, story};
 use crate::display::caption::YOU;
-use crate::display::following::{Choice, Cue, Followed, Follower};
 use crate::display::news::News;
 use crate::history::runs::History;
 use crate::message::NodeId;
+use crate::page::room::following::{Choice, Cue, Followed, Follower};
 use crate::simulation::Simulation;
 
 /// The least time for which a sentence stays, in real milliseconds.

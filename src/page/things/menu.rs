@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Effect, Icon, Thing, ThingAction};
+use super::person::Features;
+use super::{Icon, Thing, ThingAction, person};
 use crate::base::english::{counted, listed};
-use crate::display::implied_links::is_implied;
-use crate::display::snapshot::{CutLinks, Dot, NodeView, Snapshot, Status};
+use crate::display::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::room::implied_links::is_implied;
 
 /// The most messages that the menu of a link leads to.
 const MESSAGES_MAX: usize = 4;
@@ -17,6 +18,8 @@ const MESSAGES_MAX: usize = 4;
 pub(crate) struct Menu {
     pub title: String,
     pub actions: Vec<ThingAction>,
+    /// The number of the first actions that are shown at once. The others come on request.
+    pub frequent_count: usize,
     /// Other things with their titles: the way to those that the keyboard cannot reach, or that a click has missed.
     pub nearby: Vec<(Thing, String)>,
 }
@@ -32,21 +35,48 @@ pub(crate) struct Things<'a> {
     pub cuts: &'a CutLinks,
     /// The actions that replace those of the playground.
     pub allowed: Option<&'a [ThingAction]>,
+    pub features: Features,
+}
+
+impl Menu {
+    /// Returns the menu of a node; `None` if it is gone.
+    pub(crate) fn of_person(snapshot: &Snapshot, id: NodeId, features: Features) -> Option<Self> {
+        let index = snapshot.nodes.iter().position(|node| node.id == id)?;
+        let [frequent, rest] = person::actions(snapshot, index, features);
+
+        Some(Self {
+            title: snapshot.nodes[index].name.to_string(),
+            frequent_count: frequent.len(),
+            actions: [frequent, rest].concat(),
+            nearby: Vec::new(),
+        })
+    }
+
+    fn new(title: String, actions: Vec<ThingAction>) -> Self {
+        Self {
+            title,
+            frequent_count: actions.len(),
+            actions,
+            nearby: Vec::new(),
+        }
+    }
 }
 
 impl Things<'_> {
     /// Returns the menu of a thing; `None` if the thing is gone, or the menu would be empty.
     pub(crate) fn menu(&self, thing: Thing, is_for_keyboard: bool) -> Option<Menu> {
         let title = self.title(thing)?;
-        let actions = match (self.allowed, thing) {
-            (Some(allowed), _) => allowed
-                .iter()
-                .filter(|action| action.thing == thing)
-                .cloned()
-                .collect(),
-            (None, Thing::Person(id)) => self.person_actions(self.index_of(id)?),
-            (None, Thing::Link(a, b)) => self.link_actions(self.index_of(a)?, self.index_of(b)?),
-            (None, Thing::Message(number)) => message_actions(number),
+        let menu = match (self.allowed, thing) {
+            (Some(allowed), _) => {
+                let actions = allowed.iter().filter(|action| action.thing == thing);
+                Menu::new(title, actions.cloned().collect())
+            }
+            (None, Thing::Person(id)) => Menu::of_person(self.snapshot, id, self.features)?,
+            (None, Thing::Link(a, b)) => Menu::new(
+                title,
+                self.link_actions(self.index_of(a)?, self.index_of(b)?),
+            ),
+            (None, Thing::Message(number)) => Menu::new(title, message_actions(number)),
         };
 
         let nearby = match thing {
@@ -71,11 +101,7 @@ impl Things<'_> {
             .filter_map(|other| Some((other, self.title(other)?)))
             .collect();
 
-        (!actions.is_empty() || !nearby.is_empty()).then_some(Menu {
-            title,
-            actions,
-            nearby,
-        })
+        (!menu.actions.is_empty() || !nearby.is_empty()).then_some(Menu { nearby, ..menu })
     }
 
     pub(crate) fn has_actions(&self, thing: Thing) -> bool {
@@ -212,59 +238,6 @@ impl Things<'_> {
             .collect()
     }
 
-    fn person_actions(&self, index: usize) -> Vec<ThingAction> {
-        let NodeView {
-            id, name, status, ..
-        } = &*self.snapshot.nodes[index];
-        let thing = Thing::Person(*id);
-        let action = |icon, label, verb| command(thing, icon, label, format!("{verb} {name}"));
-
-        let freeze_or_thaw = match status {
-            Status::Up => action(Icon::Freeze, "Freeze", "freeze"),
-            Status::Frozen => action(Icon::Thaw, "Thaw", "thaw"),
-            Status::Dead => return vec![action(Icon::Power, "Restart", "restart")],
-        };
-        let mut actions = vec![freeze_or_thaw, action(Icon::Power, "Kill", "kill")];
-
-        let link_to = |other: &NodeView| {
-            (
-                other.id,
-                Action::Command(format!("link {name} {}", other.name)),
-            )
-        };
-        let partners: Vec<_> = self.strangers_to(index).map(link_to).collect();
-        if !partners.is_empty() {
-            actions.push(ThingAction {
-                thing,
-                icon: Icon::Link,
-                label: "Link to…".to_owned(),
-                effect: Effect::PickPerson(partners),
-            });
-        }
-        if *status == Status::Up {
-            actions.push(action(Icon::Gossip, "Gossip", "gossip"));
-        }
-        actions
-    }
-
-    /// Returns the living people who have no mutual link with the person at an index.
-    fn strangers_to(&self, index: usize) -> impl Iterator<Item = &NodeView> {
-        let nodes = &self.snapshot.nodes;
-        let mut is_known = vec![self.snapshot.choice.knows_everybody(); nodes.len()];
-        is_known[index] = true;
-        for &(a, b, is_mutual) in self.snapshot.links.iter() {
-            if is_mutual && (a == index || b == index) {
-                (is_known[a], is_known[b]) = (true, true);
-            }
-        }
-
-        let strangers = nodes
-            .iter()
-            .zip(is_known)
-            .filter(|(node, is_known)| !is_known && node.status != Status::Dead);
-        strangers.map(|(node, _)| &**node)
-    }
-
     fn link_actions(&self, a: usize, b: usize) -> Vec<ThingAction> {
         let are_peers = self
             .snapshot
@@ -276,7 +249,8 @@ impl Things<'_> {
         let (thing, cuts) = (Thing::link(a.id, b.id), &self.cuts.by_hand);
 
         let mut actions = Vec::new();
-        let mut add = |icon, label: &str, line| actions.push(command(thing, icon, label, line));
+        let mut add =
+            |icon, label: &str, line| actions.push(ThingAction::command(thing, icon, label, line));
 
         if let Some(number) = self.cuts.schedule_between(a.id, b.id) {
             add(
@@ -319,27 +293,14 @@ impl Things<'_> {
 
 fn message_actions(number: u64) -> Vec<ThingAction> {
     let thing = Thing::Message(number);
-    let action = |icon, label, end| command(thing, icon, label, format!("message {number} {end}"));
+    let action = |icon, label, end| {
+        ThingAction::command(thing, icon, label, format!("message {number} {end}"))
+    };
 
     vec![
         action(Icon::Drop, "Drop", "drop"),
         action(Icon::Delay, "Delay by 2 s", "delay 2s"),
         action(Icon::Duplicate, "Duplicate", "duplicate"),
-        ThingAction {
-            thing,
-            icon: Icon::Details,
-            label: "Details".to_owned(),
-            effect: Effect::Send(Action::Catch(Some(number))),
-        },
+        ThingAction::sending(thing, Icon::Details, "Details", Action::Catch(Some(number))),
     ]
-}
-
-/// Returns a button that gives a command.
-fn command(thing: Thing, icon: Icon, label: &str, line: String) -> ThingAction {
-    ThingAction {
-        thing,
-        icon,
-        label: label.to_owned(),
-        effect: Effect::Send(Action::Command(line)),
-    }
 }

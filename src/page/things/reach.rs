@@ -59,6 +59,8 @@ pub(crate) struct Anchor {
     /// The distance that the panel keeps.
     pub gap: f64,
     pub prefers_below: bool,
+    /// The distance that the panel keeps if it may stand at the side.
+    pub side_gap: Option<f64>,
 }
 
 impl Anchor {
@@ -79,6 +81,18 @@ impl Anchor {
             at,
             gap: (bottom - top) / 2.0 + outline.radius + GAP,
             prefers_below: at.y < height / 2.0,
+            side_gap: None,
+        }
+    }
+
+    /// Returns the anchor for a line of text of this width around a point. The panel opens below it, or else at its side. With a width of
+    /// zero it opens below or above.
+    pub(crate) fn of_line(at: Spot, width: f64) -> Self {
+        Self {
+            at,
+            gap: 12.0,
+            prefers_below: true,
+            side_gap: (width > 0.0).then_some(width / 2.0 + GAP),
         }
     }
 
@@ -107,7 +121,7 @@ impl Anchor {
         }
     }
 
-    /// Returns the upper left corner of a panel above or below the anchor, and wholly within the window.
+    /// Returns the upper left corner of a panel near the anchor, and wholly within the window.
     pub(crate) fn place(self, (width, height): Size, window: Size) -> Spot {
         let last = Spot::at(window.0 - MARGIN - width, window.1 - MARGIN - height);
         let (above, below) = (self.at.y - self.gap - height, self.at.y + self.gap);
@@ -116,11 +130,26 @@ impl Anchor {
         } else {
             above < MARGIN
         };
-        let (left, top) = (
-            self.at.x - width / 2.0,
-            if is_below { below } else { above },
-        );
+        let mut sides = self
+            .side_gap
+            .into_iter()
+            .flat_map(|gap| [self.at.x + gap, self.at.x - gap - width]);
+        let (left, top) = match sides.find(|left| (MARGIN..=last.x).contains(left)) {
+            Some(left) if !is_below => (left, self.at.y - height / 2.0),
+            _ => (
+                self.at.x - width / 2.0,
+                if is_below { below } else { above },
+            ),
+        };
 
-        Spot::at(left.min(last.x).max(MARGIN), top.min(last.y).max(MARGIN))
+        within_window(Spot::at(left, top), (width, height), window)
     }
+}
+
+/// Returns the nearest place for the upper left corner of a panel at which the window shows all of it.
+pub(crate) fn within_window(corner: Spot, (width, height): Size, window: Size) -> Spot {
+    Spot::at(
+        corner.x.min(window.0 - MARGIN - width).max(MARGIN),
+        corner.y.min(window.1 - MARGIN - height).max(MARGIN),
+    )
 }

@@ -4,10 +4,10 @@ use super::menu::{Menu, Things};
 use super::reach::{Anchor, FINGER_REACH, MOUSE_REACH, Outline, nearest};
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::display::geometry::Spot;
-use crate::display::implied_links::implied_links;
 use crate::display::snapshot::{CutLinks, Snapshotter, frame};
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::room::implied_links::implied_links;
 use crate::simulation::Simulation;
 use crate::test_support::{give, played};
 
@@ -35,6 +35,10 @@ fn with_things<T>(
         implied_links: &implied_links(run),
         cuts: &CutLinks::of(run),
         allowed,
+        features: super::person::Features {
+            has_books: true,
+            has_inspector: true,
+        },
     };
     read(&things)
 }
@@ -48,6 +52,7 @@ fn commands(run: &Simulation, thing: Thing) -> String {
     {
         let actions = match button.effect {
             Effect::Send(action) => vec![action],
+            Effect::EditFavourite(_) => Vec::new(),
             Effect::PickPerson(partners) => {
                 partners.into_iter().map(|(_, action)| action).collect()
             }
@@ -76,18 +81,34 @@ fn room_with_message() -> (Simulation, u64) {
 
 #[test]
 fn a_person_offers_the_commands_that_its_state_allows() {
-    for (then, expected) in [
+    let rest = "isolate ada, flap ada up 4s down 1s, slow ada 300ms, drift ada +10%, lie ada version, delete ada, remove ada";
+    for (then, frequent) in [
         ("", "freeze ada, kill ada, link ada cyd, gossip ada"),
-        ("freeze ada", "thaw ada, kill ada, link ada cyd"),
-        ("kill ada", "restart ada"),
         ("kill cyd", "freeze ada, kill ada, gossip ada"),
         (
             "protocol mail over everyone",
             "freeze ada, kill ada, gossip ada",
         ),
     ] {
-        assert_eq!(commands(&room(then), ADA), expected, "{then}");
+        assert_eq!(
+            commands(&room(then), ADA),
+            format!("{frequent}, {rest}"),
+            "{then}"
+        );
     }
+
+    assert_eq!(
+        commands(&room("kill ada"), ADA),
+        "restart ada, restart ada blank, remove ada"
+    );
+    assert!(
+        commands(&room("freeze ada"), ADA).starts_with("thaw ada, kill ada, link ada cyd, isolate")
+    );
+    let faulty = commands(&room("slow ada 1s\ndrift ada -5%\nlie ada ttl"), ADA);
+    assert!(
+        faulty.contains("slow ada off, drift ada 0%, honest ada"),
+        "{faulty}"
+    );
 }
 
 #[test]
@@ -200,6 +221,7 @@ fn a_panel_stays_in_the_window_and_clear_of_its_anchor() {
                 at: Spot::at(x, y),
                 gap: 10.0,
                 prefers_below,
+                side_gap: None,
             };
             let corner = anchor.place((300.0, 100.0), (390.0, 844.0));
 
@@ -280,4 +302,14 @@ fn a_cut_stays_within_reach_when_its_ends_are_no_peers_any_more() {
     let run = room("cut ada <-> bob\nunlink ada bob");
     assert_eq!(nearby(&run, ADA, None), [LINK]);
     assert_eq!(commands(&run, LINK), "heal ada <-> bob");
+}
+
+#[test]
+fn a_panel_that_has_no_room_below_its_line_stands_beside_it() {
+    let corner =
+        |x, y| Anchor::of_line(Spot::at(x, y), 200.0).place((400.0, 300.0), (1_280.0, 720.0));
+
+    assert_eq!(corner(600.0, 100.0), Spot::at(400.0, 112.0));
+    assert!(corner(600.0, 500.0).x >= 700.0);
+    assert!(corner(1_100.0, 500.0).x + 400.0 <= 1_000.0);
 }

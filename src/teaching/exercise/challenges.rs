@@ -9,7 +9,6 @@ pub(crate) struct Challenge {
     pub(crate) name: &'static str,
     pub(crate) question: Question,
     /// What it is about, in a few words.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) topic: &'static str,
     /// The text of its exercise file.
     pub(crate) text: &'static str,

@@ -4,13 +4,14 @@
 //! spelling, and a line that is nearly one of the format is an error. All other comments are the teacher's own.
 
 use super::{Check, Exercise, ExerciseStep, GradedSearch, TestRoom};
+use crate::base::comment::{Comment, Field, single_spaced};
 use crate::base::ratio::Ratio;
 use crate::base::text::{is_blank, joined, printable};
 use crate::base::time::Span;
 use crate::command::{parse, statements};
 use crate::protocol::Question;
 use crate::search::Extreme;
-use crate::teaching::comments::split_at_arrow;
+use crate::teaching::arrow::split_at_arrow;
 
 /// The most seeds that an exercise can ask for.
 const SEED_COUNT_MAX: u64 = 1_000;
@@ -18,7 +19,6 @@ const SEED_COUNT_MAX: u64 = 1_000;
 const EXTREME_CUT_MAX: Span = Span::from_secs(3_600);
 /// The indentation from which a line is code, whatever it says.
 const CODE_INDENT: usize = 5;
-const TAB_WIDTH: usize = 4;
 /// The advice for a room that cannot be read.
 const ROOM_ADVICE: &str = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
 
@@ -112,38 +112,13 @@ struct CommentLine<'a> {
     field: Option<Field<'a>>,
 }
 
-/// A comment of the form `name: value`.
-struct Field<'a> {
-    /// The words before the colon, in lower case and without a number.
-    name: String,
-    value: &'a str,
-}
-
 impl<'a> CommentLine<'a> {
     /// Reads a line of the file; `None` if it is no comment, or an empty one.
     fn parse(number: usize, line: &'a str) -> Option<Self> {
-        let comment = line.trim_matches(is_blank).strip_prefix('#')?;
-        let comment = comment.trim_start_matches('#');
-        let text = comment.trim_start_matches(is_blank);
-        let width = |c: char| match c {
-            '\t' => TAB_WIDTH,
-            _ => usize::from(c.is_whitespace()),
-        };
-        let indent = comment[..comment.len() - text.len()]
-            .chars()
-            .map(width)
-            .sum();
-        let field = text
-            .split_once([':', '：'])
-            .filter(|_| indent < CODE_INDENT);
-        let field = field.map(|(head, value)| {
-            let head = single_spaced(head).to_lowercase();
-            let name = head.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ');
-            Field {
-                name: name.to_owned(),
-                value: value.trim_matches(is_blank),
-            }
-        });
+        let comment = Comment::of(line)?;
+        let (indent, text) = (comment.indent(), comment.text());
+        let field = comment.field().filter(|_| indent < CODE_INDENT);
+
         (!text.is_empty()).then_some(Self {
             number,
             indent,
@@ -154,8 +129,16 @@ impl<'a> CommentLine<'a> {
 
     /// Returns its key and the text after the colon.
     fn key_and_value(&self) -> Option<(Key, &'a str)> {
-        let Field { name, value } = self.field.as_ref()?;
-        Some((Key::from_name(name)?, value))
+        Some((Key::from_name(&self.name()?)?, self.field?.value))
+    }
+
+    /// Returns the words before its colon, in lower case and without a number.
+    fn name(&self) -> Option<String> {
+        let key = self.field?.key();
+        Some(
+            key.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ')
+                .to_owned(),
+        )
     }
 
     fn key(&self) -> Option<Key> {
@@ -179,11 +162,6 @@ impl<'a> CommentLine<'a> {
 fn looks_like_code(text: &str) -> bool {
     let is_call = text.ends_with(");") || text.starts_with("expect(");
     is_call || text.ends_with(['{', '}']) || text.ends_with(';') && text.contains('=')
-}
-
-/// Returns the words of a text with one ordinary space between them.
-fn single_spaced(text: &str) -> String {
-    Vec::from_iter(printable(text).split_whitespace()).join(" ")
 }
 
 /// Returns the comments of a file that are not empty.
@@ -499,10 +477,7 @@ impl Reader {
 
     /// Returns the key that a comment without one was probably meant to have.
     fn intended_key(&self, line: &CommentLine<'_>, next: Option<&CommentLine<'_>>) -> Option<Key> {
-        let misspelt = line
-            .field
-            .as_ref()
-            .and_then(|field| Key::from_misspelling(&field.name));
+        let misspelt = line.name().and_then(|name| Key::from_misspelling(&name));
         if let Some(key) = misspelt {
             return Some(key).filter(|key| !self.is_story(*key, line, next));
         }

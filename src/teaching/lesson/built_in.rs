@@ -1,5 +1,6 @@
 //! The built-in lessons: the introductory series, the puzzles, and the real failures.
 
+use crate::base::comment::values;
 use std::ops::Range;
 
 use super::{Lesson, lines_with_keys};
@@ -28,9 +29,7 @@ impl BuiltInLesson {
     /// Returns the systems for which the failure was reported, and the year; empty if the lesson is no real failure.
     #[must_use]
     pub fn reported_for(&self) -> &'static str {
-        let mut lines = self.text.lines();
-        let systems = lines.find_map(|line| line.strip_prefix("# reported for: "));
-        systems.unwrap_or_default()
+        values(self.text, "reported for").next().unwrap_or_default()
     }
 
     /// Returns its question.

@@ -4,7 +4,7 @@
 //! as in a real failure without a choice.
 
 use super::{Lesson, Problem, Stop, Try, lines_with_keys, read_try_button};
-use crate::teaching::comments::split_at_arrow;
+use crate::teaching::arrow::split_at_arrow;
 
 /// The names of the fixes of a lesson, which has no more than these.
 pub(crate) const FIX_LETTERS: [char; 4] = ['A', 'B', 'C', 'D'];

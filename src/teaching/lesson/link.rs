@@ -69,7 +69,6 @@ pub fn decode_link_body(body: &str) -> Result<String, String> {
 ///
 /// Links of the first version have no checksum. The files that the page put into them end with a line break; others may be made from a file
 /// without one, so they open with the warning.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn open_link_body(body: &str) -> Result<(String, Option<&'static str>), String> {
     let text = decode_link_body(body)?;
     let validation = if is_exercise(&text) {

@@ -11,10 +11,11 @@ use super::{
     BuiltInLesson, Count, KEYS, KeyedLine, Lesson, Problem, RawLesson, Try, find_node,
     lines_with_keys, split_into_lessons, split_off_button,
 };
+use crate::base::comment::{Comment, Field};
 use crate::base::sort;
 use crate::base::text::{nearest, printable};
 use crate::simulation::Simulation;
-use crate::teaching::comments::{comment_text, split_at_arrow};
+use crate::teaching::arrow::split_at_arrow;
 
 /// The most problems that are listed.
 const LISTED_PROBLEMS_MAX: usize = 20;
@@ -106,10 +107,7 @@ fn is_meant_as_lesson(text: &str) -> bool {
 fn intended_key(line: &str) -> Option<&'static str> {
     /// The shortest beginning of a key that is taken for it, like `guess` for `guesses`.
     const PREFIX_BYTES_MIN: usize = 4;
-    let (head, _) = comment_text(line)?
-        .trim_start_matches('#')
-        .split_once(':')?;
-    let head = head.trim();
+    let head = Field::of(line)?.head;
     // Without its time or number.
     let head_without_time = head.split(|c: char| c.is_ascii_digit()).next()?.trim();
     let begins_with_head = |key: &&str| {
@@ -132,7 +130,8 @@ struct LineProblems {
 
 /// Returns the mistakes that can be seen without playing the lesson.
 fn check_lines(text: &str) -> LineProblems {
-    let has_words = |line: &str| comment_text(line).is_some_and(|text| !text.is_empty());
+    let has_words =
+        |line: &str| Comment::of(line).is_some_and(|comment| !comment.text().is_empty());
     let title_line_number = text.lines().position(has_words).map(|index| index + 1);
     let has_about = lines_with_keys(text, &["about"]).next().is_some();
     let (is_puzzle, has_fixes) = (is_puzzle(text), has_fixes(text));
@@ -238,7 +237,7 @@ fn misspelt_key_sentence(
     is_after_first_key: bool,
     continues_sentence: bool,
 ) -> Option<String> {
-    let comment = comment_text(line)?;
+    let comment = Comment::of(line)?.text();
     let example_of = |key: &str| match key {
         "at" | "after" => format!("# {key} 5s:"),
         key => format!("# {key}:"),
@@ -246,10 +245,14 @@ fn misspelt_key_sentence(
     if let Some(key) =
         intended_key(line).filter(|key| is_after_first_key || TYPICAL_KEYS.contains(key))
     {
-        let head = comment.split(':').next().unwrap_or_default();
+        let head = line
+            .trim()
+            .split_inclusive([':', '：'])
+            .next()
+            .unwrap_or_default();
         let (head, example) = (printable(head), example_of(key));
         return Some(format!(
-            "a lesson has no line # {head}:; did you mean {example}?"
+            "a lesson has no line {head}; did you mean {example}?"
         ));
     }
     if continues_sentence {

@@ -5,7 +5,7 @@
 
 use super::{KeyedLine, Lesson};
 use crate::base::text::{nearest, printable};
-use crate::teaching::comments::split_at_arrow;
+use crate::teaching::arrow::split_at_arrow;
 
 /// An arrangement of the people in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

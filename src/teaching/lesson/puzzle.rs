@@ -1,10 +1,10 @@
 //! Puzzles: lessons with a goal instead of a guess, and the lines of a file that describe them.
 
 use super::{KeyedLine, Problem, lines_with_keys};
+use crate::base::comment::Comment;
 use crate::base::text::{printable, quoted};
 use crate::base::time::{SimTime, Span};
 use crate::scenario::file::ScenarioFile;
-use crate::teaching::comments::comment_text;
 
 use goal::PuzzleGoal;
 use moves::Allowance;
@@ -147,7 +147,7 @@ fn read_goals(text: &str) -> Result<Vec<PuzzleGoal>, Problem> {
 /// Reads the goals of one line. A misspelt title would be lacked by everyone, so a command of the file has to name it.
 fn read_goal_line(value: &str, text: &str) -> Result<Vec<PuzzleGoal>, String> {
     let goals = PuzzleGoal::parse(value)?;
-    let mut commands = text.lines().filter(|line| comment_text(line).is_none());
+    let mut commands = text.lines().filter(|line| Comment::of(line).is_none());
 
     match goals[0].title() {
         Some(title) if !commands.any(|line| line.contains(title)) => Err(format!(

@@ -2,8 +2,8 @@
 
 use super::built_in::PUZZLES;
 use super::{BuiltInLesson, Lesson};
+use crate::base::comment::{Comment, values};
 use crate::base::text::quoted;
-use crate::scenario::link::query_value;
 
 /// The number of rooms of a puzzle that has any, besides its original.
 pub(crate) const ROOM_COUNT: usize = 64;
@@ -44,24 +44,19 @@ impl PuzzleRoom {
             .map(Self::original)
     }
 
-    /// Reads a query like `?lesson=bridge&room=17`; `None` if it names no single puzzle.
+    /// Returns the same puzzle in the room with this number in addresses.
     ///
     /// # Errors
     /// One sentence if the puzzle has no such room.
-    pub(crate) fn of_query(query: &str) -> Result<Option<Self>, String> {
-        let original = query_value(query, "lesson").and_then(|slug| Self::named(&slug));
-        let (Some(puzzle), Some(number)) = (original, query_value(query, "room")) else {
-            return Ok(original);
-        };
-
+    pub(crate) fn numbered(self, number: &str) -> Result<Self, String> {
         match number.parse() {
-            _ if !puzzle.has_rooms() => {
+            _ if !self.has_rooms() => {
                 Err("this puzzle has only one room; leave room= out of the address".to_owned())
             }
-            Ok(number @ 1..=ROOM_COUNT) => Ok(Some(puzzle.nth(number - 1))),
+            Ok(number @ 1..=ROOM_COUNT) => Ok(self.nth(number - 1)),
             _ => Err(format!(
                 "there is no room {}; write room=1 to room={ROOM_COUNT} in the address",
-                quoted(&number)
+                quoted(number)
             )),
         }
     }
@@ -119,7 +114,7 @@ impl PuzzleRoom {
         self.list()
             .unwrap_or_default()
             .lines()
-            .filter(|line| !line.starts_with('#'))
+            .filter(|line| Comment::of(line).is_none())
     }
 
     /// Returns the puzzle with links like `ada-grace grace-tony`.
@@ -128,15 +123,12 @@ impl PuzzleRoom {
         let links = links
             .split(' ')
             .map(|link| format!("link {}", link.replace('-', " ")));
-        let hints = self
-            .list()
-            .unwrap_or_default()
-            .lines()
-            .filter(|line| line.starts_with(HINT));
+        let hints =
+            values(self.list().unwrap_or_default(), "hint").map(|hint| format!("{HINT} {hint}"));
 
         let mut lines: Vec<String> = self.puzzle().text.lines().map(str::to_owned).collect();
         replace_lines(&mut lines, "link ", links.collect());
-        replace_lines(&mut lines, HINT, hints.map(str::to_owned).collect());
+        replace_lines(&mut lines, HINT, hints.collect());
 
         Lesson::read(&lines.join("\n"), 0).expect("a test reads every room")
     }

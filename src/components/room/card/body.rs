@@ -10,13 +10,14 @@ use super::{RoomCardProps, name_with_left_mark};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::handlers::store_on_click;
-use crate::display::excerpt::{Excerpt, named_peer_count};
 use crate::display::people::colour_class;
+use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{
     CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
 };
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::room::excerpt::{Excerpt, named_peer_count};
 
 /// The fewest lines of a table: one row, and the button that shows the others.
 const TABLE_LINES_MIN: usize = 2;
@@ -44,23 +45,24 @@ pub(super) fn full_body(
                     rows={&content.table}
                     unlisted_count={content.more_books}
                     lines_max={props.lines.table}
-                    followed_origin={props.followed_origin}
+                    shared_rows={props.shared_rows.clone().unwrap_or_default()}
                     {has_tab_stops}
-                    stops_at_own_book={props.card_props.is_stop && !props.is_in_puzzle}
+                    stops_at_own_book={props.card_props.is_stop}
+                    holder_status={(!props.is_in_puzzle).then_some(node.status)}
                     has_failure_detector={content.keeps_watch}
                 />
             }
             if let Some(command) = &props.join_command {
                 <p class="peers newcomer">
-                    <span class="peers-title">{ "Knows nobody yet" }</span>
+                    <span class="peers-title">{ "No peers" }</span>
                     <button
                         type="button"
                         class="inline"
                         tabindex={tab_index(has_tab_stops)}
-                        title={format!("watercooler {command}")}
+                        translate="no"
                         onclick={send_on_click(dispatch, Action::Command(command.clone()))}
                     >
-                        { "Join" }
+                        { command }
                     </button>
                 </p>
             } else {
@@ -78,6 +80,7 @@ pub(super) fn full_body(
                 visible_count={props.lines.log}
                 is_playing={props.is_playing}
                 {is_hovered}
+                open_message={props.open_message}
                 is_tab_stop={has_tab_stops}
             />
         </>
@@ -106,11 +109,11 @@ struct CollapsibleBooksTableProps {
     unlisted_count: usize,
     /// The number of lines that fit.
     lines_max: usize,
-    /// The origin of the followed news.
-    followed_origin: Option<NodeId>,
+    shared_rows: Rc<Vec<NodeId>>,
     /// The Tab key may stop in it.
     has_tab_stops: bool,
     stops_at_own_book: bool,
+    holder_status: Option<Status>,
     /// A failure detector runs.
     has_failure_detector: bool,
 }
@@ -122,16 +125,13 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     let lines_max = props.lines_max.max(TABLE_LINES_MIN);
     let overflows = props.rows.len() > lines_max;
     let (rows, toggle_label): (Vec<TableRow>, _) = if overflows && !*is_expanded {
-        let pinned: Vec<NodeId> = std::iter::once(props.holder)
-            .chain(props.followed_origin)
-            .collect();
         // The button takes the last line.
-        let excerpt = Excerpt::of(&props.rows, &pinned, lines_max - 1);
+        let excerpt = Excerpt::of(&props.rows, props.holder, &props.shared_rows, lines_max - 1);
         (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
     } else {
         (
             props.rows.iter().take(TABLE_ROWS_MAX).cloned().collect(),
-            "Show only the news".to_owned(),
+            "Show fewer rows".to_owned(),
         )
     };
     // Rows beyond `TABLE_ROWS_MAX` are counted with the books that the view has left out.
@@ -145,7 +145,7 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     html! {
         <>
             <div
-                class={classes!("card-table", "scrolls", overflows.then_some("long"))}
+                class={classes!("card-table", "scrolls", overflows.then_some(if *is_expanded { "long expanded" } else { "long" }))}
                 role="group"
                 aria-label={format!("Table of {}", props.holder_name)}
                 tabindex={tab_index(props.has_tab_stops && can_scroll)}
@@ -157,6 +157,7 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
                     holder_name={Rc::clone(&props.holder_name)}
                     {rows}
                     has_tab_stop={props.stops_at_own_book}
+                    holder_status={props.holder_status}
                     has_failure_detector={props.has_failure_detector}
                 />
                 if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
@@ -167,9 +168,10 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
                     class="other-rows inline"
                     tabindex={tab_index(props.has_tab_stops)}
                     aria-expanded={is_expanded.to_string()}
+                    title={toggle_label.clone()}
                     onclick={store_on_click(&is_expanded, !*is_expanded)}
                 >
-                    { toggle_label }
+                    <span>{ toggle_label }</span>
                 </button>
             }
         </>

@@ -6,10 +6,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::components::widgets::controls::tab_index;
-use crate::components::widgets::handlers::state_setter;
+use crate::components::widgets::floating::focus_first;
+use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};
+use crate::components::widgets::popover::{is_within, move_focus};
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::cards::LogLine;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CardLogProps {
@@ -23,16 +25,20 @@ pub(super) struct CardLogProps {
     /// The pointer is on the card.
     pub is_hovered: bool,
     pub is_tab_stop: bool,
+    /// The number of the message that is open.
+    pub open_message: Option<u64>,
 }
 
-/// The log. While the user reads further back during playback, it stands still; when the user leaves it, it shows the latest lines again.
+/// The log. It stands still during playback while the user points at it, is on one of its lines by keyboard, or reads further back. When
+/// the user leaves it, it shows the latest lines again.
 #[component]
 pub(super) fn CardLog(props: &CardLogProps) -> Html {
     let list = use_node_ref();
     let (has_focus, is_scrolled) = (use_state_eq(|| false), use_state_eq(|| false));
+    let (is_pointed_at, is_on_line) = (use_state_eq(|| false), use_state_eq(|| false));
     let is_in_use = props.is_hovered || *has_focus;
     let shown = use_mut_ref(Vec::new);
-    if !(props.is_playing && *is_scrolled) {
+    if !(props.is_playing && (*is_scrolled || *is_pointed_at || *is_on_line)) {
         shown.borrow_mut().clone_from(&props.lines);
     }
     let left_list = list.clone();
@@ -49,25 +55,31 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     } else {
         props.visible_count
     };
-    // The first click gives the list the focus, which points at the card. So the line is pointed at again.
-    let dispatch = props.dispatch.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        let line = event
-            .target_unchecked_into::<Element>()
-            .closest("li")
-            .ok()
-            .flatten();
-        if let Some(pointed) = line.and_then(|line| line.get_attribute("data-point")?.parse().ok())
-        {
-            dispatch.emit(Action::Point(Some(pointed)));
-            dispatch.emit(Action::Room(RoomAction::FollowPointed));
+    let onkeydown = {
+        let list = list.clone();
+        move |event: KeyboardEvent| walk_lines(&list, event)
+    };
+    let onfocusin = {
+        let (has_focus, is_on_line) = (has_focus.setter(), is_on_line.setter());
+        move |event: FocusEvent| {
+            has_focus.set(true);
+            is_on_line.set(is_within(&event, ".card-log li"));
         }
-    });
+    };
+    let onfocusout = move |_| {
+        has_focus.set(false);
+        is_on_line.set(false);
+    };
+
     let shown = shown.borrow();
+    let is_behind = shown.first() != props.lines.first();
     let items = shown.iter().take(drawn_count).map(|line| {
         // A message that is received and passed on is one entry, but has two lines.
         let key = line.number * 2 + u64::from(line.is_outgoing);
-        html! { <LogItem {key} {line} /> }
+        let is_open = props
+            .open_message
+            .is_some_and(|number| line.messages.contains(&number));
+        html! { <LogItem {key} dispatch={&props.dispatch} {line} {is_open} /> }
     });
     html! {
         <div class="card-events">
@@ -76,26 +88,57 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
                 class="card-log scrolls"
                 aria-label={format!("Log of {}, latest first", props.holder_name)}
                 tabindex={tab_index(props.is_tab_stop)}
-                {onclick}
-                onkeydown={stop_scroll_key_propagation}
-                onfocus={state_setter(&has_focus).reform(|_| true)}
-                onblur={state_setter(&has_focus).reform(|_| false)}
+                {onkeydown}
+                {onfocusin}
+                {onfocusout}
+                // A click gives no line the focus, which would keep the log still after the pointer has left.
+                onmousedown={|event: MouseEvent| if is_within(&event, ".card-log li") { event.prevent_default() }}
+                onpointerenter={state_setter(&is_pointed_at).reform(|_| true)}
+                onpointerleave={state_setter(&is_pointed_at).reform(|_| false)}
                 onscroll={state_setter(&is_scrolled).reform(|event: Event| event.target_unchecked_into::<Element>().scroll_top() > 0)}
             >
                 { for items }
             </ol>
+            if is_behind { <span class="card-log-waits" aria-hidden="true">{ "The log waits for you" }</span> }
         </div>
+    }
+}
+
+/// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest.
+fn walk_lines(list: &NodeRef, event: KeyboardEvent) {
+    let is_on_line = is_within(&event, ".card-log li");
+    match &*event.key() {
+        key @ ("ArrowDown" | "ArrowUp") if is_on_line => {
+            move_focus(list, &event, key == "ArrowUp");
+            consume_event(&event);
+        }
+        key @ ("ArrowDown" | "ArrowUp" | "Enter") if !is_on_line => {
+            focus_first(list, "button");
+            // Enter goes on to press the line that has the focus now.
+            if key != "Enter" {
+                consume_event(&event);
+            }
+        }
+        _ => stop_scroll_key_propagation(event),
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct LogItemProps {
+    dispatch: Callback<Action>,
     line: Rc<LogLine>,
+    is_open: bool,
 }
 
 /// A line of the log. It is a component so that only new lines are rendered.
 #[component]
-fn LogItem(LogItemProps { line }: &LogItemProps) -> Html {
+fn LogItem(
+    LogItemProps {
+        dispatch,
+        line,
+        is_open,
+    }: &LogItemProps,
+) -> Html {
     let tenths = line.at.as_micros() / 100_000;
     let (arrow, direction) = if line.is_outgoing {
         ("→ ", "to ")
@@ -103,12 +146,8 @@ fn LogItem(LogItemProps { line }: &LogItemProps) -> Html {
         ("← ", "from ")
     };
     let colon = if line.content.is_empty() { "" } else { ": " };
-    html! {
-        <li
-            class={format!("tone-{}", line.tone.name())}
-            title={line.sentence.clone()}
-            data-point={Pointed::Entry(line.number).to_string()}
-        >
+    let parts = html! {
+        <>
             <span class="at">{ format!("{}.{}", tenths / 10, tenths % 10) }</span>
             <span
                 class={classes!("what", line.is_print.then_some("printed"))}
@@ -122,6 +161,23 @@ fn LogItem(LogItemProps { line }: &LogItemProps) -> Html {
                 { &line.content }
             </span>
             <span class="outcome">{ &line.outcome }</span>
+        </>
+    };
+
+    let pressed = Rc::clone(line);
+    let onclick = dispatch
+        .reform(move |event: MouseEvent| open_message_action(&event, pressed.messages.clone()));
+    html! {
+        <li
+            class={classes!(format!("tone-{}", line.tone.name()), is_open.then_some("open"))}
+            title={line.sentence.clone()}
+            data-point={Pointed::Entry(line.number).to_string()}
+        >
+            if line.messages.is_empty() {
+                <div class="line">{ parts }</div>
+            } else {
+                <button type="button" class="line" tabindex="-1" {onclick}>{ parts }</button>
+            }
         </li>
     }
 }

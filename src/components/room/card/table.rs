@@ -6,10 +6,12 @@ use yew::prelude::*;
 
 use super::name_with_left_mark;
 use crate::components::question::opinion_cell;
-use crate::components::room::node_actions::send_on_first_click;
-use crate::components::widgets::controls::{send_on_click, table_head};
-use crate::components::widgets::handlers::send_on_key;
+use crate::components::room::favourite_field::FavouriteField;
+use crate::components::widgets::controls::{send_on_click, tab_index, table_head};
+use crate::components::widgets::floating::focus_first;
+use crate::components::widgets::handlers::{send_on_first_click, state_setter};
 use crate::display::people::colour_class;
+use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
@@ -30,11 +32,13 @@ pub(crate) struct BooksTableProps {
     /// The Tab key stops at the node's own book.
     #[prop_or_default]
     pub has_tab_stop: bool,
+    /// The node's status; `None` where its favourite cannot be edited.
+    pub holder_status: Option<Status>,
 }
 
 /// The table. It is a component because it changes far less often than the log beside it.
 ///
-/// A click on a book follows it, and one on the node's own favourite changes it. The node's menu has both for the keyboard.
+/// A click on a book follows it, and one on the node's own favourite edits it. The node's menu has both too.
 #[component]
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
     let mut headings = if props.has_failure_detector {
@@ -64,61 +68,123 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         RowState::Current => ("", ""),
     };
     let (title, version) = match &row.book {
-        Some((title, version)) => (title.to_string(), format!("{version_prefix}v{version}")),
+        Some((title, version)) => (title.to_string(), format!("v{version}")),
         None => ("not heard yet".to_owned(), String::new()),
     };
     let (origin, holder) = (&row.person, props.holder);
     let origin_name = name_with_left_mark(&origin.name, origin.has_left);
-    let (click_class, tooltip_suffix, action) = if origin.id == holder {
-        (
-            Some("changes"),
-            ": click for a new favourite",
-            Some(RoomAction::NewFavourite(holder)),
-        )
-    } else if origin.colour.is_some() {
-        // Only the nodes in the room have colours; the book of another origin cannot be followed.
-        (
-            Some("follows"),
-            ": click to follow it",
-            Some(RoomAction::Follow {
-                holder,
-                origin: origin.id,
-            }),
-        )
-    } else {
-        (None, "", None)
-    };
-    let onclick = action.map(|action| send_on_first_click(&props.dispatch, Action::Room(action)));
-    let is_tab_stop = origin.id == holder && props.has_tab_stop;
-    let onkeydown = is_tab_stop.then(|| {
-        send_on_key(&props.dispatch, move |event| {
-            matches!(&*event.key(), "Enter" | " ")
-                .then_some(Action::Room(RoomAction::NewFavourite(holder)))
-        })
+
+    // Only the nodes in the room have colours; the book of another origin cannot be followed.
+    let can_follow = origin.id != holder && origin.colour.is_some();
+    let follow = Action::Room(RoomAction::Follow {
+        holder,
+        origin: origin.id,
     });
     html! {
-        <tr key={origin.id.0} class={classes!(class, origin.colour.map(colour_class))}>
+        <tr
+            key={origin.id.0}
+            class={classes!(class, origin.colour.map(colour_class), (origin.id == holder).then_some("own"))}
+        >
             <th scope="row" class="who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
             <td class="port" translate="no">{ for origin.port }</td>
-            <td
-                class={classes!("title", click_class)}
-                title={format!("{title}{tooltip_suffix}")}
-                translate={row.book.is_some().then_some("no")}
-                tabindex={is_tab_stop.then_some("0")}
-                {onclick}
-                {onkeydown}
-            >
-                { title }
-            </td>
+            if let Some(status) = props.holder_status.filter(|_| origin.id == holder) {
+                <OwnFavourite
+                    dispatch={&props.dispatch}
+                    {holder}
+                    holder_name={Rc::clone(&props.holder_name)}
+                    {title}
+                    {status}
+                    is_tab_stop={props.has_tab_stop}
+                />
+            } else {
+                <td
+                    class={classes!("title", can_follow.then_some("follows"))}
+                    title={if can_follow { format!("{title}: click to follow it") } else { title.clone() }}
+                    translate={row.book.is_some().then_some("no")}
+                    onclick={can_follow.then(|| send_on_first_click(&props.dispatch, follow))}
+                >
+                    { title }
+                </td>
+            }
             if props.has_failure_detector {
                 { opinion_cell(row.seems.as_ref()) }
             } else {
-                <td class="version" title={version.clone()}>{ version }</td>
+                <td class="version">
+                    if !version_prefix.is_empty() { <span class="state">{ version_prefix }</span> }
+                    { version }
+                </td>
             }
             if props.has_why_buttons {
                 <td>{ why_button(props, row) }</td>
             }
         </tr>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct OwnFavouriteProps {
+    dispatch: Callback<Action>,
+    holder: NodeId,
+    holder_name: Rc<str>,
+    title: AttrValue,
+    status: Status,
+    is_tab_stop: bool,
+}
+
+/// The cell with a node's own favourite, which a click turns into a field.
+#[component]
+fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
+    let (cell, is_editing, holder) = (use_node_ref(), use_state_eq(|| false), props.holder);
+    let (dispatch, set_editing) = (props.dispatch.clone(), state_setter(&is_editing));
+
+    // The selected node keeps its card, even in a large room.
+    let onclick = set_editing.reform(move |_: MouseEvent| {
+        dispatch.emit(Action::Select(Some(holder)));
+        true
+    });
+    let on_cancel = set_editing.reform({
+        let cell = cell.clone();
+        move |()| {
+            if cell
+                .cast::<web_sys::Element>()
+                .is_some_and(|cell| cell.matches(":focus-within") == Ok(true))
+            {
+                focus_first(&cell, ".changes");
+            }
+            false
+        }
+    });
+    let on_title = props.dispatch.reform({
+        let close = on_cancel.clone();
+        move |title| {
+            close.emit(());
+            Action::Room(RoomAction::SetFavourite(holder, title))
+        }
+    });
+
+    html! {
+        <td class="title" ref={cell}>
+            <button
+                type="button"
+                class="changes"
+                translate="no"
+                tabindex={tab_index(props.is_tab_stop && !*is_editing)}
+                title={format!("{}: click to type another", props.title)}
+                aria-label={format!("{}: change the favourite of {}", props.title, props.holder_name)}
+                {onclick}
+            >
+                { &props.title }
+            </button>
+            if *is_editing {
+                <FavouriteField
+                    holder={props.holder_name.to_string()}
+                    title={&props.title}
+                    status={props.status}
+                    {on_title}
+                    {on_cancel}
+                />
+            }
+        </td>
     }
 }
 

@@ -162,5 +162,18 @@ fn scroll_to_card(container: &Element, named: NamedCard, snapshot: &Snapshot) ->
         .min(card.top() - bounds.top());
     // Rows of full cards snap into place.
     list.set_scroll_top(list.scroll_top() + shift_px.ceil() as i32);
+
+    // On a phone the page scrolls, and not the list.
+    if named.is_newcomer && list.scroll_height() <= list.client_height() + SLIVER_PX as i32 {
+        scroll_page_to(&name_button.closest(".card").ok()??)?;
+    }
+    Some(())
+}
+
+/// Puts a card into the middle of the window, if the page scrolls at all.
+fn scroll_page_to(card: &Element) -> Option<()> {
+    let (window, card) = (web_sys::window()?, card.get_bounding_client_rect());
+    let margin = (window.inner_height().ok()?.as_f64()? - card.height()) / 2.0;
+    window.scroll_by_with_x_and_y(0.0, card.top() - margin * 0.8);
     Some(())
 }

@@ -12,18 +12,22 @@ use yew::prelude::*;
 use super::exchange::{ExchangeLayer, rules_button};
 use super::layers::{Canvases, Layers};
 use super::legend::{Legend, RecentMessageKinds};
-use super::names::{NamePlacement, make_room_for_preferred_names, name_areas, place_names};
+use super::names::{
+    NamePlacement, level_name, make_room_for_preferred_names, name_areas, place_names,
+};
 use super::scene::{NodeLayout, PictureScene, SVG_NODES_MAX};
 use super::svg_room::SvgRoom;
 use super::titles::titles_fit;
 use super::tools::{ToolCallbacks, Zoom, tools_menu};
 use super::{PictureProps, following};
+use crate::components::room::action_panel::Choice;
 use crate::components::room::context::RoomContext;
 use crate::display::animation::Subscription;
 use crate::display::geometry::{FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::Tool;
+use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
 use crate::page::things::Thing;
 
 use choosing::{Choosing, listen_for_cancel};
@@ -31,7 +35,6 @@ use choosing::{Choosing, listen_for_cancel};
 mod choosing;
 mod input;
 mod overlay;
-mod panel;
 mod targets;
 mod waiting;
 
@@ -75,7 +78,9 @@ pub(super) enum PictureMsg {
     /// Splits the room into the painted nodes and the others.
     Partition,
     ClearPaint,
-    Choose(panel::Choice),
+    /// Sends the dragged people back to their seats.
+    Reseat,
+    Choose(Choice),
     /// Cancels the gesture, and closes the actions of a thing.
     Cancel,
 }
@@ -89,6 +94,8 @@ enum Gesture {
     Pressing(Spot),
     /// Dragging the picture, with the pointer's last position.
     Panning(Spot),
+    /// Dragging a person, whose centre is this far from the pointer.
+    Dragging(NodeId, Spot),
     /// Choosing the nodes of one side of a partition.
     Painting(PaintMode),
 }
@@ -125,7 +132,8 @@ pub(super) struct InteractivePicture {
     nodes_canvas: NodeRef,
     messages_canvas: NodeRef,
     node_layout: NodeLayout,
-    /// The positions on the screen: with the zoom and the glide applied.
+    dragged_seats: DraggedSeats,
+    /// The positions on the screen: with the drags, the zoom and the glide applied.
     screen_seating: Rc<Seating>,
     /// Where each node's name stands relative to its disc.
     name_placements: Rc<Vec<NamePlacement>>,
@@ -183,6 +191,15 @@ impl Component for InteractivePicture {
         if props.size != old.size || props.picture_props.layout != old.picture_props.layout {
             self.viewport = Viewport::default();
         }
+        let (now, before) = (&props.picture_props, &old.picture_props);
+        let is_reseated = now.layout != before.layout
+            || now.snapshot.sides != before.snapshot.sides
+            || props.room_context.opening_count != old.room_context.opening_count
+            || !can_drag(ctx);
+        if is_reseated && !self.dragged_seats.is_empty() {
+            self.dragged_seats = DraggedSeats::default();
+            self.update_screen_seating(ctx);
+        }
         self.sync_with_props(ctx);
         self.refresh_choosing(ctx, old);
         self.sync_waiting(ctx);
@@ -230,6 +247,11 @@ impl Component for InteractivePicture {
                 self.painted_nodes.clear();
                 true
             }
+            PictureMsg::Reseat => {
+                self.dragged_seats = DraggedSeats::default();
+                self.update_seating_and_names(ctx);
+                true
+            }
             PictureMsg::Choose(choice) => {
                 self.on_choice(ctx, choice);
                 true
@@ -269,6 +291,8 @@ impl Component for InteractivePicture {
             (self.viewport != Viewport::default()).then_some("enlarged"),
             (self.node_layout.is_settling() || self.glide.is_some()).then_some("settling"),
             self.hover.map(|_| "on-thing"),
+            can_drag(ctx).then_some("draggable"),
+            matches!(self.gesture, Gesture::Dragging(..)).then_some("dragging"),
             format!("tool-{}", self.tool.slug()),
         );
 
@@ -432,6 +456,8 @@ impl InteractivePicture {
         let callbacks = ToolCallbacks {
             on_tool: ctx.link().callback(PictureMsg::SelectTool),
             on_zoom: ctx.link().callback(PictureMsg::Zoom),
+            on_reseat: (!self.dragged_seats.is_empty())
+                .then(|| ctx.link().callback(|_| PictureMsg::Reseat)),
         };
         tools_menu(
             dispatch,
@@ -500,7 +526,7 @@ impl InteractivePicture {
             } else if !has_same_node_count {
                 self.glide = None;
             }
-            self.update_screen_seating();
+            self.update_screen_seating(ctx);
         }
         if !self.has_nodes_on_canvas(ctx) {
             targets::with_things(ctx, |things| {
@@ -542,19 +568,25 @@ impl InteractivePicture {
 
     /// Moves the nodes and their names on the screen, after the layout, the glide or the viewport has changed.
     fn update_seating_and_names(&mut self, ctx: &Context<Self>) {
-        self.update_screen_seating();
+        self.update_screen_seating(ctx);
         self.update_name_placements(ctx);
     }
 
-    /// Applies the glide and the zoom to the positions.
-    fn update_screen_seating(&mut self) {
+    /// Applies the glide, the drags and the zoom to the positions.
+    fn update_screen_seating(&mut self, ctx: &Context<Self>) {
         let unzoomed = &self.node_layout.unzoomed_seating;
-        self.screen_seating = Rc::new(match &self.glide {
-            Some(glide) => unzoomed
-                .arriving(&glide.from, glide.progress)
-                .seen_through(self.viewport),
-            None => unzoomed.seen_through(self.viewport),
-        });
+        let mut seating = match &self.glide {
+            Some(glide) => unzoomed.arriving(&glide.from, glide.progress),
+            None => Seating::clone(unzoomed),
+        };
+
+        if !self.dragged_seats.is_empty() {
+            let props = &ctx.props().picture_props;
+            let people: Vec<NodeId> = props.snapshot.nodes.iter().map(|node| node.id).collect();
+            self.dragged_seats
+                .apply(&mut seating, &people, ctx.props().size, props.text);
+        }
+        self.screen_seating = Rc::new(seating.seen_through(self.viewport));
     }
 
     /// Places the names, first those of the selected node and of the nodes that the page draws attention to.
@@ -596,6 +628,16 @@ impl InteractivePicture {
                 &preferred_indexes,
             );
         }
+        if !self.screen_seating.has_level_names {
+            let dragged = nodes
+                .iter()
+                .enumerate()
+                .filter(|(_, node)| self.dragged_seats.has(node.id));
+            for (index, node) in dragged {
+                placements[index] =
+                    level_name(picture_props, node, &self.screen_seating, index, *size);
+            }
+        }
         if *self.name_placements != placements {
             self.name_placements = Rc::new(placements);
         }
@@ -630,6 +672,11 @@ impl InteractivePicture {
             Zoom::Fit => Viewport::default(),
         };
     }
+}
+
+/// Returns whether people can be dragged: in a small room of the playground.
+fn can_drag(ctx: &Context<InteractivePicture>) -> bool {
+    choosing::is_playground(ctx) && ctx.props().picture_props.snapshot.nodes.len() <= DRAGGABLE_MAX
 }
 
 fn request_glide_frame(ctx: &Context<InteractivePicture>) -> AnimationFrame {

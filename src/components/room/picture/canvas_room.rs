@@ -9,8 +9,8 @@ use super::canvas::{
 };
 use super::scene::{PictureScene, mark_of};
 use crate::display::geometry::{Seat, Size, Spot};
-use crate::display::shade::Shade;
 use crate::display::snapshot::{LinkMark, NodeView, Status};
+use crate::page::room::shade::Shade;
 
 /// The most links that are drawn; if there are more, only every n-th is.
 pub(super) const DRAWN_LINKS_MAX: usize = 6_000;

@@ -9,14 +9,14 @@ use crate::analysis::diagnosis::Cause;
 use crate::components::widgets::controls::{button, paragraph, toggle_button};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
-use crate::display::following::{Choice, Followed, UNFOLLOWED_MAX};
 use crate::display::geometry::{
     Area, RIM, Seating, Size, Spot, between_discs, distance, on_circle, px, segment,
 };
 use crate::display::people::shortened;
-use crate::display::prospect::Stop;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
+use crate::page::room::following::{Choice, Followed, UNFOLLOWED_MAX};
+use crate::page::room::prospect::Stop;
 
 /// The most favourites in the menu; a click on any book follows it too.
 const MENU_FAVOURITES_MAX: usize = 6;

@@ -6,10 +6,10 @@ use super::canvas_room::link_stride;
 use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
-use crate::display::implied_links::is_implied;
-use crate::display::prospect::Stop;
-use crate::display::shade::Shade;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
+use crate::page::room::implied_links::is_implied;
+use crate::page::room::prospect::Stop;
+use crate::page::room::shade::Shade;
 use crate::protocol::PacketMark;
 
 /// The legend's entry for a kind of message.

@@ -299,6 +299,7 @@ impl MessageLayer {
                 && !seats
                     .iter()
                     .any(|seat| pill.covers(seat.place, disc_radius))
+                && pill.is_within(scene.size)
                 && !scene.names.iter().any(|name| name.overlaps(pill.area()))
                 && !drawn_pills
                     .iter()

@@ -48,7 +48,14 @@ pub(super) fn place_names(
     if seating.has_level_names {
         names_of_small_room(picture, seating, size, name_scale, preferred_indexes)
     } else if seating.is_ring {
-        names_around_large_ring(picture, seating, viewport, name_scale, preferred_indexes)
+        names_around_large_ring(
+            picture,
+            seating,
+            viewport,
+            size,
+            name_scale,
+            preferred_indexes,
+        )
     } else {
         names_below_discs(picture, seating, size, name_scale, preferred_indexes)
     }
@@ -86,13 +93,11 @@ fn names_around_large_ring(
     picture: &PictureProps,
     seating: &Seating,
     viewport: Viewport,
+    size: Size,
     name_scale: f64,
     preferred_indexes: &[usize],
 ) -> Vec<NamePlacement> {
     const LINE_HEIGHT_PX: f64 = 16.0;
-    /// The space between a disc's rim and its name, and the height of the letters above their baseline.
-    const GAP_PX: f64 = 5.0;
-    const ASCENT_PX: f64 = 12.0;
     let rays_fit = if viewport == Viewport::default() {
         seating.has_rays
     } else {
@@ -102,25 +107,54 @@ fn names_around_large_ring(
         if rays_fit {
             NamePlacement::Radial
         } else if preferred_indexes.contains(&index) {
-            // An angle above zero points to the lower half of the ring.
-            let is_below = seating
-                .seats
-                .get(index)
-                .is_some_and(|seat| seat.outward > 0.0);
-            let offset = seating.disc() * RIM + GAP_PX;
-            NamePlacement::AtOffset {
-                x: 0.0,
-                y: if is_below {
-                    offset + ASCENT_PX * name_scale
-                } else {
-                    -offset
-                },
-            }
+            level_name(
+                picture,
+                &picture.snapshot.nodes[index],
+                seating,
+                index,
+                size,
+            )
         } else {
             NamePlacement::Hidden
         }
     };
     (0..picture.snapshot.nodes.len()).map(placement).collect()
+}
+
+/// Places the name of the node at an index above or below its disc, on the side that its seat points to, and within the picture's width.
+pub(super) fn level_name(
+    picture: &PictureProps,
+    node: &NodeView,
+    seating: &Seating,
+    index: usize,
+    (width, _): Size,
+) -> NamePlacement {
+    /// The space between a disc's rim and its name, and the height of the letters above their baseline.
+    const GAP_PX: f64 = 5.0;
+    const ASCENT_PX: f64 = 12.0;
+    let Some(seat) = seating.seats.get(index) else {
+        return NamePlacement::Hidden;
+    };
+
+    let scale = name_scale(picture.text);
+    let (half, offset) = (
+        name_width(&node.name) * scale / 2.0,
+        seating.disc() * RIM + GAP_PX,
+    );
+    let is_in_sight = (0.0..=width).contains(&seat.place.x);
+    NamePlacement::AtOffset {
+        x: if is_in_sight {
+            seat.place.x.min(width - half).max(half) - seat.place.x
+        } else {
+            0.0
+        },
+        // An angle above zero points downwards.
+        y: if seat.outward > 0.0 {
+            offset + ASCENT_PX * scale
+        } else {
+            -offset
+        },
+    }
 }
 
 /// Places a name below each disc that has room for it.

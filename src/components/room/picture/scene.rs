@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use super::PictureProps;
 use crate::components::widgets::icons::status_word;
-use crate::display::following::Followed;
 use crate::display::geometry::{
     Area, FULL_CARDS_MAX, HALO, RIM, Seating, Size, Spot, between_discs, distance,
 };
@@ -15,9 +14,10 @@ use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, Layout, widened};
 use crate::display::people::colours;
 use crate::display::question::Verdict;
-use crate::display::seat_plan::SeatPlan;
 use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
+use crate::page::room::following::Followed;
+use crate::page::room::seat_plan::SeatPlan;
 
 /// The most nodes that are SVG elements; larger rooms are drawn on canvases.
 pub(super) const SVG_NODES_MAX: usize = 100;

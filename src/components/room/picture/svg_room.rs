@@ -11,21 +11,21 @@ use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::shapes::{arc_path, line_path, view_box};
-use crate::display::following::UNFOLLOWED_MAX;
 use crate::display::geometry::{
     Area, HALO, NAME_BELOW, RIM, Seat, Seating, Spot, between_discs, distance, on_circle, px,
     segment,
 };
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::implied_links::is_implied;
 use crate::display::people::{colour_class, initial};
 use crate::display::question::Verdict;
-use crate::display::shade::Shade;
 use crate::display::snapshot::{Knowledge, LinkMark, NodeView, Status};
-use crate::display::suspicions::Suspicion;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::side_letter;
+use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room::implied_links::is_implied;
+use crate::page::room::shade::Shade;
+use crate::page::room::suspicions::Suspicion;
 
 /// The smallest disc that shows the letter of its side: its radius in CSS pixels.
 const SIDE_BADGE_RADIUS_MIN_PX: f64 = 9.0;

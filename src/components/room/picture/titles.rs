@@ -105,6 +105,15 @@ impl<'a> TitlePill<'a> {
         context.fill();
     }
 
+    /// Returns whether a picture of this size shows all of it.
+    pub(super) fn is_within(&self, (width, height): Size) -> bool {
+        let area = self.area();
+        area.left >= 0.0
+            && area.top >= 0.0
+            && area.left + area.width <= width
+            && area.top + area.height <= height
+    }
+
     /// Returns whether it covers a part of a disc.
     pub(super) fn covers(&self, disc_centre: Spot, radius: f64) -> bool {
         let (Spot { x, y }, half_height) = (self.centre, PILL_HEIGHT_PX * self.scale / 2.0);

@@ -22,6 +22,8 @@ pub(super) struct ToolCallbacks {
     pub on_tool: Callback<Tool>,
     /// Zooms around the centre.
     pub on_zoom: Callback<Zoom>,
+    /// Sends the dragged people back to their seats; `None` if there are none.
+    pub on_reseat: Option<Callback<MouseEvent>>,
 }
 
 /// What a zoom button or key does.
@@ -113,6 +115,9 @@ pub(super) fn tools_menu(
                 { zoom_button("Zoom in", "Zoom in (+, or Ctrl and the wheel). Drag to move, or use Shift and arrow \
                         keys", lucide::PLUS, Zoom::In, viewport.zoom < ZOOM_MAX) }
             </div>
+            if let Some(onclick) = &callbacks.on_reseat {
+                <button type="button" {onclick}>{ "Put everyone back" }</button>
+            }
             { rules_button }
         </Popover>
     }

@@ -1,176 +1,81 @@
-//! The teacher's side of a homework: takes files, marks one after the other, and shows the table.
+//! The teacher's side of a homework: the buttons for files, and the table of marks.
 
-use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
+use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use super::files::{self, Source};
 use crate::base::english::counted;
 use crate::components::share::address_with;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, HomeworkAction};
-use crate::teaching::homework::Homework;
+use crate::page::action::Action;
+use crate::page::marking::Marking;
 use crate::teaching::homework::marks::{Mark, Marks};
 
-#[derive(PartialEq, Properties)]
-pub(super) struct MarkingProps {
-    pub dispatch: Callback<Action>,
-    pub homework: Homework,
-    /// The student's side, which is shown until there are files.
-    pub children: Html,
-}
-
-pub(super) enum MarkingMsg {
-    Given(Vec<Source>),
-    /// So many files were found in what was given.
-    Found(usize),
-    Read {
-        path: String,
-        bytes: Option<Vec<u8>>,
-    },
-}
-
-pub(super) struct Marking {
-    marks: Marks,
-    /// The number of files that were given; `None` before the teacher has given anything.
-    found: Option<usize>,
-    done: usize,
-    _drop_listener: EventListener,
-}
-
-impl Component for Marking {
-    type Message = MarkingMsg;
-    type Properties = MarkingProps;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        let (link, window) = (
-            ctx.link().clone(),
-            web_sys::window().expect("a component is on a page"),
-        );
-        // Before the app, which would open the first file.
-        let options = EventListenerOptions {
-            phase: EventListenerPhase::Capture,
-            passive: false,
-        };
-        let _drop_listener =
-            EventListener::new_with_options(&window, "drop", options, move |event| {
-                let sources = event
-                    .unchecked_ref::<DragEvent>()
-                    .data_transfer()
-                    .map(|data| files::dropped(&data));
-                if let Some(sources) = sources.filter(|sources| !sources.is_empty()) {
-                    event.prevent_default();
-                    link.send_message(MarkingMsg::Given(sources));
-                }
-            });
-
-        Self {
-            marks: Marks::new(ctx.props().homework.clone()),
-            found: None,
-            done: 0,
-            _drop_listener,
-        }
+/// The student's side, with a word for the teacher below it.
+pub(crate) fn before_marking(students_side: Html, on_files: &Callback<Vec<File>>) -> Html {
+    html! {
+        <div class="homework">
+            { students_side }
+            <section class="homework-teacher" aria-label="For the teacher">
+                <p>
+                    { "For the teacher: drop the students' files on this page to mark them. Nothing is handed in here." }
+                </p>
+                { pickers(on_files) }
+            </section>
+        </div>
     }
+}
 
-    fn update(&mut self, ctx: &Context<Self>, msg: MarkingMsg) -> bool {
-        match msg {
-            MarkingMsg::Given(sources) => {
-                let link = ctx.link().clone();
-                // The browser draws and takes input while it reads the next file.
-                wasm_bindgen_futures::spawn_local(async move {
-                    let files = files::unfolded(sources).await;
-                    link.send_message(MarkingMsg::Found(files.len()));
-                    for file in files {
-                        link.send_message(MarkingMsg::Read {
-                            path: file.path(),
-                            bytes: file.bytes().await,
-                        });
+/// The progress of marking, and then the table.
+pub(crate) fn marks_page(
+    dispatch: &Callback<Action>,
+    marking: &Marking,
+    on_files: &Callback<Vec<File>>,
+) -> Html {
+    let Marking { marks, found, done } = marking;
+    let is_done = done == found;
+
+    html! {
+        <>
+            <div class="place-top">
+                <div>
+                    <h2>{ format!("Marks for {}", marks.homework.title()) }</h2>
+                    <p role="status">
+                        if is_done {
+                            { counted(marks.rows().count() as u64, "student") }
+                            { ". Every solution was played again in its student's room. The table is not stored." }
+                        } else {
+                            { "Playing the solutions again…" }
+                        }
+                    </p>
+                </div>
+                <div class="learn-actions">
+                    { pickers(on_files) }
+                    if let Some(download) = marking.download() {
+                        { button(dispatch, "primary", "Download CSV", Action::Homework(download)) }
                     }
-                });
-            }
-            MarkingMsg::Found(count) => *self.found.get_or_insert(0) += count,
-            MarkingMsg::Read { path, bytes } => {
-                self.marks.add(&path, bytes.as_deref());
-                self.done += 1;
-            }
-        }
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let MarkingProps {
-            dispatch,
-            homework,
-            children,
-        } = ctx.props();
-        let on_files = ctx.link().callback(MarkingMsg::Given);
-        let pickers = html! {
-            <><Picker on_files={&on_files} is_for_folder=false /><Picker {on_files} is_for_folder=true /></>
-        };
-
-        let Some(found) = self.found else {
-            return html! {
-                <div class="homework">
-                    { children.clone() }
-                    <section class="homework-teacher" aria-label="For the teacher">
-                        <p>
-                            { "For the teacher: drop the students' files on this page to mark them. Nothing is handed in here." }
-                        </p>
-                        { pickers }
-                    </section>
                 </div>
-            };
-        };
-
-        let is_done = self.done == found;
-        let download = || {
-            let name = format!("{}-marks.csv", homework.name);
-            Action::Homework(HomeworkAction::Download {
-                name,
-                media_type: "text/csv",
-                text: self.marks.csv_file(),
-            })
-        };
-        html! {
-            <>
-                <div class="place-top">
-                    <div>
-                        <h2>{ format!("Marks for {}", homework.title()) }</h2>
-                        <p role="status">
-                            if is_done {
-                                { counted(self.marks.rows().count() as u64, "student") }
-                                { ". Every solution was played again in its student's room. The table is not stored." }
-                            } else {
-                                { "Playing the solutions again…" }
-                            }
-                        </p>
-                    </div>
-                    <div class="learn-actions">
-                        { pickers }
-                        if is_done { { button(dispatch, "primary", "Download CSV", download()) } }
-                    </div>
-                </div>
-                if is_done {
-                    <ul class="marks-notes">
-                        { for self.marks.notes().into_iter().map(|note| html! { <li>{ note }</li> }) }
-                    </ul>
-                    { table(&self.marks) }
-                } else {
-                    <label class="marks-progress">
-                        <progress max={found.to_string()} value={self.done.to_string()} />
-                        { format!("{} of {found} files", self.done) }
-                    </label>
-                }
-            </>
-        }
+            </div>
+            if is_done {
+                <ul class="marks-notes">{ for marks.notes().into_iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                { table(marks) }
+            } else {
+                <label class="marks-progress">
+                    <progress max={found.to_string()} value={done.to_string()} />
+                    { format!("{done} of {found} files") }
+                </label>
+            }
+        </>
     }
+}
+
+fn pickers(on_files: &Callback<Vec<File>>) -> Html {
+    html! { <><Picker {on_files} is_for_folder=false /><Picker {on_files} is_for_folder=true /></> }
 }
 
 #[derive(PartialEq, Properties)]
 struct PickerProps {
-    on_files: Callback<Vec<Source>>,
+    on_files: Callback<Vec<File>>,
     is_for_folder: bool,
 }
 
@@ -188,10 +93,14 @@ fn Picker(props: &PickerProps) -> Html {
     };
     let onchange = props.on_files.reform(|event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let sources = input.files().map(|list| files::picked(&list));
+        let files = input.files().map(|list| {
+            (0..list.length())
+                .filter_map(|index| list.get(index))
+                .collect()
+        });
         // Allows the same files to be chosen again.
         input.set_value("");
-        sources.unwrap_or_default()
+        files.unwrap_or_default()
     });
 
     html! {

@@ -13,16 +13,16 @@ use crate::components::question::{RequestButton, card_answer};
 use crate::components::room::card::open_menu_below;
 use crate::components::room::card::table::BooksTable;
 use crate::components::widgets::controls::{paragraph, table_row};
-use crate::components::widgets::handlers::store_on_click;
+use crate::components::widgets::handlers::{open_message_action, store_on_click};
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::Pointed;
-use crate::display::memory::{MapTable, Memory};
 use crate::display::people::{colour_class, initial};
 use crate::display::snapshot::cards::{CardView, LogLine, TABLE_ROWS_MAX};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
+use crate::page::writing::memory::{MapTable, Memory};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodePanelProps {
@@ -102,7 +102,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                 <button
                     type="button"
                     class="quiet wordless"
-                    aria-haspopup="menu"
+                    aria-haspopup="true"
                     aria-label={format!("More for {}", node.name)}
                     onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
                 >
@@ -121,7 +121,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     { card_answer(node_answer, false) }
                 }
                 if shows_log {
-                    <ol class="node-log">{ for card.log.iter().map(Rc::as_ref).map(log_line) }</ol>
+                    <ol class="node-log">{ for card.log.iter().map(|line| log_line(dispatch, line)) }</ol>
                     if card.log.is_empty() { { paragraph("note", "Nothing has happened here yet.") } }
                 } else {
                     if !values.is_empty() { { foldable_variables(node, values, card.has_books, &shows_long_values) } }
@@ -136,6 +136,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                                     holder_name={Rc::clone(&node.name)}
                                     {rows}
                                     has_why_buttons=true
+                                    has_tab_stop=true
+                                    holder_status={node.status}
                                 />
                                 if unlisted_count > 0 { { paragraph("note", format!("and {unlisted_count} more")) } }
                             </div>
@@ -211,13 +213,16 @@ fn map_table(table: &MapTable) -> Html {
     }
 }
 
-/// A line of the log. The page handles clicks on anything with `data-point`, and marks the code that ran for it.
-fn log_line(line: &LogLine) -> Html {
-    let pointed = Pointed::Entry(line.number);
+/// A line of the log, which opens its message. By its `data-point`, a click also marks the code that ran.
+fn log_line(dispatch: &Callback<Action>, line: &LogLine) -> Html {
+    let (pointed, numbers) = (Pointed::Entry(line.number), line.messages.clone());
+    let onclick = (!numbers.is_empty()).then(|| {
+        dispatch.reform(move |event: MouseEvent| open_message_action(&event, numbers.clone()))
+    });
     // The key tells apart the incoming and the outgoing line of one entry.
     html! {
         <li key={line.number * 2 + u64::from(line.is_outgoing)} data-point={pointed.to_string()}>
-            <button type="button" class={classes!("quiet", line.is_print.then_some("printed"))}>
+            <button type="button" class={classes!("quiet", line.is_print.then_some("printed"))} {onclick}>
                 { &line.sentence }
             </button>
         </li>

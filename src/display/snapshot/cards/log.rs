@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::sent::{Burst, Content, ENTRIES_MAX};
-use crate::analysis::narration::{LogRow, Narrator, Tone};
+use crate::analysis::narration::{LogRow, Narrator, Tone, Wording};
 use crate::base::english::listed;
 use crate::base::sort;
 use crate::base::time::{SimTime, seconds};
@@ -20,12 +20,15 @@ const LINE_READING_MS: f64 = 250.0;
 const READING_MS_MAX: f64 = 1_000.0;
 /// The outcome of a message that brought nothing new.
 const REPEAT: &str = "repeat";
+const SENT: &str = "sent";
 
 /// A line of the log on a card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogLine {
     /// The number of its entry. That of an outgoing line is in the receiver's log.
     pub number: u64,
+    /// The numbers of the messages that it stands for; empty if it is about none.
+    pub messages: Vec<u64>,
     pub at: SimTime,
     /// The node is the sender.
     pub is_outgoing: bool,
@@ -48,6 +51,7 @@ impl LogLine {
         let is_outgoing = *row.from == *node;
         Self {
             number: row.number,
+            messages: row.message.into_iter().collect(),
             at: row.at,
             is_outgoing,
             partner: if is_outgoing { &row.to } else { &row.from }.to_string(),
@@ -71,6 +75,7 @@ impl LogLine {
         };
         Self {
             number: burst.number,
+            messages: burst.messages.clone(),
             at: burst.at,
             is_outgoing: true,
             is_print: false,
@@ -99,72 +104,36 @@ impl LogLine {
         let wording = Narrator::of(run).wording(entry);
         let name = |id| run.directory().label(id).to_string();
         let title = |book| run.directory().title(book).to_string();
-        let (content, outcome, tone) = match (&entry.what, run.journal().note(number)) {
-            (EventKind::Gossiped { message, to }, _) if to.is_empty() => {
-                (title(message.book), "not sent".to_owned(), wording.tone)
-            }
-            (EventKind::Gossiped { .. } | EventKind::Asked { .. }, _) => return None,
-            (
-                EventKind::Heard {
-                    message, verdict, ..
-                },
-                _,
-            ) => {
-                let outcome = match verdict {
-                    Verdict::Stale { known } if *known != message.version => "outdated".to_owned(),
-                    Verdict::Stale { .. } | Verdict::Duplicate => REPEAT.to_owned(),
-                    Verdict::New { .. } | Verdict::Forged { .. } => wording.effect,
-                };
-                (title(message.book), outcome, wording.tone)
-            }
-            (EventKind::Stopped(message), _) => (title(message.book), wording.effect, wording.tone),
-            (EventKind::Picked { book, .. }, _) => (title(*book), wording.effect, wording.tone),
-            (EventKind::Linked(peer) | EventKind::Unlinked(peer), _) => {
-                (name(*peer), wording.effect, wording.tone)
-            }
-            (EventKind::Believes { about, is, because }, _) => {
+        let content = match &entry.what {
+            EventKind::Gossiped { message, to } if to.is_empty() => title(message.book),
+            EventKind::Gossiped { .. } | EventKind::Asked { .. } => return None,
+            EventKind::Heard { message, .. } | EventKind::Stopped(message) => title(message.book),
+            EventKind::Picked { book, .. } => title(*book),
+            EventKind::Linked(peer) | EventKind::Unlinked(peer) => name(*peer),
+            EventKind::Believes { about, because, .. } => {
                 let how = match because {
                     Reason::Silence => "no word from",
                     Reason::Word => "word from",
                     Reason::Given | Reason::Told(_) => "news of",
                     Reason::Answer => "its answer:",
                 };
-                (
-                    format!("{how} {}", name(*about)),
-                    is.word().to_owned(),
-                    wording.tone,
-                )
+                format!("{how} {}", name(*about))
             }
-            (EventKind::Read(_, packet), Some(Note::Guess(guess))) => (
-                Narrator::of(run).gist(packet),
-                format!("now {guess:.1}"),
-                Tone::New,
-            ),
-            (EventKind::Read(_, packet), _) => {
-                let outcome = if packet.rumors().is_empty() {
-                    ""
-                } else {
-                    REPEAT
-                };
-                (
-                    Narrator::of(run).gist(packet),
-                    outcome.to_owned(),
-                    wording.tone,
-                )
-            }
-            (what, _) => match what.said() {
-                Some(packet) => (
-                    Narrator::of(run).gist(&packet),
-                    wording.effect,
-                    wording.tone,
-                ),
-                None if wording.said.is_empty() => (wording.effect, String::new(), wording.tone),
-                None => (wording.said, wording.effect, wording.tone),
-            },
+            what => what.said().map_or(wording.said.clone(), |packet| {
+                Narrator::of(run).gist(&packet)
+            }),
+        };
+
+        let (outcome, tone) = outcome_of_entry(run, number, entry, &wording);
+        let (content, outcome) = if content.is_empty() {
+            (outcome, String::new())
+        } else {
+            (content, outcome)
         };
         let has_sender = entry.what.transit().is_some() || entry.what.line().is_some();
         Some(Self {
             number,
+            messages: Vec::from_iter(entry.what.transit().map(|transit| transit.number)),
             at: entry.at,
             is_outgoing: false,
             is_print: matches!(entry.what, EventKind::Noted { place: None, .. }),
@@ -181,9 +150,45 @@ impl LogLine {
     }
 }
 
+/// Returns the outcome of an entry in a word or two, for cards and inspector alike.
+pub(in crate::display::snapshot) fn outcome_of_entry(
+    run: &Simulation,
+    number: u64,
+    entry: &Entry,
+    wording: &Wording,
+) -> (String, Tone) {
+    let word = match (&entry.what, run.journal().note(number)) {
+        (EventKind::Gossiped { to, .. }, _) if to.is_empty() => "not sent",
+        (EventKind::Gossiped { .. } | EventKind::Asked { .. }, _) => SENT,
+        (
+            EventKind::Heard {
+                message, verdict, ..
+            },
+            _,
+        ) => match verdict {
+            Verdict::Stale { known } if *known != message.version => "outdated",
+            // A script may do anything with a second copy.
+            Verdict::Duplicate if run.script().is_none() => "ignored",
+            Verdict::Stale { .. } | Verdict::Duplicate => REPEAT,
+            Verdict::New { .. } | Verdict::Forged { .. } => &wording.effect,
+        },
+        (EventKind::Introduced { learned, .. }, _) if learned.is_empty() => {
+            return ("nobody new".to_owned(), Tone::Old);
+        }
+        (EventKind::Believes { is, .. }, _) => is.word(),
+        (EventKind::Read(..), Some(Note::Guess(guess))) => {
+            return (format!("now {guess:.1}"), Tone::New);
+        }
+        (EventKind::Read(_, packet), _) if packet.rumors().is_empty() => "",
+        (EventKind::Read(..), _) => REPEAT,
+        _ => &wording.effect,
+    };
+    (word.to_owned(), wording.tone)
+}
+
 fn outcome(burst: &Burst<'_>) -> String {
     let Some(first) = burst.losses.first() else {
-        return "sent".to_owned();
+        return SENT.to_owned();
     };
 
     let are_alike = burst.losses.iter().all(|loss| loss == first);

@@ -16,7 +16,7 @@ pub(super) const ENTRIES_MAX: usize = 40;
 const SEARCHED_PER_NODE: usize = 3 * ENTRIES_MAX;
 const SEARCHED_MAX: usize = 20_000;
 /// Added to the number of a message in flight, which has no entry yet.
-pub(crate) const IN_FLIGHT: u64 = 1 << 60;
+const IN_FLIGHT: u64 = 1 << 60;
 
 /// What is known of the content of a message.
 #[derive(Clone, Copy, Debug)]
@@ -71,6 +71,8 @@ pub(super) struct Burst<'a> {
     pub at: SimTime,
     pub content: Content<'a>,
     pub to: Vec<NodeId>,
+    /// The number of the message to each receiver.
+    pub messages: Vec<u64>,
     /// The fates of those that were not delivered, and never will be.
     pub losses: Vec<Loss>,
 }
@@ -138,6 +140,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
                     at: transit.sent_at,
                     content: *content,
                     to: Vec::new(),
+                    messages: Vec::new(),
                     losses: Vec::new(),
                 });
             }
@@ -145,6 +148,7 @@ fn bursts(mut sent: Vec<Sent<'_>>) -> Vec<Burst<'_>> {
             let burst = &mut bursts[place];
             if !burst.to.contains(&transit.to) {
                 burst.to.push(transit.to);
+                burst.messages.push(transit.number);
                 burst.losses.extend(*loss);
             }
         }

@@ -89,14 +89,23 @@ fn nodes_outside_the_room_come_last() {
 
 #[test]
 fn the_log_says_direction_partner_book_and_outcome() {
-    let handed = [("a", 2, "Kim"), ("b", 2, "Kim"), ("c", 1, "Dune")];
+    let handed = [
+        ("a", 2, "Kim"),
+        ("a", 2, "Kim"),
+        ("b", 2, "Kim"),
+        ("c", 1, "Dune"),
+    ];
     let handed = handed.map(|(uuid, version, title)| hand(uuid, version, title));
     let lines = format!("{LINE}\n{}\nrun 150ms", handed.join("\n"));
     let tod = log(&card(&lines, 82));
     let heard = tod.iter().filter(|line| line.starts_with("from you: "));
     let outcomes = heard.filter_map(|line| Some(line.rsplit_once(", ")?.1));
-    let outcomes: Vec<&str> = outcomes.take(3).collect();
-    assert_eq!(outcomes, ["outdated", "repeat", "new"], "{tod:?}");
+    let outcomes: Vec<&str> = outcomes.take(4).collect();
+    assert_eq!(
+        outcomes,
+        ["outdated", "repeat", "ignored", "new"],
+        "{tod:?}"
+    );
     assert!(
         tod.contains(&"to ada, flo: Kim, sent".to_owned()),
         "{tod:?}"

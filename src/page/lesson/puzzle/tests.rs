@@ -4,6 +4,7 @@ use super::view::PuzzleView;
 use super::*;
 use crate::base::rng::mix;
 use crate::page::action::LessonAction::{Back, Finish, Hint, Next};
+use crate::page::route::Address;
 use crate::simulation::Goal;
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::find_built_in;
@@ -257,9 +258,7 @@ fn a_shared_solution_is_watched_and_does_not_count_as_solved() {
     assert_eq!(mine.solution().unwrap(), "1.8006_1.8007");
 
     let mut theirs = open("narrow");
-    theirs
-        .watch_address("?lesson=narrow&moves=1.8006_1.8007")
-        .unwrap();
+    theirs.watch("1.8006_1.8007").unwrap();
     assert_eq!(
         theirs.shown().text,
         "The move now: freeze Frances and Tony."
@@ -274,12 +273,7 @@ fn a_shared_solution_is_watched_and_does_not_count_as_solved() {
         "1.8006_1.8006",
         "1.8005_1.8006_1.8007",
     ] {
-        assert!(
-            open("narrow")
-                .watch_address(&format!("?moves={moves}"))
-                .is_err(),
-            "{moves}"
-        );
+        assert!(open("narrow").watch(moves).is_err(), "{moves}");
     }
 }
 
@@ -288,7 +282,9 @@ fn every_released_solution_still_wins() {
     for address in include_str!("../../../../tests/links/moves.txt").lines() {
         let (slug, _) = address["?lesson=".len()..].split_once('&').unwrap();
         let mut puzzle = open(slug);
-        puzzle.watch_address(address).expect(address);
+        puzzle
+            .watch(&Address::read(address).moves.unwrap())
+            .expect(address);
 
         let (_, moves) = puzzle.watched.unwrap();
         let outcome = puzzle.start.played_out(&moves).outcome().cloned();
@@ -303,11 +299,11 @@ fn only_mixed_moves_have_their_kind_in_an_address() {
         mine.choose(words);
     }
     mine.press(Finish);
-    let option = format!("moves={}", mine.solution().unwrap());
-    assert_eq!(option, "moves=1.8005.restart_1.8002.amnesia_1.8003.amnesia");
+    let moves = mine.solution().unwrap();
+    assert_eq!(moves, "1.8005.restart_1.8002.amnesia_1.8003.amnesia");
 
     let mut theirs = open("ghost");
-    theirs.watch_address(&option).unwrap();
+    theirs.watch(&moves).unwrap();
     theirs.press(Next);
     assert!(theirs.is_won());
 }
@@ -390,4 +386,50 @@ fn random_losses_in_every_puzzle_have_a_reason() {
             assert!(is_explained, "{}: {:?}", built_in.slug, game.moves());
         }
     }
+}
+
+#[test]
+fn a_stored_play_goes_on_where_it_was_and_can_be_taken_back() {
+    for built_in in PUZZLES {
+        let mut mine = open(built_in.slug);
+        while mine.review.is_none() {
+            // The last option of every other turn.
+            match mine.options().len().checked_sub(1) {
+                Some(last) if mine.game.turn().is_multiple_of(2) => {
+                    mine.press(LessonAction::Move(last));
+                }
+                _ => mine.press(Next),
+            }
+            if mine.game.moves().is_empty() {
+                continue;
+            }
+
+            let mut again = open(built_in.slug);
+            again.resume(&mine.play_so_far().unwrap());
+            assert_eq!(again.shown(), mine.shown(), "{}", built_in.slug);
+            assert_eq!(
+                again.game.run().fingerprint(),
+                mine.game.run().fingerprint()
+            );
+
+            while !again.earlier.is_empty() {
+                again.act(&Back);
+            }
+            assert_eq!(again.play_so_far().unwrap(), "");
+            assert_eq!(again.game.turn(), 0);
+        }
+    }
+}
+
+#[test]
+fn watched_moves_are_no_play_and_a_damaged_play_is_ignored() {
+    let mut puzzle = open("narrow");
+    for play in ["", "0", "0 1.8004", "over x"] {
+        puzzle.resume(play);
+        assert_eq!(puzzle.play_so_far().unwrap(), "", "{play}");
+    }
+
+    puzzle.watch("1.8006_1.8007").unwrap();
+    puzzle.press(Next);
+    assert_eq!(puzzle.play_so_far(), None);
 }

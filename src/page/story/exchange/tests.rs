@@ -216,8 +216,12 @@ fn a_script_is_followed_by_its_lines() {
     while session.run().network().in_flight() == 0 {
         session.step().expect("a step");
     }
-    let target = Target::of_message(session.run(), session.run().network().last_number())
-        .expect("a message");
+    let (network, number) = (
+        session.run().network(),
+        session.run().network().last_number(),
+    );
+    let sent_at = network.find(number).expect("it is in flight").1.sent_at;
+    let target = Target::Message { number, sent_at };
     let exchange = find(&session.history, &target).expect("an exchange");
     let lines: Vec<By> = exchange
         .steps

@@ -7,8 +7,8 @@ use crate::base::rng::{Fingerprint, Seed};
 use crate::display::geometry::nearest_gap;
 use crate::display::layout::untangle::{clearance, crossings};
 use crate::display::people::mentions;
-use crate::display::seat_plan::SeatPlan;
 use crate::display::snapshot::Snapshotter;
+use crate::page::room::seat_plan::SeatPlan;
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::notation;
 use crate::teaching::lesson::puzzle::solver::Solver;
@@ -115,31 +115,20 @@ fn the_released_rooms_never_change() {
 }
 
 #[test]
-fn an_address_names_a_room_or_is_told_which_there_are() {
-    let next = |query| PuzzleRoom::of_query(query).map(|room| room.unwrap().next().options());
+fn a_number_names_a_room_or_is_told_which_there_are() {
+    let bridge = PuzzleRoom::named("bridge").unwrap();
+    let next = |number| bridge.numbered(number).map(|room| room.next().options());
 
-    assert_eq!(next("?lesson=bridge").unwrap(), "lesson=bridge&room=1");
-    assert_eq!(
-        next("?room=17&lesson=bridge").unwrap(),
-        "lesson=bridge&room=18"
-    );
-    assert_eq!(
-        next("?lesson=bridge&room=64").unwrap(),
-        "lesson=bridge&room=1"
-    );
-    for query in [
-        "?lesson=bridge&room=0",
-        "?lesson=bridge&room=65",
-        "?lesson=bridge&room=x",
-    ] {
+    assert_eq!(bridge.next().options(), "lesson=bridge&room=1");
+    assert_eq!(next("17").unwrap(), "lesson=bridge&room=18");
+    assert_eq!(next("64").unwrap(), "lesson=bridge&room=1");
+    for number in ["0", "65", "x"] {
         assert!(
-            next(query).unwrap_err().contains("room=1 to room=64"),
-            "{query}"
+            next(number).unwrap_err().contains("room=1 to room=64"),
+            "{number}"
         );
     }
-    assert!(
-        next("?lesson=zombie&room=1")
-            .unwrap_err()
-            .contains("only one room")
-    );
+
+    let zombie = PuzzleRoom::named("zombie").unwrap();
+    assert!(zombie.numbered("1").unwrap_err().contains("only one room"));
 }

@@ -6,22 +6,26 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::panel::{Choice, Panel, focus_first};
 use super::targets::with_things;
 use super::{InteractivePicture, PictureMsg};
+use crate::components::room::action_panel::{ActionPanel, Choice};
 use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
 use crate::display::geometry::Spot;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::{Action, MessageAction, RoomAction, Side, TimeAction};
+use crate::page::things::Thing;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
-use crate::page::things::{Effect, Thing};
 
 /// The narrowest picture with the invitation to click, in CSS pixels at the default text size.
 const WIDTH_FOR_HINT_PX: f64 = 320.0;
+
+/// The width that an opened message keeps clear, in CSS pixels.
+const MESSAGE_WIDTH_PX: u32 = 80;
 
 /// The user's progress in choosing an action.
 #[derive(Default)]
@@ -72,7 +76,7 @@ impl Choosing {
 }
 
 /// Returns whether the picture has the playground's own actions.
-fn is_playground(ctx: &Context<InteractivePicture>) -> bool {
+pub(super) fn is_playground(ctx: &Context<InteractivePicture>) -> bool {
     let room = &ctx.props().room_context;
     room.is_interactive && room.allowed_actions.is_none()
 }
@@ -107,7 +111,10 @@ impl InteractivePicture {
         if is_playground(ctx) || ctx.props().room_context.allowed_actions.is_some() {
             self.open_menu(ctx, thing, clicked_at);
         } else if let Thing::Message(number) = thing {
-            dispatch.emit(Action::Catch(Some(number)));
+            // The other run of a comparison has its own messages under the same numbers.
+            if ctx.props().picture_props.side != Some(Side::Other) {
+                self.send(ctx, Action::Catch(Some(number)));
+            }
         }
 
         let has_moves = ctx
@@ -159,26 +166,46 @@ impl InteractivePicture {
         match choice {
             Choice::Leave => self.stop_choosing(),
             Choice::Nearby(thing) => self.open_menu(ctx, thing, open.clicked_at),
-            Choice::Action(index) => {
-                let Some(chosen) = open.menu.actions.get(index).cloned() else {
-                    return;
-                };
+            Choice::PickPerson(partners) => {
+                let from = open.thing;
                 self.stop_choosing();
-                match chosen.effect {
-                    Effect::Send(action) => self.send(ctx, action),
-                    Effect::PickPerson(partners) => {
-                        self.choosing = Choosing::Picking {
-                            from: chosen.thing,
-                            partners,
-                        }
-                    }
-                }
+                self.choosing = Choosing::Picking { from, partners };
+            }
+            Choice::Send(action) => {
+                self.stop_choosing();
+                self.send(ctx, action);
             }
         }
     }
 
+    /// Returns the action that opens a message where it is in the picture.
+    fn open_message_action(&self, ctx: &Context<Self>, number: u64) -> Option<Action> {
+        let place = self.outline(ctx, Thing::Message(number))?.centre();
+        let picture = self
+            .container
+            .cast::<web_sys::Element>()?
+            .get_bounding_client_rect();
+
+        let (numbers, at) = (
+            vec![number],
+            (
+                (picture.left() + place.x) as i32,
+                (picture.top() + place.y) as i32,
+            ),
+        );
+        Some(Action::Room(RoomAction::Message(MessageAction::Open {
+            numbers,
+            at,
+            width: MESSAGE_WIDTH_PX,
+        })))
+    }
+
     fn send(&mut self, ctx: &Context<Self>, action: Action) {
         let props = &ctx.props().picture_props;
+        let action = match action {
+            Action::Catch(Some(number)) => self.open_message_action(ctx, number).unwrap_or(action),
+            other => other,
+        };
         if let Action::Command(line) = &action
             && is_playground(ctx)
         {
@@ -279,8 +306,8 @@ impl InteractivePicture {
         let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size).clear_of(&of_goal);
 
         Some(html! {
-            <Panel
-                thing={open.thing}
+            <ActionPanel
+                key={open.menu.title.clone()}
                 menu={&open.menu}
                 picture={self.container.clone()}
                 {anchor}

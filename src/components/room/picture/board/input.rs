@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::targets::person_of;
 use super::{
     Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PaintMode, PictureMsg, PressedPointer,
+    can_drag,
 };
 use crate::components::room::picture::tools::Zoom;
 use crate::components::widgets::handlers::{
@@ -22,6 +23,7 @@ use crate::page::things::Thing;
 
 /// The distance that turns a click into a drag, in CSS pixels.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
+const FINGER_DRAG_THRESHOLD_PX: f64 = 14.0;
 /// The distance that a key moves the picture, in CSS pixels.
 const KEY_PAN_PX: f64 = 60.0;
 
@@ -94,6 +96,15 @@ impl InteractivePicture {
         self.track_pointer(event.pointer_id(), position);
         match self.gesture {
             Gesture::Idle => self.update_hover(ctx, event),
+            Gesture::Pressing(from)
+                if let Some((person, grip)) = self.begins_drag(ctx, event, from) =>
+            {
+                self.capture_pointer(event);
+                self.stop_choosing();
+                self.clear_hover(ctx);
+                self.drag(ctx, person, grip, position)
+            }
+            Gesture::Dragging(person, grip) => self.drag(ctx, person, grip, position),
             Gesture::Pressing(from) => {
                 // A picture that is not enlarged has nowhere to move.
                 if distance(from, position) < DRAG_THRESHOLD_PX
@@ -110,6 +121,43 @@ impl InteractivePicture {
                 self.paint_node(ctx, node_index, mode)
             }
         }
+    }
+
+    /// Returns the pressed person, and the way from the press to that person's centre, once the pointer has moved far enough. A finger has
+    /// to begin sideways: up and down it scrolls the page.
+    fn begins_drag(
+        &self,
+        ctx: &Context<Self>,
+        event: &PointerEvent,
+        from: Spot,
+    ) -> Option<(NodeId, Spot)> {
+        let Some(Thing::Person(person)) = self.pressed_thing.filter(|_| can_drag(ctx)) else {
+            return None;
+        };
+
+        let to = self.position_of(event);
+        let has_moved = if event.pointer_type() == "touch" {
+            (to.x - from.x).abs() > FINGER_DRAG_THRESHOLD_PX.max((to.y - from.y).abs())
+        } else {
+            distance(from, to) >= DRAG_THRESHOLD_PX
+        };
+        let centre = self.outline(ctx, Thing::Person(person))?.centre();
+        has_moved.then(|| (person, Spot::at(centre.x - from.x, centre.y - from.y)))
+    }
+
+    /// Moves a person with the pointer.
+    fn drag(&mut self, ctx: &Context<Self>, person: NodeId, grip: Spot, pointer: Spot) -> bool {
+        let Viewport { zoom, shift } = self.viewport;
+        let place = Spot::at(
+            (pointer.x + grip.x - shift.x) / zoom,
+            (pointer.y + grip.y - shift.y) / zoom,
+        );
+
+        self.gesture = Gesture::Dragging(person, grip);
+        self.pressed_thing = None;
+        self.dragged_seats.put(person, place, ctx.props().size);
+        self.update_seating_and_names(ctx);
+        true
     }
 
     /// Moves the picture with the pointer.

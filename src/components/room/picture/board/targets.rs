@@ -34,6 +34,7 @@ pub(super) fn with_things<T>(
         implied_links: &room.implied_links,
         cuts: &room.cuts,
         allowed: room.allowed_actions.as_deref().map(Vec::as_slice),
+        features: room.features(),
     })
 }
 

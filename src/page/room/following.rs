@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use super::layout::PLANNED_MAX;
-use super::layout::rings::Rings;
-use super::news::{Audience, News};
-use super::people::colours;
 use super::prospect::{Prospects, Stop};
-use super::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
-use super::snapshot::{Snapshot, Status};
 use crate::base::time::Span;
 use crate::command::Command;
+use crate::display::layout::PLANNED_MAX;
+use crate::display::layout::rings::Rings;
+use crate::display::news::{Audience, News};
+use crate::display::people::colours;
+use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
+use crate::display::snapshot::{Snapshot, Status};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 

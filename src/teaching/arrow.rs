@@ -1,16 +1,9 @@
-//! The comments in which lessons and exercises are written, as people type them.
+//! The arrow between the prose and the commands of a line in a lesson or an exercise, as people type it.
 
-use crate::base::text::is_blank;
 use crate::command::{Statement, parse, statements};
 
 /// The arrows before commands. Word processors replace the first with the others.
 const ARROWS: [&str; 7] = ["->", "-->", "=>", "→", "⇒", "–>", "⟶"];
-
-/// Returns the text of a line after its `#`; `None` if it is no comment.
-pub(super) fn comment_text(line: &str) -> Option<&str> {
-    let text = line.trim_start_matches(is_blank).strip_prefix('#')?;
-    Some(text.trim_matches(is_blank))
-}
 
 /// Splits a line like `Stop him -> kill bob` into its prose and its commands.
 ///

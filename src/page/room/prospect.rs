@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::news::{Audience, News};
 use crate::analysis::diagnosis::{
     Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
 };
+use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::simulation::{Goal, Obstacle, Simulation};
 

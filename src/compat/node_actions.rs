@@ -1,11 +1,9 @@
-//! The actions on a node, as commands: the same on cards, in menus, in the inspector and on keys.
+//! The released lists of actions on a node.
 
-use yew::prelude::*;
-
-use crate::components::widgets::handlers::send_if_some;
 use crate::components::widgets::lucide;
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::{Action, BarAction, Tab};
+use crate::page::things::person::{freeze_or_thaw_command, kill_or_restart_command};
 
 /// An action on a node, with the label and the icon of its button. Its names are public API.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,35 +16,6 @@ pub struct NodeAction {
     pub sign: &'static str,
     /// The action.
     pub action: Action,
-}
-
-/// Returns a click handler that ignores the second click of a double click. That would repeat the action, or undo it if the button has
-/// turned into its opposite.
-pub(crate) fn send_on_first_click(
-    dispatch: &Callback<Action>,
-    action: Action,
-) -> Callback<MouseEvent> {
-    send_if_some(dispatch, move |event: MouseEvent| {
-        (event.detail() < 2).then(|| action.clone())
-    })
-}
-
-/// Returns the command that freezes a node, or thaws it if it is frozen.
-#[must_use]
-pub fn freeze_or_thaw_command(node: &NodeView) -> String {
-    match node.status {
-        Status::Frozen => format!("thaw {}", node.name),
-        Status::Up | Status::Dead => format!("freeze {}", node.name),
-    }
-}
-
-/// Returns the command that kills a node, or restarts it if it is dead.
-#[must_use]
-pub fn kill_or_restart_command(node: &NodeView) -> String {
-    match node.status {
-        Status::Dead => format!("restart {}", node.name),
-        Status::Up | Status::Frozen => format!("kill {}", node.name),
-    }
 }
 
 fn node_action(

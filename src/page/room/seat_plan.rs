@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use super::geometry::{Seating, Size, Spot, away_from_line};
 use super::implied_links::is_implied;
-use super::layout::figure::{self, Plan, Widths};
-use super::layout::untangle::{Graph, NAME_HEIGHT, Pair, clearance, crossings};
-use super::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
-use super::people::{name_scale, name_width};
-use super::snapshot::LinkMark;
-use super::snapshot::links::{links, marks};
 use crate::base::time::Span;
 use crate::command::Command;
+use crate::display::geometry::{Seating, Size, Spot, away_from_line};
+use crate::display::layout::figure::{self, Plan, Widths};
+use crate::display::layout::untangle::{Graph, NAME_HEIGHT, Pair, clearance, crossings};
+use crate::display::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
+use crate::display::people::{name_scale, name_width};
+use crate::display::snapshot::LinkMark;
+use crate::display::snapshot::links::{links, marks};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::people::shortened;
 use crate::base::text::printable;
 use crate::directory::Directory;
+use crate::display::people::shortened;
 use crate::message::NodeId;
 use crate::protocol::script::values::brief;
 use crate::simulation::Simulation;

@@ -3,23 +3,14 @@
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
-};
+use web_sys::{DataTransfer, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
 use crate::teaching::homework::marks::{FILE_BYTES_MAX, is_system_file};
 
 /// A file, or a dropped file or folder.
-pub(super) enum Source {
+pub(in crate::app) enum Source {
     File(File),
     Entry(FileSystemEntry),
-}
-
-pub(super) fn picked(files: &FileList) -> Vec<Source> {
-    (0..files.length())
-        .filter_map(|index| files.get(index))
-        .map(Source::File)
-        .collect()
 }
 
 /// Returns what was dropped. An attachment that is dragged out of a mail is a file without an entry.

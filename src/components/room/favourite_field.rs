@@ -1,0 +1,140 @@
+//! The field in which a node's favourite is edited.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::components::widgets::handlers::{consume_event, field_value};
+use crate::components::widgets::lucide::{self, icon};
+use crate::display::snapshot::Status;
+use crate::message::PAYLOAD_CHARS_MAX;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct FavouriteFieldProps {
+    /// The name of the node.
+    pub holder: AttrValue,
+    pub title: AttrValue,
+    #[prop_or(Status::Up)]
+    pub status: Status,
+    /// Gets the new title, or `None` for a random one.
+    pub on_title: Callback<Option<String>>,
+    pub on_cancel: Callback<()>,
+}
+
+/// The field. The browser keeps its text, so no update of the room changes it. It stays open without the focus if the text was changed.
+#[component]
+pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
+    let (form, input) = (use_node_ref(), use_node_ref());
+    let first_title = use_state(|| props.title.clone());
+    use_effect_with((input.clone(), (*first_title).clone()), |(input, title)| {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            input.set_value(title);
+            // This cannot fail for an input.
+            let _ = input.focus();
+            input.select();
+        }
+    });
+
+    let typed = {
+        let input = input.clone();
+        move || {
+            Some(field_value(&input).trim().to_owned())
+                .filter(|text| !text.is_empty() && *text != first_title.trim())
+        }
+    };
+    let onsubmit = {
+        let (typed, on_title, on_cancel) = (
+            typed.clone(),
+            props.on_title.clone(),
+            props.on_cancel.clone(),
+        );
+        let (input, status) = (input.clone(), props.status);
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let Some(title) = typed() else {
+                return on_cancel.emit(());
+            };
+
+            match problem(&title, status).zip(input.cast::<HtmlInputElement>()) {
+                Some((problem, input)) => {
+                    input.set_custom_validity(&problem);
+                    input.report_validity();
+                }
+                None => on_title.emit(Some(title)),
+            }
+        }
+    };
+    let onfocusout = {
+        let (form, on_cancel) = (form.clone(), props.on_cancel.clone());
+        move |event: FocusEvent| {
+            let next = event
+                .related_target()
+                .map(wasm_bindgen::JsCast::unchecked_into::<web_sys::Node>);
+            let has_left = form.get().is_some_and(|form| !form.contains(next.as_ref()));
+            if has_left && typed().is_none() {
+                on_cancel.emit(());
+            }
+        }
+    };
+    let on_cancel = props.on_cancel.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            consume_event(&event);
+            on_cancel.emit(());
+        }
+    };
+    // The browser submits no form while it shows a problem, which may have gone since.
+    let forget_problem = |event: &Event| {
+        event
+            .target_unchecked_into::<HtmlInputElement>()
+            .set_custom_validity("");
+    };
+    // Safari gives a button no focus, so the field would close before the click ends.
+    let keep_focus = |event: MouseEvent| event.prevent_default();
+
+    html! {
+        <form class="favourite-field" ref={form} {onsubmit} {onfocusout} {onkeydown}>
+            <input
+                ref={input}
+                aria-label={format!("Favourite book of {}", props.holder)}
+                autocomplete="off"
+                spellcheck="false"
+                enterkeyhint="send"
+                translate="no"
+                oninput={move |event: InputEvent| forget_problem(&event)}
+                onkeydown={move |event: KeyboardEvent| forget_problem(&event)}
+                onblur={move |event: FocusEvent| forget_problem(&event)}
+            />
+            <button
+                type="submit"
+                class="quiet"
+                title="Tell the room (Enter)"
+                aria-label="Set this favourite"
+                onmousedown={keep_focus}
+            >
+                { icon(lucide::CHECK) }
+            </button>
+            <button
+                type="button"
+                class="quiet"
+                title="A random title"
+                aria-label="A random title"
+                onmousedown={keep_focus}
+                onclick={props.on_title.reform(|_| None)}
+            >
+                { icon(lucide::DICES) }
+            </button>
+        </form>
+    }
+}
+
+/// Returns why a node cannot take a title now. The field stays open then, and keeps it.
+fn problem(title: &str, status: Status) -> Option<String> {
+    let count = title.chars().count();
+    match status {
+        Status::Frozen => Some("This node is frozen; thaw it first.".to_owned()),
+        Status::Dead => Some("This node is dead; restart it first.".to_owned()),
+        Status::Up => (count > PAYLOAD_CHARS_MAX).then(|| {
+            format!("The title is {count} characters long; the limit is {PAYLOAD_CHARS_MAX}.")
+        }),
+    }
+}

@@ -1,0 +1,38 @@
+//! The marking of a homework while its files come in, one after the other.
+
+use crate::page::action::HomeworkAction;
+use crate::teaching::homework::Homework;
+use crate::teaching::homework::marks::Marks;
+
+/// The marks so far.
+pub(crate) struct Marking {
+    pub marks: Marks,
+    /// The numbers of the files that were given, and of those that are marked.
+    pub found: usize,
+    pub done: usize,
+}
+
+impl Marking {
+    pub(crate) fn new(homework: Homework) -> Self {
+        Self {
+            marks: Marks::new(homework),
+            found: 0,
+            done: 0,
+        }
+    }
+
+    /// Plays the solutions in a file again; `None` stands for one that cannot be read.
+    pub(crate) fn mark(&mut self, path: &str, bytes: Option<&[u8]>) {
+        self.marks.add(path, bytes);
+        self.done += 1;
+    }
+
+    /// Returns the action that saves the table, once all files are marked.
+    pub(crate) fn download(&self) -> Option<HomeworkAction> {
+        (self.done == self.found).then(|| HomeworkAction::Download {
+            name: format!("{}-marks.csv", self.marks.homework.name),
+            media_type: "text/csv",
+            text: self.marks.csv_file(),
+        })
+    }
+}

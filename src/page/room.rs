@@ -1,0 +1,12 @@
+//! What the picture and the cards of a room show.
+
+pub(crate) mod dragged_seats;
+pub(crate) mod excerpt;
+pub(crate) mod following;
+pub(crate) mod implied_links;
+pub(crate) mod membership;
+pub(crate) mod node_form;
+pub(crate) mod prospect;
+pub(crate) mod seat_plan;
+pub(crate) mod shade;
+pub(crate) mod suspicions;

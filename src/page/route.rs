@@ -1,0 +1,283 @@
+//! What is on the screen, and its address.
+
+use std::rc::Rc;
+
+use super::experiment::{CROWD_PAGE, ExperimentPage};
+use super::lesson::OpenLesson;
+use super::lesson_plan::{LessonPlan, Part};
+use super::mode::{Mode, scenario_named};
+use super::place::Place;
+use crate::scenario::file::SCENARIOS;
+use crate::scenario::link::query_value;
+use crate::scenario::showcase::Showcase;
+use crate::teaching::homework::{Homework, Student};
+use crate::teaching::lesson::rooms::PuzzleRoom;
+use crate::teaching::lesson::{Lesson, find_built_in};
+
+/// What is on the screen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Route {
+    Place(Place),
+    Experiment(&'static ExperimentPage),
+    /// A built-in lesson or a real failure, by its slug.
+    Lesson(&'static str),
+    Puzzle(PuzzleRoom),
+    /// The lessons of a file or a link.
+    File(Rc<[Lesson]>),
+    /// A homework's list, or its puzzle with this index.
+    Homework(Homework, Option<usize>),
+    /// The open part of a plan.
+    Plan(LessonPlan),
+    /// The screen after the last part.
+    PlanEnd(LessonPlan),
+}
+
+impl From<Place> for Route {
+    fn from(place: Place) -> Self {
+        Self::Place(place)
+    }
+}
+
+impl Route {
+    /// Returns the route of a built-in lesson, puzzle or real failure.
+    pub(crate) fn built_in(slug: &'static str) -> Self {
+        PuzzleRoom::named(slug).map_or(Self::Lesson(slug), Self::Puzzle)
+    }
+
+    /// Returns the route of an open lesson, if that is built in.
+    pub(crate) fn of_lesson(lesson: &OpenLesson) -> Option<Self> {
+        let puzzle = lesson.room().map(Self::Puzzle);
+        puzzle.or(lesson.slug().map(Self::Lesson))
+    }
+
+    /// Returns the place that it belongs to.
+    pub(crate) fn place(&self) -> Place {
+        match (self, self.part()) {
+            (Self::Place(place), _) => *place,
+            (Self::Experiment(page), _) => page.place,
+            (_, Some(Part::Protocol(_))) => Place::Playground,
+            (_, Some(Part::Write)) => Place::Write,
+            _ => Place::Learn,
+        }
+    }
+
+    pub(crate) fn plan(&self) -> Option<&LessonPlan> {
+        match self {
+            Self::Plan(plan) => Some(plan),
+            _ => None,
+        }
+    }
+
+    fn part(&self) -> Option<Part> {
+        self.plan().map(LessonPlan::part)
+    }
+
+    pub(crate) fn homework(&self) -> Option<&Homework> {
+        match self {
+            Self::Homework(homework, _) => Some(homework),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn experiment(&self) -> Option<&'static ExperimentPage> {
+        match self {
+            Self::Experiment(page) => Some(page),
+            _ => (self.part() == Some(Part::Crowd)).then_some(&CROWD_PAGE),
+        }
+    }
+
+    /// Returns the protocol's scenario that a plan shows.
+    pub(crate) fn showcase(&self) -> Option<Showcase> {
+        match self.part()? {
+            Part::Protocol(showcase) => Some(showcase),
+            _ => None,
+        }
+    }
+
+    /// Returns whether it shows a lesson, a puzzle or a real failure. These bring a room of their own.
+    pub(crate) fn has_lesson(&self) -> bool {
+        match self {
+            Self::Lesson(_) | Self::Puzzle(_) | Self::File(_) | Self::Homework(_, Some(_)) => true,
+            _ => matches!(self.part(), Some(Part::Lesson(_))),
+        }
+    }
+
+    /// Returns whether it begins again when the page is loaded again, so that its run is not stored.
+    pub(crate) fn is_guided(&self) -> bool {
+        self.has_lesson() || self.plan().is_some()
+    }
+
+    /// Returns its lesson, at the beginning. The room of a homework's puzzle depends on the student.
+    pub(crate) fn lesson(&self, student: Option<&Student>) -> Option<OpenLesson> {
+        let built_in =
+            |slug| find_built_in(slug).map(|(series, at)| OpenLesson::built_in(series, at));
+
+        match (self, self.part()) {
+            (&Self::Lesson(slug), _) | (_, Some(Part::Lesson(slug))) => built_in(slug),
+            (Self::Puzzle(room), _) => Some(OpenLesson::puzzle(*room)),
+            (Self::File(lessons), _) => Some(OpenLesson::of_file(lessons.to_vec())),
+            (Self::Homework(homework, Some(index)), _) => {
+                homework.rooms(student?).nth(*index).map(OpenLesson::puzzle)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the route of an address that names this one, and has a link that has led to `linked`.
+    pub(crate) fn after_link(self, linked: &Self) -> Self {
+        match self {
+            Self::Place(Place::Write) if !linked.has_lesson() => self,
+            Self::Place(_) => linked.clone(),
+            _ => self,
+        }
+    }
+
+    /// Returns the options of its address; none for the playground.
+    pub(crate) fn options(&self) -> String {
+        match self {
+            Self::Place(Place::Playground) => String::new(),
+            Self::Place(_) | Self::File(_) | Self::PlanEnd(_) => {
+                self.place().label().to_ascii_lowercase()
+            }
+            Self::Experiment(page) => page.option.to_owned(),
+            Self::Lesson(slug) => format!("lesson={slug}"),
+            Self::Puzzle(room) => room.options(),
+            Self::Homework(homework, None) => homework.options(),
+            Self::Homework(homework, Some(index)) => {
+                format!("{}&part={}", homework.options(), index + 1)
+            }
+            Self::Plan(plan) => plan.options(plan.at),
+        }
+    }
+
+    /// Returns the query that leads here, and keeps those options of `query` that lie beside the route. With the index of a scenario,
+    /// it names that one.
+    pub(crate) fn query(&self, scenario: Option<usize>, query: &str) -> String {
+        let is_replaced = |option: &str| match name_of(option) {
+            "moves" | "room" | "part" => true,
+            "scenario" => scenario.is_some(),
+            name => place_named(name).is_some(),
+        };
+
+        let mut all = vec![self.options()];
+        all.extend(scenario.map(|index| format!("scenario={}", SCENARIOS[index].slug)));
+        all.extend(
+            options(query)
+                .filter(|option| !is_replaced(option))
+                .map(str::to_owned),
+        );
+        all.retain(|option| !option.is_empty());
+
+        if all.is_empty() {
+            String::new()
+        } else {
+            format!("?{}", all.join("&"))
+        }
+    }
+}
+
+/// All that the query of an address says.
+pub(crate) struct Address {
+    pub(crate) route: Route,
+    /// The reason why the route is only the nearest to what was asked for.
+    pub(crate) refusal: Option<String>,
+    /// The index of the built-in scenario that the playground begins with.
+    pub(crate) scenario: Option<usize>,
+    /// The moves to watch in a puzzle.
+    pub(crate) moves: Option<String>,
+    pub(crate) mode: Mode,
+    /// A sentence for each option with a wrong value.
+    pub(crate) notes: Vec<String>,
+}
+
+impl Address {
+    /// Reads a query. If it names several screens, an experiment wins, then a lesson, then Write, and then the first.
+    pub(crate) fn read(query: &str) -> Self {
+        let (mode, notes) = Mode::parse(query);
+        let (taught, refusal) = teaching_in(query, mode.lesson);
+        let experiment = mode.dialog.and_then(ExperimentPage::of);
+
+        let route = match (experiment, taught) {
+            (Some(page), _) => Route::Experiment(page),
+            (None, Some(route))
+                if !mode.is_writing || route.has_lesson() || route.place() == Place::Write =>
+            {
+                route
+            }
+            _ if mode.is_writing => Place::Write.into(),
+            _ => first_place(query, mode.is_embedded).into(),
+        };
+        let can_watch = refusal.is_none() && route.homework().is_none();
+
+        Self {
+            route,
+            refusal,
+            scenario: options(query)
+                .find_map(|option| option.strip_prefix("scenario="))
+                .and_then(scenario_named),
+            moves: query_value(query, "moves").filter(|_| can_watch),
+            mode,
+            notes,
+        }
+    }
+}
+
+/// Returns the homework, the plan or the lesson that a query names, and what is wrong with it.
+fn teaching_in(query: &str, slug: Option<&'static str>) -> (Option<Route>, Option<String>) {
+    let value = |name| query_value(query, name);
+    let index = value("part").and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
+
+    match Homework::of_address(query) {
+        Ok(Some(homework)) => {
+            let index = index.filter(|index| *index < homework.puzzles.len());
+            return (Some(Route::Homework(homework, index)), None);
+        }
+        Err(why) => return (Some(Place::Learn.into()), Some(why)),
+        Ok(None) => {}
+    }
+
+    if let Some(plan) = value("lesson").and_then(|list| LessonPlan::of(&list, index.unwrap_or(0))) {
+        return (Some(Route::Plan(plan)), None);
+    }
+
+    match (slug.map(Route::built_in), value("room")) {
+        (Some(Route::Puzzle(original)), Some(number)) => match original.numbered(&number) {
+            Ok(room) => (Some(Route::Puzzle(room)), None),
+            Err(why) => (Some(Route::Puzzle(original)), Some(why)),
+        },
+        (route, _) => (route, None),
+    }
+}
+
+/// Returns the first place other than the playground that a query names. A frame has no list of lessons.
+fn first_place(query: &str, is_embedded: bool) -> Place {
+    let mut places = options(query).filter_map(|option| place_named(name_of(option)));
+    let first = places.find(|place| *place != Place::Playground);
+
+    first
+        .filter(|place| !is_embedded || *place != Place::Learn)
+        .unwrap_or_default()
+}
+
+/// Returns the place that an option of this name leads to.
+fn place_named(name: &str) -> Option<Place> {
+    match name {
+        "explore" => Some(Place::Playground),
+        "learn" | "lesson" | "homework" | "crowd" => Some(Place::Learn),
+        "write" => Some(Place::Write),
+        "check" => Some(Place::Check),
+        "experiments" => Some(Place::Experiments),
+        _ => None,
+    }
+}
+
+fn options(query: &str) -> impl Iterator<Item = &str> {
+    query.trim_start_matches('?').split('&')
+}
+
+fn name_of(option: &str) -> &str {
+    option.split_once('=').map_or(option, |(name, _)| name)
+}
+
+#[cfg(test)]
+mod tests;

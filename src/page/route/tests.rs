@@ -1,0 +1,108 @@
+//! Tests of routes and their addresses.
+
+use super::*;
+use crate::page::experiment::PAGES;
+
+/// What the page of 0.7.0 shows at each kind of address.
+const ADDRESSES: &str = include_str!("../../../tests/links/addresses.txt");
+
+/// Returns the route that the page ends up with. The part from `#` on is the kind of a link.
+fn opened(address: &str) -> Address {
+    let (query, link) = address.split_once('#').unwrap_or((address, ""));
+    let mut address = Address::read(query);
+
+    let linked = match link {
+        "lesson" => Route::File(Rc::default()),
+        "exercise" => Place::Write.into(),
+        "check" => Place::Check.into(),
+        _ if address.route.place().has_room() => Place::Playground.into(),
+        _ => address.route.place().into(),
+    };
+    address.route = address.route.after_link(&linked);
+    address
+}
+
+fn shown(address: &Address) -> String {
+    let mut words = vec![match &address.route {
+        Route::Place(place) => place.label().to_owned(),
+        Route::Experiment(page) => page.title.to_owned(),
+        Route::Lesson(slug) => format!("lesson {slug}"),
+        Route::Puzzle(room) => format!(
+            "puzzle {}, room {}",
+            room.puzzle().slug,
+            room.number().unwrap_or(0)
+        ),
+        Route::File(_) => "the link's lesson".to_owned(),
+        Route::Homework(homework, None) => format!("homework {}", homework.name),
+        Route::Homework(homework, Some(index)) => {
+            format!("homework {}, part {}", homework.name, index + 1)
+        }
+        Route::Plan(plan) => format!("plan, part {} of {}", plan.at + 1, plan.parts.len()),
+        Route::PlanEnd(_) => unreachable!("no address leads there"),
+    }];
+
+    words.extend(
+        address
+            .scenario
+            .map(|index| SCENARIOS[index].slug.to_owned()),
+    );
+    words.extend(
+        address
+            .moves
+            .as_ref()
+            .map(|moves| format!("watching {moves}")),
+    );
+    if address.refusal.is_some() || !address.notes.is_empty() {
+        words.push("an error".to_owned());
+    }
+    words.join("; ")
+}
+
+fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let lines = ADDRESSES
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with("//"));
+    lines.map(|line| line.split_once(' ').unwrap())
+}
+
+#[test]
+fn every_released_address_leads_where_it_did() {
+    for (address, expected) in rows() {
+        assert_eq!(shown(&opened(address)), expected.trim(), "{address}");
+    }
+}
+
+#[test]
+fn every_route_has_an_address_that_leads_there_from_any_other() {
+    let queries = || {
+        rows()
+            .map(|(address, _)| address)
+            .filter(|address| !address.contains('#') && !address.contains("embed"))
+    };
+    let routes = queries().map(|query| Address::read(query).route);
+
+    for route in routes.chain(PAGES.iter().map(Route::Experiment)) {
+        for before in queries() {
+            assert_eq!(
+                Address::read(&route.query(None, before)).route,
+                route,
+                "{before}"
+            );
+        }
+    }
+}
+
+#[test]
+fn options_beside_the_route_are_kept() {
+    let playground = Route::Place(Place::Playground);
+
+    assert_eq!(playground.query(None, "?write"), "");
+    assert_eq!(
+        Route::Lesson("ttl").query(None, "?present=1&lesson=bridge&room=3&moves=1.1&theme=dark"),
+        "?lesson=ttl&present=1&theme=dark"
+    );
+    assert_eq!(
+        playground.query(Some(2), "?scenario=a-flood&learn&theme=dark"),
+        "?scenario=fifty-people&theme=dark"
+    );
+}

@@ -1,0 +1,169 @@
+//! The actions on a node: the same in the picture, on its card and on keys.
+
+use super::{Effect, Icon, Thing, ThingAction};
+use crate::base::ratio::ClockDrift;
+use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::page::action::{Action, RoomAction, Tab};
+
+/// The parts of a page that some actions need.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Features {
+    pub has_books: bool,
+    pub has_inspector: bool,
+}
+
+/// Returns the command that freezes a node, or thaws it if it is frozen.
+#[must_use]
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unreachable_pub)
+)]
+pub fn freeze_or_thaw_command(node: &NodeView) -> String {
+    match node.status {
+        Status::Frozen => format!("thaw {}", node.name),
+        Status::Up | Status::Dead => format!("freeze {}", node.name),
+    }
+}
+
+/// Returns the command that kills a node, or restarts it if it is dead.
+#[must_use]
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unreachable_pub)
+)]
+pub fn kill_or_restart_command(node: &NodeView) -> String {
+    match node.status {
+        Status::Dead => format!("restart {}", node.name),
+        Status::Up | Status::Frozen => format!("kill {}", node.name),
+    }
+}
+
+/// Returns the actions that change a node's status. The opposite of each takes its place.
+pub(crate) fn status_actions(node: &NodeView) -> Vec<ThingAction> {
+    let thing = Thing::Person(node.id);
+    let pause =
+        |icon, label| ThingAction::command(thing, icon, label, freeze_or_thaw_command(node));
+    let power =
+        |label| ThingAction::command(thing, Icon::Power, label, kill_or_restart_command(node));
+
+    match node.status {
+        Status::Up => vec![pause(Icon::Freeze, "Freeze"), power("Kill")],
+        Status::Frozen => vec![pause(Icon::Thaw, "Thaw"), power("Kill")],
+        Status::Dead => vec![power("Restart")],
+    }
+}
+
+/// Returns the frequent actions on the node at an index, and the rest.
+pub(super) fn actions(
+    snapshot: &Snapshot,
+    index: usize,
+    features: Features,
+) -> [Vec<ThingAction>; 2] {
+    let node = &*snapshot.nodes[index];
+    let (id, name, thing) = (node.id, &node.name, Thing::Person(node.id));
+    let command = |icon, label, verb: &str, end: &str| {
+        ThingAction::command(thing, icon, label, format!("{verb} {name}{end}"))
+    };
+    let in_inspector = |icon, label, tab| {
+        features
+            .has_inspector
+            .then(|| ThingAction::sending(thing, icon, label, Action::Tab(tab)))
+    };
+    let with_effect = |icon, label: &str, effect| ThingAction {
+        thing,
+        icon,
+        label: label.to_owned(),
+        effect,
+    };
+
+    let (mut frequent, mut rest) = (status_actions(node), Vec::new());
+    rest.extend(in_inspector(Icon::Inspect, "Inspect", Tab::Node));
+    let remove = command(Icon::Drop, "Remove for good", "remove", "");
+    if node.status == Status::Dead {
+        frequent.push(command(Icon::Power, "Restart blank", "restart", " blank"));
+        frequent.extend(rest.into_iter().chain([remove]));
+        return [frequent, Vec::new()];
+    }
+
+    let can_change_favourite = features.has_books && node.status == Status::Up;
+    if can_change_favourite {
+        frequent.push(with_effect(
+            Icon::Book,
+            "New favourite…",
+            Effect::EditFavourite(id),
+        ));
+    }
+    if features.has_books {
+        let follow = Action::Room(RoomAction::Follow {
+            holder: id,
+            origin: id,
+        });
+        rest.push(ThingAction::sending(
+            thing,
+            Icon::Follow,
+            "Follow its favourite",
+            follow,
+        ));
+    }
+    frequent.extend(in_inspector(Icon::Send, "Send a message…", Tab::Send));
+
+    let link_to = |other: &NodeView| {
+        (
+            other.id,
+            Action::Command(format!("link {name} {}", other.name)),
+        )
+    };
+    let partners: Vec<_> = strangers_to(snapshot, index).map(link_to).collect();
+    if !partners.is_empty() {
+        frequent.push(with_effect(
+            Icon::Link,
+            "Link to…",
+            Effect::PickPerson(partners),
+        ));
+    }
+    if node.status == Status::Up {
+        frequent.push(command(Icon::Gossip, "Gossip", "gossip", ""));
+    }
+
+    let health = &node.health;
+    rest.extend([
+        command(Icon::Cut, "Isolate", "isolate", ""),
+        command(Icon::Cut, "Flap its links", "flap", " up 4s down 1s"),
+        match &*health.slow {
+            "off" => command(Icon::Delay, "Slow down", "slow", " 300ms"),
+            _ => command(Icon::Repair, "No longer slow", "slow", " off"),
+        },
+        if health.drift == ClockDrift::NONE.to_string() {
+            command(Icon::Delay, "Slow its clock", "drift", " +10%")
+        } else {
+            command(Icon::Repair, "Correct its clock", "drift", " 0%")
+        },
+        match health.lie {
+            "" => command(Icon::Fault, "Make it lie", "lie", " version"),
+            _ => command(Icon::Repair, "Make it honest", "honest", ""),
+        },
+    ]);
+    if can_change_favourite {
+        rest.push(command(Icon::Unlink, "Delete favourite", "delete", ""));
+    }
+    rest.push(remove);
+    [frequent, rest]
+}
+
+/// Returns the living people who have no mutual link with the person at an index.
+fn strangers_to(snapshot: &Snapshot, index: usize) -> impl Iterator<Item = &NodeView> {
+    let nodes = &snapshot.nodes;
+    let mut is_known = vec![snapshot.choice.knows_everybody(); nodes.len()];
+    is_known[index] = true;
+    for &(a, b, is_mutual) in snapshot.links.iter() {
+        if is_mutual && (a == index || b == index) {
+            (is_known[a], is_known[b]) = (true, true);
+        }
+    }
+
+    let strangers = nodes
+        .iter()
+        .zip(is_known)
+        .filter(|(node, is_known)| !is_known && node.status != Status::Dead);
+    strangers.map(|(node, _)| &**node)
+}
