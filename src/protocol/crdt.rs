@@ -25,6 +25,7 @@
 //!   show what loss does. A removal contains the additions that it removes, so order does not matter.
 //! - The paper's last writer has a timestamp that respects causality. `lww` uses the node's clock, as Cassandra does, to show what
 //!   a wrong clock does.
+//! - The paper's delta is one message. Here the additions and the removals of an or-set are two, each with its acknowledgement.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -77,8 +78,8 @@ struct Replica {
     id: NodeId,
     /// The number of its latest start. Acknowledgements from before it are void.
     life: u64,
-    /// The number of the log entry up to which it has everything.
-    had: u64,
+    /// The numbers of the log entries up to which it has every event, and every removal.
+    had: [u64; 2],
     /// Whether it knows of this node's latest start.
     is_welcoming: bool,
 }
@@ -86,7 +87,7 @@ struct Replica {
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "crdt",
-        version: 2,
+        version: 3,
         is: "Nodes work out which books anybody has read. All end with the same answer, in whatever order messages arrive.",
         paper: "Shapiro et al. 2011, CRDTs; Almeida et al. 2018",
         kinds: &[
@@ -486,20 +487,26 @@ impl State {
         self.events.get(event.0, event.1).is_some() && self.removed.contains(event) == *is_removed
     }
 
-    /// Sends a replica the next events, or the next removals, that it has not acknowledged.
+    /// Returns the valid log entries after a number: those of removals, or the others.
+    fn entries_after(&self, had: u64, is_removed: bool) -> impl Iterator<Item = &(u64, Dot, bool)> {
+        let next = self.log.entries.partition_point(|(nth, ..)| *nth <= had);
+        let later = self.log.entries[next..].iter();
+        later.filter(move |entry| entry.2 == is_removed && self.is_current(entry))
+    }
+
+    /// Sends a replica all events and all removals that it has not acknowledged: the paper's delta interval.
     fn send_delta(&self, to: NodeId, cx: &mut Context<'_>) {
         let other = self.others.iter().find(|other| other.id == to);
-        let had = other.map_or(0, |other| other.had);
-        let next = self.log.entries.partition_point(|(nth, ..)| *nth <= had);
-        let entries = self.log.entries[next..].iter();
-        let mut entries = entries.filter(|entry| self.is_current(entry)).peekable();
-        let Some(&&(.., is_removed)) = entries.peek() else {
-            return;
-        };
-        let delta = entries.take_while(|entry| entry.2 == is_removed);
-        let delta = delta.filter_map(|(_, event, _)| self.events.get(event.0, event.1).copied());
-        let kind = if is_removed { REMOVED } else { STATE };
-        cx.send(to, Packet::Rumors(kind, delta.collect()));
+        let had = other.map_or([0; 2], |other| other.had);
+
+        for (kind, had) in [STATE, REMOVED].into_iter().zip(had) {
+            let entries = self.entries_after(had, kind == REMOVED);
+            let delta = entries.filter_map(|(_, event, _)| self.events.get(event.0, event.1));
+            let delta: Rc<[Message]> = delta.copied().collect();
+            if !delta.is_empty() {
+                cx.send(to, Packet::Rumors(kind, delta));
+            }
+        }
     }
 
     /// Handles an acknowledgement, or a message about a restart.
@@ -514,8 +521,7 @@ impl State {
                 self.replica(by, 0).is_welcoming |= said == [life(cx)];
             }
             (HAVE | HAVE_REMOVED, &[(_, life), first, last]) => {
-                let is_removed = kind == HAVE_REMOVED;
-                self.acknowledge(by, life, [first, last].map(|event| (event, is_removed)));
+                self.acknowledge(by, life, [first, last], kind == HAVE_REMOVED);
             }
             _ => {}
         }
@@ -528,7 +534,7 @@ impl State {
             self.others.push(Replica {
                 id,
                 life,
-                had: 0,
+                had: [0; 2],
                 is_welcoming: false,
             });
             self.others.len() - 1
@@ -536,29 +542,29 @@ impl State {
         let other = &mut self.others[at];
         if other.life < life {
             // It has lost its state.
-            (other.life, other.had) = (life, 0);
+            (other.life, other.had) = (life, [0; 2]);
         }
         other
     }
 
-    /// Records that a replica has received everything from one log entry to another.
-    fn acknowledge(&mut self, by: NodeId, life: u64, ends: [(Dot, bool); 2]) {
+    /// Records that a replica has received every event, or every removal, from one log entry to another.
+    fn acknowledge(&mut self, by: NodeId, life: u64, ends: [Dot; 2], is_removed: bool) {
         let other = *self.replica(by, life);
         let entries = &self.log.entries;
         let [first, last] = ends.map(|end| {
             let mut entries = entries.iter().rev();
-            let entry = entries.find(|(_, event, is_removed)| (*event, *is_removed) == end);
+            let entry = entries.find(|entry| (entry.1, entry.2) == (end, is_removed));
             entry.map(|(nth, ..)| *nth)
         });
         let (Some(first), Some(last)) = (first, last) else {
             return;
         };
         // An acknowledgement counts only without a gap: earlier entries may still be missing there.
-        let next = entries.partition_point(|(nth, ..)| *nth <= other.had);
-        let before = entries[next..].iter().take_while(|(nth, ..)| *nth < first);
-        let has_gap = before.clone().any(|entry| self.is_current(entry));
-        if life == other.life && last > other.had && !has_gap {
-            self.replica(by, life).had = last;
+        let part = usize::from(is_removed);
+        let next = self.entries_after(other.had[part], is_removed).next();
+        let has_gap = next.is_some_and(|(nth, ..)| *nth < first);
+        if life == other.life && last > other.had[part] && !has_gap {
+            self.replica(by, life).had[part] = last;
         }
     }
 }

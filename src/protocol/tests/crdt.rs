@@ -201,3 +201,48 @@ fn the_size_of_the_state_does_not_grow_with_time() {
         assert_eq!(packet.rumors().len(), kept, "{kind}");
     }
 }
+
+#[test]
+fn a_delta_has_the_whole_interval_although_additions_and_removals_alternate() {
+    let mut nodes = [
+        TestNode::new(A, B, "crdt or-set delta"),
+        TestNode::new(B, A, "crdt or-set delta"),
+    ];
+    for book in [BookId(7), BookId::GONE, BookId(8), BookId::GONE, BookId(9)] {
+        nodes[0].handle(Input::Pick(book));
+    }
+
+    let [ada, grace] = &mut nodes;
+    assert_eq!(
+        ada.round(),
+        "[81@1+81@5+81@6] to 82, [removed 81@2+81@4] to 82"
+    );
+    // The removals arrive and are acknowledged, the additions are lost.
+    let (_, removals) = ada.sent.pop().expect("it has sent them");
+    grace.receive(A, &removals);
+    let (_, acknowledgement) = grace.sent.pop().expect("it answers");
+    ada.receive(B, &acknowledgement);
+    assert_eq!(ada.round(), "[81@1+81@5+81@6] to 82");
+}
+
+#[test]
+fn after_many_deletions_a_new_book_spreads_about_as_fast_by_delta_as_by_state() {
+    let changes = (1..=60).map(|second| match (8001 + (second - 1) / 2 % 8, second % 2) {
+        (port, 1) => format!("at {second}s book {port} \"Book {second}\"\n"),
+        (port, _) => format!("at {second}s delete {port}\n"),
+    });
+    let changes: String = changes.collect();
+
+    for seed in 1..=8 {
+        let [state, delta] = ["state", "delta"].map(|way| {
+            let room = format!(
+                "seed {seed}\nlatency 50ms\nprotocol crdt or-set {way} over everyone\nnew 8\n"
+            );
+            let run = run_script(&format!(
+                "{room}{changes}at 61s book 8001 \"Last\"\nrun 300s"
+            ));
+            run.agreed_at().expect("all have the last book")
+        });
+        assert_eq!(delta, state, "seed {seed}");
+    }
+}
