@@ -100,7 +100,8 @@ pub struct ProtocolInfo {
     pub late_answers: Option<&'static str>,
     /// Whether nodes send packets to nodes that they know only by hearsay.
     pub writes_to_strangers: bool,
-    /// Membership: whether nodes have connections to their peers. Such a node notices when a peer to which it sends is gone.
+    /// Whether nodes have connections to their peers. Such a node notices when a peer to which it sends is gone. A dissemination
+    /// protocol also notices when a peer crashes or restarts.
     pub is_connected: bool,
     /// Membership: the probability that some node has detected a failure by itself, `rounds` rounds after it, if `watchers` nodes
     /// with unsynchronised rounds each watch `watched` nodes.
@@ -258,6 +259,16 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     /// Handles a packet of `used` bytes that the membership protocol has just sent to a peer. News may be
     /// [piggybacked](ProtocolInfo::rides_along) on it.
     fn ride(&mut self, _to: NodeId, _used: u32, _: &mut Context<'_>) {}
+
+    /// Membership: returns, once, the nodes to which piggybacked news may go now without a packet to ride on.
+    #[doc(hidden)]
+    fn offer_rides(&mut self) -> Vec<NodeId> {
+        Vec::new()
+    }
+
+    /// Membership: handles piggybacked news that is still waiting after an input.
+    #[doc(hidden)]
+    fn news_waits(&mut self, _: &mut Context<'_>) {}
 
     /// Returns whether the node will still send favourites even if nothing new arrives.
     fn has_news(&self) -> bool {
@@ -466,6 +477,16 @@ macro_rules! protocols {
 
                 pub(crate) fn mark(&self, about: NodeId, circumstances: Circumstances<'_>) -> Option<Mark> {
                     match self { $(Self::$name(state) => state.mark(about, circumstances)),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn offer_rides(&mut self) -> Vec<NodeId> {
+                    match self { $(Self::$name(state) => state.offer_rides()),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn news_waits(&mut self, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(state) => state.news_waits(cx)),+ }
                 }
 
                 #[allow(dead_code, reason = "only membership protocols have spares")]

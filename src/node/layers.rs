@@ -154,7 +154,7 @@ impl Node {
         }
     }
 
-    /// Lets news travel with the packets that the membership protocol has just sent to peers.
+    /// Lets news travel with the packets that the membership protocol has just sent to peers, and in the gossip that it offers.
     #[inline(never)]
     pub(super) fn piggyback(&mut self, step: &mut Step<'_>) {
         let sent = step.out.iter().filter_map(|output| match output {
@@ -163,12 +163,17 @@ impl Node {
             }
             _ => None,
         });
-        let sent: Vec<(NodeId, u32)> = sent.collect();
+        let mut rides: Vec<(NodeId, u32)> = sent.collect();
+        let offered = self.membership.protocol.offer_rides();
+        rides.extend(offered.into_iter().map(|to| (to, 0)));
 
-        for (to, used_bytes) in sent {
+        for (to, used_bytes) in rides {
             if self.peers().binary_search(&to).is_ok() {
                 self.call_dissemination(step, |protocol, cx| protocol.ride(to, used_bytes, cx));
             }
+        }
+        if self.dissemination.protocol.has_news() {
+            self.call_membership(step, Membership::news_waits);
         }
     }
 
@@ -176,6 +181,11 @@ impl Node {
     #[must_use]
     pub fn membership_timer(&self, what: u8, about: NodeId) -> ProtocolTimer {
         self.membership.timer(what, about, 0)
+    }
+
+    /// Returns a timer of its current dissemination protocol, with its purpose and the node it is about.
+    pub(crate) fn dissemination_timer(&self, what: u8, about: NodeId) -> ProtocolTimer {
+        self.dissemination.timer(what, about, 0)
     }
 
     /// Returns the timer that gives its script a request.

@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo, Question};
 use crate::base::time::Span;
+use crate::settings::{CACHE, FORGET, SettingId, TTL};
 
 use parse::split_version;
 pub use parse::{ConfigError, forms, numbered_words, own_rounds, words_after};
@@ -14,7 +15,7 @@ mod parse;
 /// The label of the option that chooses a [`Profile`].
 const PROFILE: &str = "profile";
 /// The maximum number of options of a protocol.
-pub const OPTIONS_MAX: usize = 16;
+pub const OPTIONS_MAX: usize = 17;
 
 /// An option of a protocol.
 #[derive(Debug)]
@@ -471,6 +472,12 @@ impl ProtocolConfig {
     pub fn of_late_answers(&self) -> Option<&'static str> {
         let late_answers = self.about_membership().late_answers;
         late_answers.or(self.about().late_answers)
+    }
+
+    /// Returns whether a setting is known to mean nothing to its protocol for news.
+    pub(crate) fn ignores(&self, setting: SettingId) -> bool {
+        let about = self.about();
+        [TTL, CACHE, FORGET].contains(&setting) && !about.floods && !about.is_custom
     }
 
     /// Returns whether nodes add the nodes that they hear of to their peers.

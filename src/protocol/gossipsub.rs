@@ -16,8 +16,13 @@
 //! The author of a message sends it to its mesh, even if that is empty, or with `publish flood` to all its peers. No node forwards
 //! a message to its author.
 //!
+//! Peers have connections. When a peer crashes, its connection closes: the node drops it from the mesh, and sends it nothing until
+//! it has restarted.
+//!
 //! # Differences
 //!
+//! - A crash closes its connections at once, as when a process dies and its host says so. A node that starts later learns of it
+//!   from its first message to the dead peer. Cuts and pauses close no connection; the libraries give up after a timeout.
 //! - `outbound` is not Go's D_out. Go counts the mesh peers whose connection the node dialled, grafts only those to reach the
 //!   minimum, and accepts their grafts into a full mesh. Links have no direction here, so `outbound` counts the links that the node
 //!   grafted itself. It says nothing about safety from an attacker's connections.
@@ -34,12 +39,14 @@
 //!   before the third node is in its mesh. It does not forward the message, and later it announces it only to peers outside the
 //!   mesh. The profiles `rust` and `js` avoid that with `graft subscribe`.
 
+use std::collections::BTreeSet;
+
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::records::Received;
 use super::records::only_origin;
 use super::{
     Circumstances, Context, NodeState, PacketKind, Profile, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolOption, Reach, Records, Report, Retelling, Routes, Verdict,
+    ProtocolOption, ProtocolTimer, Reach, Records, Report, Retelling, Routes, Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -78,6 +85,8 @@ pub struct State {
     mesh: Vec<(NodeId, bool)>,
     /// The peers that must not be grafted, each with the number of the round in which the backoff ends.
     backoff: Vec<(NodeId, u64)>,
+    /// The peers whose connection has closed.
+    closed: BTreeSet<NodeId>,
     seen: Received,
     cache: Records,
     /// The ids of the messages in the cache, and the round in which each arrived.
@@ -90,7 +99,7 @@ pub struct State {
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "gossipsub",
-        version: 3,
+        version: 4,
         is: "News travels over a sparse mesh, and announcements make up for losses.",
         paper: "Vyzovitis et al. 2020; the specifications of libp2p, 1.0 to 1.2; go-libp2p-pubsub",
         kinds: &[
@@ -172,6 +181,7 @@ impl Protocol for State {
         ],
         not_yet: ["has not: the two are not in each other's mesh"; 2],
         chooses_links: true,
+        is_connected: true,
         round: Some(Span::from_secs(1)),
         ..ProtocolInfo::DISSEMINATION
     };
@@ -239,12 +249,24 @@ impl Protocol for State {
             self.graft_subscriber(peer, cx);
         } else {
             self.mesh.retain(|(other, _)| *other != peer);
+            self.closed.remove(&peer);
+        }
+    }
+
+    fn wake(&mut self, what: u8, peer: NodeId, _: u32, cx: &mut Context<'_>) {
+        match what {
+            ProtocolTimer::BROKEN if cx.can_reach(peer) => {
+                self.mesh.retain(|(other, _)| *other != peer);
+                self.closed.insert(peer);
+            }
+            ProtocolTimer::REOPENED if self.closed.remove(&peer) => self.graft_subscriber(peer, cx),
+            _ => {}
         }
     }
 
     /// The heartbeat: maintains the mesh and announces recent messages.
     fn round(&mut self, cx: &mut Context<'_>) {
-        let mut peers = cx.peers_but(None).to_vec();
+        let mut peers = self.connected(cx);
         sort::sort(&mut peers);
         self.maintain_mesh(&peers, cx);
         self.announce(&peers, cx);
@@ -258,7 +280,7 @@ impl Protocol for State {
         let message = cx.own_rumor();
         self.keep(message, cx);
         let to = if cx.word(PUBLISH) == FLOOD {
-            cx.peers_but(None).to_vec()
+            self.connected(cx)
         } else {
             self.others_in_mesh(None)
         };
@@ -321,6 +343,7 @@ impl Protocol for State {
     fn heap_bytes(&self) -> usize {
         size_of_val(&*self.mesh)
             + size_of_val(&*self.backoff)
+            + self.closed.len() * size_of::<NodeId>()
             + self.seen.heap_bytes()
             + size_of_val(&*self.came)
             + size_of_val(&*self.unwanted)
@@ -361,6 +384,13 @@ fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
 
 impl State {
     // -- the mesh --
+
+    /// Returns the peers whose connection is open.
+    fn connected(&self, cx: &Context<'_>) -> Vec<NodeId> {
+        let mut peers = cx.peers_but(None).to_vec();
+        peers.retain(|peer| !self.closed.contains(peer));
+        peers
+    }
 
     fn is_in_mesh(&self, peer: NodeId) -> bool {
         self.mesh.iter().any(|(other, _)| *other == peer)
@@ -426,7 +456,7 @@ impl State {
 
     /// Accepts a graft, unless there is a backoff between the two or the mesh is full.
     fn accept_graft(&mut self, peer: NodeId, cx: &mut Context<'_>) {
-        if self.is_in_mesh(peer) {
+        if self.is_in_mesh(peer) || self.closed.contains(&peer) {
             return;
         }
         let now = cx.me.rounds();
@@ -440,7 +470,8 @@ impl State {
 
     /// Grafts a peer that has just subscribed, unless the option leaves that to the heartbeat.
     fn graft_subscriber(&mut self, peer: NodeId, cx: &mut Context<'_>) {
-        let is_off = self.backoff.iter().any(|(other, _)| *other == peer);
+        let is_off =
+            self.backoff.iter().any(|(other, _)| *other == peer) || self.closed.contains(&peer);
         let has_room = self.mesh.len() < cx.number(LOW) as usize;
         if cx.word(FILLED) == ON_SUBSCRIBE && has_room && !is_off && !self.is_in_mesh(peer) {
             self.graft(peer, cx);

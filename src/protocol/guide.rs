@@ -54,6 +54,25 @@ pub(crate) struct TeachingScript {
     pub(crate) faults: Option<&'static str>,
 }
 
+/// The options by which a membership protocol gossips piggybacked news too, by their indices.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct NewsGossip {
+    /// The option that turns it on, and the word that does.
+    pub(super) option: usize,
+    pub(super) word: usize,
+    /// The option with the copies of a piece of news for each decimal digit of the room's size.
+    pub(super) copies: usize,
+}
+
+/// Returns the copies of a piece of news for each decimal digit of the room's size, if the membership protocol gossips it.
+pub(super) fn gossiped_copies(config: &ProtocolConfig) -> Option<u32> {
+    let (_, membership) = config.numbers();
+    let gossip = Membership::GUIDES[usize::from(membership)].news_gossip?;
+    let (word, _) = config.option(Layer::Membership, gossip.option);
+    let (_, copies) = config.option(Layer::Membership, gossip.copies);
+    (word == gossip.word).then_some(copies)
+}
+
 /// The options with which a protocol runs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Options<'a> {
@@ -68,6 +87,10 @@ impl Options<'_> {
 
     pub(super) fn number(self, option: usize) -> u32 {
         self.config.option(self.layer, option).1
+    }
+
+    pub(super) fn is_news_gossiped(self) -> bool {
+        gossiped_copies(self.config).is_some()
     }
 }
 
@@ -96,6 +119,8 @@ pub struct Guide {
     pub(crate) unit: fn(Kind) -> &'static str,
     /// Whether two nodes compare their tables: of books, or of members.
     pub(crate) compares: bool,
+    /// The options by which it gossips piggybacked news, if it can.
+    pub(crate) news_gossip: Option<NewsGossip>,
     /// A short label for each of its [options](ProtocolInfo::options).
     pub labels: &'static [&'static str],
     /// Whether it does nothing without rounds.
@@ -117,6 +142,7 @@ impl Guide {
         arrows: &[],
         unit: |_| VERSION,
         compares: false,
+        news_gossip: None,
         labels: &[],
         needs_rounds: true,
         patience: None,
@@ -186,6 +212,21 @@ impl Entry {
             Layer::Dissemination => ProtocolConfig::of(self.number).over_that_of(&config),
             Layer::Membership => config.over(self.number),
         }
+    }
+
+    /// Returns the configuration that the page offers for it. A membership protocol that can gossip news does so, and it then carries
+    /// the news of a room that still has the default protocol for news.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn offered_in(&self, running: ProtocolConfig) -> ProtocolConfig {
+        let config = self.applied_to(running);
+        let Some(gossip) = self.guide.news_gossip.filter(|_| !self.is_in(&running)) else {
+            return config;
+        };
+
+        let config = config.with(Layer::Membership, gossip.option, gossip.word, 0);
+        let is_default = running.numbers().0 == ProtocolConfig::default().numbers().0;
+        let rider = entries().find(|entry| is_default && entry.about.rides_along);
+        rider.map_or(config, |rider| rider.applied_to(config))
     }
 }
 

@@ -11,6 +11,9 @@
 //! - *Few nodes, little time:* a suspicion waits for `suspicion` - 2 confirmations, but in a room with fewer than that many others for
 //!   none, and is then six times as short.
 //!
+//! Serf's events and other news of an application travel with `protocol piggyback over memberlist news gossip`. They then get the same
+//! gossip as news about nodes, with the same `tick`, `fanout` and `copies`. With `news ride` they only fill messages that are sent anyway.
+//!
 //! A round is a probe interval. A probe ends with its ack, or else after one round and one more for each point of poor health.
 //!
 //! # Differences
@@ -19,11 +22,12 @@
 //!   over TCP ends a probe like any other. TCP would repeat a lost ping only after a second, which is too late.
 //! - If not all news fits into a message, the least often sent goes first, as in memberlist. Among equals the oldest goes first, as in
 //!   `swim`; memberlist takes the longest, and then the newest.
+//! - The lists have no news of the application. Serf adds its recent events, so that a node that gossip has missed gets them later.
 //! - Nodes that leave on purpose are removed, not announced: the room has no farewell.
 //! - A node ignores an accusation that it has already refuted, as in memberlist. An accuser that missed the refutation learns of it
 //!   only from an exchange of lists.
 
-use super::guide::{Guide, Options, Purpose};
+use super::guide::{Guide, NewsGossip, Options, Purpose};
 use super::probing::{
     FOR_OTHERS, News, Relays, Suspicions, Targets, alive, ping_target, scaled_to_room, self_doubt,
     suspicion_time,
@@ -41,8 +45,9 @@ names! {
     TIMEOUT = "timeout", HELPERS = "helpers", SUSPICION = "suspicion", LONGEST = "longest",
     AWARENESS = "awareness", TICK = "tick", FANOUT = "fanout", COPIES = "copies", EXCHANGE = "exchange",
     DEAD_GOSSIP = "dead-gossip", RECONNECT = "reconnect", FORGET = "forget", TCP = "tcp", BUDGET = "budget",
-    DOWN_AFTER = "down-after"
+    DOWN_AFTER = "down-after", NEWS = "news"
 }
+names! { words of NEWS: BY_GOSSIP = "gossip" }
 names! { words of TCP: UDP_ONLY = "udp-only" }
 names! { timers: NO_ANSWER, NO_ACK_FOR_OTHER, NOT_REFUTED, OVER, GOSSIPS, STILL_CALLS }
 names! { draws: HELP, SHUFFLE, ENTRY, TOLD, FIRST_TICK, PARTNER, FIRST_EXCHANGE, LOST, WHETHER, FIRST_CALL }
@@ -69,6 +74,8 @@ pub struct State {
     /// The number of gossip ticks so far, and whether the next one is set. Without news there are none.
     ticks: u64,
     is_ticking: bool,
+    /// The nodes that its latest gossip tick chose, and for which it had no news of its own.
+    offered: Vec<NodeId>,
     /// The offset of its gossip ticks.
     phase: Span,
     /// Its health score; 0 is healthy.
@@ -150,6 +157,8 @@ impl Protocol for State {
                 .is("Bytes of news on a message (UDPBufferSize)"),
             ProtocolOption::new(&["down-after"]).number(0, 1_000_000_000, 0).also(&["suspect_to_down_after"])
                 .is("Milliseconds of the shortest suspicion in a room of any size, as in foca; 0: use the option suspicion instead"),
+            ProtocolOption::new(&["ride", "gossip"]).labelled("news")
+                .is("Whether piggybacked favourites only ride on other messages, or also cause gossip, as Serf's events do"),
         ],
         profiles: &[
             Profile {
@@ -229,7 +238,13 @@ impl Protocol for State {
             "TCP pings",
             "Datagram (bytes)",
             "Down after (ms)",
+            "Piggybacked news",
         ],
+        news_gossip: Some(NewsGossip {
+            option: NEWS,
+            word: BY_GOSSIP,
+            copies: COPIES,
+        }),
         patience: Some(|_, round| round),
         ..Guide::USUAL
     };
@@ -338,6 +353,16 @@ impl Protocol for State {
         }
     }
 
+    fn offer_rides(&mut self) -> Vec<NodeId> {
+        std::mem::take(&mut self.offered)
+    }
+
+    fn news_waits(&mut self, cx: &mut Context<'_>) {
+        if cx.word(NEWS) == BY_GOSSIP {
+            self.set_tick(cx);
+        }
+    }
+
     fn members(&self) -> Option<&MemberView> {
         Some(&self.members)
     }
@@ -366,6 +391,7 @@ impl Protocol for State {
             + self.targets.heap_bytes()
             + self.relays.heap_bytes()
             + self.suspicions.heap_bytes()
+            + size_of_val(&*self.offered)
             + size_of_val(&*self.gone)
     }
 }
@@ -669,10 +695,10 @@ impl State {
         self.set_tick(cx);
     }
 
-    /// Sets the next gossip tick, unless there is one or nothing to say.
+    /// Sets the next gossip tick, unless there is one.
     fn set_tick(&mut self, cx: &mut Context<'_>) {
         let tick = millis(TICK, cx).as_micros();
-        if tick > 0 && !self.news.is_empty() && !std::mem::replace(&mut self.is_ticking, true) {
+        if tick > 0 && !std::mem::replace(&mut self.is_ticking, true) {
             // Ticks come at fixed times.
             let passed = (cx.now.as_micros() + tick - self.phase.as_micros() % tick) % tick;
             cx.wake(Span::from_micros(tick - passed), GOSSIPS, cx.me.id(), 0);
@@ -683,6 +709,7 @@ impl State {
     fn gossip(&mut self, cx: &mut Context<'_>) {
         self.is_ticking = false;
         self.ticks += 1;
+        self.offered.clear();
         let kept = millis(DEAD_GOSSIP, cx);
         let is_told = |known: &Opinion| match known.is {
             Liveness::Dead => {
@@ -703,9 +730,13 @@ impl State {
                 cx.sending_rule(4, "gossips about {about} to {to}")
                     .continues(first.about);
                 cx.send(to, Packet::Opinions(GOSSIP, 0, said.into()));
+            } else if cx.word(NEWS) == BY_GOSSIP {
+                self.offered.push(to);
             }
         }
-        self.set_tick(cx);
+        if !self.news.is_empty() {
+            self.set_tick(cx);
+        }
     }
 
     /// Returns the news for a message that already has `used` pieces: as much as fits.

@@ -6,15 +6,17 @@
 //! of memberlist, which calls them user messages. They cost no messages of their own, but where the membership protocol sends
 //! nothing, no news spreads.
 //!
+//! memberlist also sends its gossip, every 200 ms, for user messages alone. With `over memberlist news gossip` it does so here, and news
+//! spreads as fast as Serf's events.
+//!
 //! # Differences
 //!
 //! - A piggybacked favourite is a separate message sent at the same moment, so that it can be seen, and lost, by itself.
-//! - News never causes a message. memberlist also sends its gossip every 200 ms for user messages alone, so Serf's events spread
-//!   faster than news does here in a quiet room.
+//! - Without `news gossip`, news never causes a message, so in a quiet room it is several times slower than Serf's events.
 //! - A favourite that does not fit waits, and smaller ones pass it, as in memberlist's queue. One that is larger than `budget` is
 //!   never sent. Among those sent equally often the oldest goes first; memberlist takes the longest.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Guide, Options, Purpose, gossiped_copies};
 use super::{
     Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Report, Retelling, Routes, Verdict,
@@ -61,6 +63,7 @@ impl Protocol for State {
             "News to you? Let it ride on your messages too.",
             "After a few rides, stop sending it.",
         ],
+        varied_rule,
         labels: &["Datagram (bytes)"],
         ..Guide::USUAL
     };
@@ -93,7 +96,7 @@ impl Protocol for State {
 
     fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
         let mut room = cx.number(BUDGET).saturating_sub(used);
-        let most = rides(cx.me);
+        let most = rides(cx.me, cx.around.choice);
         sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
         self.is_crowded_out = self.has_news();
         for (message, sent) in &mut self.news {
@@ -103,8 +106,12 @@ impl Protocol for State {
             }
             room -= bytes;
             self.is_crowded_out = false;
-            cx.sending_rule(2, "lets {book} ride on a message to {to}")
-                .continues(message.origin);
+            let does = if used == 0 {
+                "gossips {book} to {to}"
+            } else {
+                "lets {book} ride on a message to {to}"
+            };
+            cx.sending_rule(2, does).continues(message.origin);
             if *sent == 0 && message.origin == cx.me.id() {
                 let (message, to) = (*message, [to].into());
                 cx.report(Report::Gossiped { message, to });
@@ -124,7 +131,7 @@ impl Protocol for State {
     }
 
     fn mark(&self, about: NodeId, now: Circumstances<'_>) -> Option<Mark> {
-        let of = rides(now.me);
+        let of = rides(now.me, now.config);
         let news = self
             .news
             .iter()
@@ -160,9 +167,20 @@ impl Reach for State {
     }
 }
 
+fn varied_rule(number: u8, options: Options<'_>) -> Option<&'static str> {
+    Some(match number {
+        1 if options.is_news_gossiped() => "Keep news until your next gossip, ping or ack.",
+        2 if options.is_news_gossiped() => {
+            "Gossip news to a few random nodes, and put it into each ping and ack."
+        }
+        _ => return None,
+    })
+}
+
 /// Returns the number of times that a node sends a piece of news.
-fn rides(me: &NodeState) -> u32 {
-    TOLD_MAX * ((me.peers().len() + 1).ilog10() + 1)
+fn rides(me: &NodeState, config: &ProtocolConfig) -> u32 {
+    let copies = gossiped_copies(config).unwrap_or(TOLD_MAX);
+    (copies * ((me.peers().len() + 1).ilog10() + 1)).max(1)
 }
 
 impl State {

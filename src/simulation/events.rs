@@ -10,10 +10,11 @@ use crate::invariants::Invariant;
 use crate::journal::{EventKind, Transit};
 use crate::message::{NodeId, Packet};
 use crate::network::{Flight, Multicast, Network, NetworkEvent, SendOutcome};
-use crate::node::{Input, NodeEnv, Output, ProtocolTimer, Timer};
+use crate::node::{Input, NodeEnv, Output, Timer};
 use crate::protocol::Outbox;
 
 mod checks;
+mod connections;
 mod fast_path;
 mod prefetch;
 mod reports;
@@ -376,23 +377,6 @@ impl Simulation {
                     said,
                     of,
                 });
-            }
-        }
-    }
-
-    /// Tells a connected sender that its peer is dead or unreachable, after the latency of the way back.
-    fn break_connection(&mut self, flight: &Flight) {
-        let Some(from) = flight.from else { return };
-        let member = self.members.get(from);
-        let member = member.filter(|member| member.status != Status::Dead);
-        if let (true, Some(member)) = (self.choice.about_membership().is_connected, member) {
-            let timer = member
-                .node
-                .membership_timer(ProtocolTimer::BROKEN, flight.to);
-            let back = self.network.links.least(flight.to, from);
-            self.network.wake(from, back, Timer::Own(timer));
-            if let Some(trail) = &mut self.trail {
-                trail.note_notice(from, timer, flight.number);
             }
         }
     }

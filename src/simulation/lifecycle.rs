@@ -9,7 +9,7 @@ use crate::base::sort;
 use crate::command::Target;
 use crate::journal::EventKind;
 use crate::message::NodeId;
-use crate::node::Input;
+use crate::node::{Input, ProtocolTimer};
 use crate::protocol::Memory;
 
 impl Simulation {
@@ -32,6 +32,7 @@ impl Simulation {
                     let lost = run.network.close(id);
                     let waiting = u32::try_from(lost.len()).unwrap_or(u32::MAX);
                     run.log(id, EventKind::Killed { waiting });
+                    run.notify_peers(ProtocolTimer::BROKEN, id);
                 }
             });
             run.write_off_requests();
@@ -70,6 +71,9 @@ impl Simulation {
             Rc::make_mut(&mut run.directory).leave(&ids);
             run.network.forget(&ids);
             run.schedules.forget(&ids, now);
+            for &id in &ids {
+                run.notify_peers(ProtocolTimer::BROKEN, id);
+            }
             run.write_off_requests();
         })
     }
@@ -102,6 +106,7 @@ impl Simulation {
         self.log(id, EventKind::Restarted { memory });
         self.add_to_coverage(id);
         self.input(id, Input::Start, Cause::Other);
+        self.notify_peers(ProtocolTimer::REOPENED, id);
     }
 
     pub(super) fn freeze(&self, target: &Target) -> Checked {
@@ -145,6 +150,7 @@ impl Simulation {
         self.set_status(id, Status::Up);
         self.network.resume(id);
         self.log(id, EventKind::Thawed { waiting });
+        self.notify_thawed(id);
     }
 
     /// Sets the state of a node, on behalf of the current origin.

@@ -42,7 +42,7 @@ struct Selection {
 
 impl Selection {
     fn of(entry: Entry, running_config: ProtocolConfig) -> Self {
-        let config = entry.applied_to(running_config);
+        let config = entry.offered_in(running_config);
         Self { entry, config }
     }
 }

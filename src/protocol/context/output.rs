@@ -43,6 +43,8 @@ impl ProtocolTimer {
     pub const BROKEN: u8 = u8::MAX;
     /// The purpose of a request to a script, whose value is `nth`. As a timer it waits while the node is frozen.
     pub(crate) const REQUEST: u8 = u8::MAX - 1;
+    /// The purpose of a notice that a peer whose connection had closed is running again.
+    pub(crate) const REOPENED: u8 = u8::MAX - 2;
 }
 
 /// An output of a node, carried out by the simulation.

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::journal::EventKind;
+use crate::simulation::Status;
 
 const IHAVE: u8 = 1;
 const IWANT: u8 = 2;
@@ -240,4 +241,60 @@ fn in_a_star_of_three_only_the_profiles_that_graft_at_once_always_reach_everybod
         };
         assert_eq!((1..=10).all(reaches_all), is_reliable, "{profile}");
     }
+}
+
+/// Returns the number of messages that have gone to the dead, and the ports in the mesh of each running node.
+fn wasted_and_meshes(run: &Simulation) -> (u64, Vec<Vec<u32>>) {
+    let running = run
+        .members()
+        .values()
+        .filter(|member| member.status != Status::Dead);
+    let meshes = running.map(|member| {
+        let ports =
+            (8001..=8030).filter(|port| member.node.dissemination().role(NodeId(*port)).is_some());
+        ports.collect()
+    });
+    (run.summary().dead, meshes.collect())
+}
+
+#[test]
+fn a_peer_that_crashes_or_leaves_is_dropped_from_every_mesh() {
+    for protocol in [
+        "gossipsub over fixed",
+        "gossipsub profile js over fixed",
+        "gossipsub over everyone",
+    ] {
+        for fault in [
+            "kill 8007..8030",
+            "remove 8007..8030",
+            "freeze 8001\nkill 8007..8030\nrun 1s\nthaw 8001",
+        ] {
+            let room = format!(
+                "seed 1\nlatency 50ms\nset topology complete\nprotocol {protocol}\nnew 30\nrun 20s\n{fault}\nrun 600s\n"
+            );
+            let (before, _) = wasted_and_meshes(&run_script(&room));
+            let run = run_script(&format!("{room}book 8001 \"Late\"\nrun 10s"));
+
+            let (wasted, meshes) = wasted_and_meshes(&run);
+            assert_eq!(wasted, before, "{protocol}: {fault}");
+            assert!(
+                meshes
+                    .iter()
+                    .all(|mesh| mesh.len() >= 4 && mesh.iter().all(|port| *port < 8007)),
+                "{meshes:?}"
+            );
+            assert_eq!(run.coverage().holders(NodeId(8001)), 6);
+        }
+    }
+}
+
+#[test]
+fn a_node_that_starts_later_drops_the_dead_and_a_restarted_peer_is_taken_back() {
+    let room = "latency 50ms\nset topology complete\nprotocol gossipsub over fixed\nnew 4\nrun 5s\n\
+        kill 8003..8004\nrun 5s\nrestart 8003\nrun 5s\n";
+    let (_, meshes) = wasted_and_meshes(&run_script(room));
+    assert_eq!(meshes, [[8002, 8003], [8001, 8003], [8001, 8002]]);
+
+    let (_, meshes) = wasted_and_meshes(&run_script(&format!("{room}restart 8004\nrun 5s")));
+    assert!(meshes.iter().all(|mesh| mesh.len() == 3), "{meshes:?}");
 }

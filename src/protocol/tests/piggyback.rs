@@ -41,3 +41,76 @@ fn a_favourite_that_does_not_fit_holds_up_no_other() {
         assert_eq!(member.node.books().iter().count(), 3);
     }
 }
+
+/// Returns, for nine seeds in ascending order, the milliseconds until all of 30 nodes have one rumor, and its copies.
+fn spreads(options: &str) -> (Vec<u64>, Vec<u64>) {
+    let spread = |seed| {
+        let room = format!(
+            "seed {seed}\nlatency 1ms\nprotocol piggyback over memberlist {options}\nset topology complete\nnew 30\nrun 60s\n"
+        );
+        let mut run = run_script(&room);
+        let copies = |run: &Simulation| run.summary().sent - run.summary().control;
+        let (start, before) = (run.now(), copies(&run));
+        crate::test_support::give(&mut run, "book 8001 \"X\"");
+        run.run_until(start + Span::from_secs(30), u64::MAX);
+
+        let heard = run.members().values().skip(1).map(|member| {
+            let row = member
+                .node
+                .books()
+                .get(NodeId(8001))
+                .filter(|row| row.version == 2);
+            row.map_or(u64::MAX, |row| {
+                row.heard_at.since(start).as_micros() / 1_000
+            })
+        });
+        (heard.max().expect("other nodes"), copies(&run) - before)
+    };
+    let (mut times, mut copies): (Vec<u64>, Vec<u64>) = (1..=9).map(spread).unzip();
+    times.sort_unstable();
+    copies.sort_unstable();
+    (times, copies)
+}
+
+#[test]
+fn news_gossip_follows_the_interval_the_fanout_and_the_copies_of_memberlist() {
+    let (usual, copies) = spreads("news gossip");
+    assert!(
+        (400..650).contains(&usual[4]) && usual[8] < 1_000,
+        "{usual:?}"
+    );
+    // Each of 30 nodes sends four copies for each of two digits.
+    assert_eq!(copies, [240; 9]);
+    assert_eq!(spreads("news gossip copies 6").1, [360; 9]);
+
+    for (options, factors) in [
+        ("", 5.0..9.0),
+        ("news gossip tick 100", 0.35..0.7),
+        ("news gossip fanout 1", 1.7..3.5),
+        ("news gossip fanout 8", 0.2..0.6),
+    ] {
+        let factor = spreads(options).0[4] as f64 / usual[4] as f64;
+        assert!(factors.contains(&factor), "{options}: {factor}");
+    }
+}
+
+#[test]
+fn the_page_offers_memberlist_with_news_gossip_and_a_recording_has_it_only_if_it_is_on() {
+    let read = |words: &str| ProtocolConfig::read(&Vec::from_iter(words.split(' '))).expect(words);
+    let entry =
+        guide::running(&read("mail over memberlist"), Layer::Membership).expect("it is built in");
+    for (running, offered) in [
+        ("flooding", "piggyback@2 over memberlist@2 tcp news gossip"),
+        (
+            "piggyback budget 300 over swim",
+            "piggyback@2 budget 300 over memberlist@2 tcp news gossip",
+        ),
+        ("mail", "mail@1 over memberlist@2 tcp news gossip"),
+        (
+            "piggyback over memberlist",
+            "piggyback@2 over memberlist@2 tcp",
+        ),
+    ] {
+        assert_eq!(entry.offered_in(read(running)).to_string(), offered);
+    }
+}
