@@ -14,10 +14,12 @@ use crate::recording::Recording;
 use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 
+pub(crate) use effects::Effects;
 pub use job::SweepJob;
 pub use results::{Contrast, Gauge, GridPoint};
 
 mod conclusion;
+mod effects;
 mod job;
 mod results;
 

@@ -7,7 +7,7 @@ use super::input::File;
 use super::output::say;
 use super::parallel;
 use crate::analysis::measures::MeasureId;
-use crate::experiments::sweep::{Contrast, Grid, RunResult};
+use crate::experiments::sweep::{Contrast, Effects, Grid, RunResult};
 use crate::scenario::loader::Content;
 use crate::scenario::scheduled_run::ScenarioError;
 
@@ -91,6 +91,7 @@ impl SweepTask {
     ) -> Result<(), String> {
         let mut count = 0_u64;
         let mut account = Totals::default();
+        let mut effects = Effects::of(&self.grid);
         let mut is_read = true;
         let file = &self.file;
         let worker = || {
@@ -104,6 +105,7 @@ impl SweepTask {
             let row = &row?;
             count += 1;
             account.add(&self.grid, row);
+            effects.add(&self.grid, row);
             is_read = take(&self.grid, row)?;
             Ok(is_read)
         })?;
@@ -118,8 +120,10 @@ impl SweepTask {
             );
         }
         let why = account.contrast.why_none(self.grid.sweep());
-        if let Some(why) = why.filter(|_| is_read) {
-            say(self.program, &why);
+        if is_read {
+            for note in why.into_iter().chain(effects.notes(&self.grid)) {
+                say(self.program, &note);
+            }
         }
         Ok(())
     }

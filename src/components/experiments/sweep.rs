@@ -132,6 +132,14 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
         }
     };
     let axes = &sweep_job.grid.sweep().axes;
+    let notes = sweep_job.without_effect();
+    let notes: String = notes
+        .iter()
+        .map(|note| format!(" {}.", capital(note)))
+        .collect();
+    let concluded = sweep_job
+        .conclusion(gauge)
+        .map(|sentence| sentence + &notes);
     html! {
         <>
             <p class="option">
@@ -144,7 +152,7 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
                     { status }
                 </span>
             </p>
-            { conclusion(sweep_job.conclusion(gauge)) }
+            { conclusion(concluded) }
             { labelled_select("outcome", "field", "Show", names, selected_index.unwrap_or(0), on_gauge) }
             if let [axis] = &axes[..] { { results_plot(axis.name, gauge, sweep_job) } }
             if let Some((first_value, second_value)) = sweep_job.limit() {

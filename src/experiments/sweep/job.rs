@@ -1,6 +1,6 @@
 //! A sweep in progress, as a job whose pieces are runs.
 
-use super::{Contrast, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
+use super::{Contrast, Effects, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
 use crate::analysis::measures::MEASURES;
 use crate::analysis::measures::MeasureId;
 use crate::base::time_slice::WORK_PER_LOOK;
@@ -18,6 +18,7 @@ pub struct SweepJob {
     /// The reason why it cannot go on, one sentence without a full stop.
     pub trouble: Option<String>,
     points: Vec<GridPoint>,
+    effects: Effects,
     rows: Vec<RunResult>,
 }
 
@@ -65,6 +66,7 @@ impl JobSpec for SweepJob {
             Ok(row) => {
                 let (point, _) = self.grid.run(row.run);
                 self.points[point as usize].add(&row);
+                self.effects.add(&self.grid, &row);
                 self.rows.push(row);
             }
             Err(why) => self.trouble = Some(why),
@@ -78,6 +80,7 @@ impl SweepJob {
     pub fn of(grid: Grid) -> Self {
         let points = grid.sweep.points() as usize;
         Self {
+            effects: Effects::of(&grid),
             grid,
             trouble: None,
             points: vec![GridPoint::default(); points],
@@ -106,6 +109,16 @@ impl SweepJob {
         }
         let is_done = self.progress().0 == self.grid.sweep.runs();
         contrast.why_none(&self.grid.sweep).filter(|_| is_done)
+    }
+
+    /// Names each varied setting that had no effect, in a sentence without a full stop; only once all runs are done.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn without_effect(&self) -> Vec<String> {
+        let (done, all) = self.progress();
+        if done < all {
+            return Vec::new();
+        }
+        self.effects.notes(&self.grid)
     }
 
     /// Returns the quantities that have a value at some point.

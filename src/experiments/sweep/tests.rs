@@ -319,3 +319,61 @@ fn a_run_goes_on_while_its_nodes_may_find_new_peers() {
     let agreeing = (0..20).filter(|run| in_slices(&grid, *run, u64::MAX).0.agreed_at.is_some());
     assert_eq!(agreeing.count(), 20);
 }
+
+#[test]
+fn a_sweep_names_each_setting_that_has_no_effect() {
+    let same = |name| format!("every value of {name} gave the same results, run for run");
+    let here = ", so it has no effect here; try other values, or vary something else";
+    for (protocol, varied, notes) in [
+        (
+            "infect-and-die",
+            "n 6, 9, fanout 2, 3, ttl 2, 5",
+            vec![same("ttl") + ": infect-and-die ignores it; vary something else"],
+        ),
+        (
+            "flooding",
+            "protocol mail, rumor, cache 1, 9",
+            vec![same("cache") + ": mail and rumor ignore it; vary something else"],
+        ),
+        ("flooding", "ttl 20, 30", vec![same("ttl") + here]),
+        (
+            "mail over memberlist",
+            "helpers 1, 2",
+            vec![same("helpers") + here],
+        ),
+        ("flooding", "ttl 1, 5", vec![]),
+        ("mail", "protocol mail, flooding, ttl 1, 5", vec![]),
+        ("mail", "ttl 5", vec![]),
+    ] {
+        let text = format!("protocol {protocol}\nnew 6\nsweep {varied}, seeds 2\nrun 10s");
+        let job = SweepJob::of(grid(&text).expect(&text));
+        assert!(job.without_effect().is_empty(), "nothing is known yet");
+        assert_eq!(done(job).without_effect(), notes, "{text}");
+    }
+}
+
+#[test]
+fn a_setting_that_a_protocol_is_said_to_ignore_changes_no_run() {
+    use crate::settings::{CACHE, FORGET, TTL};
+    use crate::test_support::{cases, played, rooms::Room};
+
+    for seed in 0..cases(26, 234) {
+        let room = Room::of(seed);
+        if room.lines.contains("flooding") {
+            continue;
+        }
+        assert!(
+            [TTL, CACHE, FORGET]
+                .into_iter()
+                .all(|it| room.run.choice().ignores(it))
+        );
+
+        let (seed, rest) = room.lines.split_once('\n').expect("the seed comes first");
+        let changed = played(&format!(
+            "{seed}\nset ttl 1\nset cache 1\nset forget 1ms\n{rest}"
+        ));
+        let [usual, changed] =
+            [&played(&room.lines), &changed].map(|run| Values::of(run, &Absences::default(), None));
+        assert_eq!(usual, changed, "{}", room.lines);
+    }
+}
