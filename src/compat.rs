@@ -3,6 +3,7 @@
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
+pub(crate) mod contest;
 mod crowd_grid;
 mod flight;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]

@@ -39,6 +39,21 @@ pub(crate) fn at(millis: u64) -> SimTime {
     SimTime::from_micros(millis * 1_000)
 }
 
+/// Returns the number of messages that were sent in a span of time, by the log and the messages in flight.
+pub(crate) fn logged(run: &Simulation, times: std::ops::RangeInclusive<SimTime>) -> u64 {
+    let entries = (0..run.journal().length()).filter_map(|number| run.journal().get(number));
+    let ended = entries.filter_map(|entry| entry.what.transit());
+    let ended = ended.map(|transit| (transit.number, transit.sent_at));
+    let in_flight = run
+        .network()
+        .flights_unsorted()
+        .map(|flight| (flight.number, flight.sent_at));
+    let all = std::collections::BTreeMap::from_iter(ended.chain(in_flight));
+    all.values()
+        .filter(|sent_at| times.contains(sent_at))
+        .count() as u64
+}
+
 pub(crate) fn rumors(run: &Simulation) -> Rumors {
     let mut rumors = Rumors::default();
     rumors.read(run.journal());

@@ -86,7 +86,7 @@ pub const MEASURES: [Measure; COUNT] = [
         "the number of messages sent",
         |of| Some(of.run.network().tally().sent)),
     measure(MeasureId::Bytes, "bytes", "Bytes sent", Unit::Count,
-        "the bytes of all messages sent",
+        "the bytes of all messages sent, as JSON without headers",
         |of| Some(of.run.network().tally_of_bytes().sent)),
     measure(MeasureId::Coverage, "coverage", "News that arrived", Unit::Share,
         "the share of all newest favourites known at the end; for a script with a question, of the nodes that are right",
@@ -131,7 +131,7 @@ pub const MEASURES: [Measure; COUNT] = [
         "the messages that a node sent in a simulated second",
         |of| of.per_node(of.run.network().tally().sent, SECOND)),
     measure(MeasureId::ByteRate, "bytes_per_node_s", "Bytes per node and second", Unit::Rate,
-        "the bytes that a node sent in a simulated second",
+        "the bytes that a node sent in a simulated second, as JSON without headers",
         |of| of.per_node(of.run.network().tally_of_bytes().sent, SECOND)),
 ];
 

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use crate::base::time::{SimTime, Span};
 use crate::base::{sort, stats};
 use crate::journal::{EventKind, Transit};
-use crate::message::{Message, NodeId};
+use crate::message::{Message, NodeId, Packet};
 use crate::simulation::Simulation;
 
 /// The metrics of a rumor.
@@ -24,7 +24,7 @@ pub struct RumorMetrics {
     pub up: u32,
     /// The last delivery hop (LDH): the most links that any first copy crossed.
     pub hops: u32,
-    /// The number of messages that carried it.
+    /// The number of messages that carried it. Tables of several rumors count only until everyone has heard it.
     pub messages: u64,
     /// The relative message redundancy (RMR): extra messages per node reached.
     #[serde(with = "bits")]
@@ -108,8 +108,9 @@ impl RumorTracker {
                     }
                     transit
                 }
+                EventKind::Read(transit, said) if self.is_counted(said, run) => transit,
                 what if let Some((transit, said)) = what.undelivered()
-                    && said.rumors().iter().any(|message| self.is_this(message)) =>
+                    && self.is_counted(said, run) =>
                 {
                     transit
                 }
@@ -121,6 +122,13 @@ impl RumorTracker {
 
     fn is_this(&self, message: &Message) -> bool {
         (message.origin, message.version) == (self.origin, self.version)
+    }
+
+    /// Returns whether a packet that brought no news counts as a copy. Some protocols repeat it in their tables forever.
+    fn is_counted(&self, packet: &Packet, run: &Simulation) -> bool {
+        let is_spreading = self.heard.len() + 1 < run.coverage().up() as usize;
+        let carries_it = packet.rumors().iter().any(|message| self.is_this(message));
+        carries_it && (is_spreading || packet.rumor().is_some())
     }
 
     fn count(&mut self, transit: &Transit, at: SimTime) {

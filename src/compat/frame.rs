@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::compat::contest::Contest;
 use crate::components::check::{CheckPageState, check_page};
 use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
-use crate::components::experiments::protocol_comparison::protocol_comparison_page;
+use crate::components::experiments::protocol_comparison::comparison_results;
 use crate::components::experiments::sweep::{SweepPageState, sweep_page};
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{self, Echo};
@@ -19,7 +20,6 @@ use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
 use crate::experiments::job::Job;
 use crate::experiments::papers::Papers;
-use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::page::action::{Action, Display, Place, View};
 use crate::protocol::ProtocolConfig;
 use crate::scenario::file::SCENARIOS;
@@ -170,9 +170,11 @@ pub fn papers_dialog(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {
 }
 
 /// The comparison of all protocols, in a dialog.
-pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<ProtocolComparison>) -> Html {
+pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<Contest>) -> Html {
     html! {
-        <ModalDialog {dispatch} title="Compare all protocols">{ protocol_comparison_page(dispatch, job) }</ModalDialog>
+        <ModalDialog {dispatch} title="Compare all protocols">
+            { comparison_results(dispatch, &job.work.0, job.is_running) }
+        </ModalDialog>
     }
 }
 

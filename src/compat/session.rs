@@ -34,8 +34,9 @@ pub mod comparison {
     }
 }
 pub mod contest {
+    pub use crate::compat::contest::Contest;
     pub use crate::experiments::protocol_comparison::{
-        Candidate as Entrant, CandidateRun as Round, ProtocolComparison as Contest,
+        Candidate as Entrant, CandidateRun as Round,
     };
 }
 pub mod crowd {

@@ -1,21 +1,28 @@
 //! A comparison of all protocols in the same room, with the same nodes, commands and faults. Once the room has settled,
-//! one node picks a new favourite, and the cost and time of telling everyone are measured.
+//! one node picks a new favourite, and the cost and time of telling everyone are measured. The cost is all that the network carries
+//! in the same time, whether it is about that favourite or not.
+
+use serde::{Deserialize, Serialize};
 
 use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::command::{Command, NodeRef, Target};
+use crate::command::{Command, NodeRef, Setting, Target};
+use crate::display::snapshot::bytes;
 use crate::experiments::job::JobSpec;
 use crate::message::NodeId;
 use crate::protocol::{Dissemination, ProtocolConfig};
 use crate::recording::Recording;
-use crate::simulation::{NodeEntry, Replayer, Simulation, Status};
+use crate::settings::Settings;
+use crate::simulation::{NodeEntry, Ran, Replayer, Simulation, Status};
 
 /// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.
 const PATIENCE: u64 = 120;
 /// The number of rounds without a message about the rumor after which it is over.
 const CALM: u64 = 3;
+/// The rounds of the room's own protocol for which the traffic of each protocol is counted at least.
+const COUNTED: u64 = 10;
 /// The most work per protocol; it takes seconds on a small machine.
 const WORK_MAX: u64 = 20_000_000;
 /// The number of rumors before the measured one, which let trees and meshes form.
@@ -45,12 +52,33 @@ pub struct Candidate {
     pub was_stopped: bool,
 }
 
+/// All that the network was given to send from the moment of the news on.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Cost {
+    /// The time for which it was counted: the same for all protocols, unless the rumor spread for longer or the run was stopped.
+    pub(crate) over: Span,
+    pub(crate) messages: u64,
+    pub(crate) bytes: u64,
+}
+
+/// The figures of a protocol with their cost. As JSON they can be read as the figures alone.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Measured {
+    #[serde(flatten)]
+    pub(crate) figures: RumorMetrics,
+    pub(crate) cost: Option<Cost>,
+}
+
 /// The protocols, in the order in which they run, and the room.
 #[derive(Debug)]
-pub struct ProtocolComparison {
+pub(crate) struct ProtocolComparison {
     /// The room's recording.
     room: Recording,
+    /// The least time for which traffic is counted.
+    window: Span,
     entrants: Vec<Candidate>,
+    /// The costs of those that have run, if they got as far as the measured rumor.
+    costs: Vec<Option<Cost>>,
 }
 
 /// The run of one protocol in progress.
@@ -58,6 +86,45 @@ pub struct ProtocolComparison {
 pub struct CandidateRun {
     run: Simulation,
     stage: Stage,
+    /// The count of the traffic, once the measured rumor has begun.
+    meter: Option<Meter>,
+}
+
+/// Counts the traffic of a run from some moment on.
+#[derive(Debug)]
+struct Meter {
+    since: SimTime,
+    /// The traffic of the run until then.
+    before: Cost,
+    counted: Cost,
+}
+
+impl Meter {
+    fn start(run: &Simulation) -> Self {
+        let (since, none) = (run.now(), Cost::default());
+        let mut meter = Self {
+            since,
+            before: none,
+            counted: none,
+        };
+        meter.before = meter.reading(run);
+        meter
+    }
+
+    /// Counts up to now, unless the instant at which the window ends has more events.
+    fn count(&mut self, run: &Simulation, ran: Ran, window: Span) {
+        if ran == Ran::ToTheEnd || run.now() != self.since + window {
+            self.counted = self.reading(run);
+        }
+    }
+
+    fn reading(&self, run: &Simulation) -> Cost {
+        Cost {
+            over: run.now().since(self.since),
+            messages: run.network().tally().sent - self.before.messages,
+            bytes: run.network().tally_of_bytes().sent - self.before.bytes,
+        }
+    }
 }
 
 /// The stage of a run.
@@ -69,12 +136,14 @@ enum Stage {
     Settling(SimTime),
     /// A rumor spreads: its number, its progress, and the figures from when everyone had heard, if they have.
     Rumor(u32, Box<RumorTracker>, Option<RumorMetrics>),
+    /// The measured rumor is over, with these figures, and its traffic is still being counted.
+    Counting(RumorMetrics),
 }
 
 impl ProtocolComparison {
     /// Starts a comparison in a recorded room: first the room's own protocol, then all others that gossip favourites.
     #[must_use]
-    pub fn of(room: Recording) -> Self {
+    pub(crate) fn of(room: Recording) -> Self {
         let mut commands = room.commands.iter().rev();
         let in_room = commands.find_map(|given| match given.command {
             Command::Protocol(choice) => Some(choice),
@@ -96,27 +165,34 @@ impl ProtocolComparison {
             was_stopped: false,
         });
         Self {
+            window: Span::from_micros(COUNTED * round_of(&room, in_room).as_micros()),
             entrants: entrants.collect(),
+            costs: Vec::new(),
             room,
         }
     }
 
     /// Returns the protocols, in the order in which they run.
     #[must_use]
-    pub fn entrants(&self) -> &[Candidate] {
+    pub(crate) fn entrants(&self) -> &[Candidate] {
         &self.entrants
+    }
+
+    /// Returns the cost of the protocol with that index, if it is known.
+    pub(crate) fn cost(&self, index: usize) -> Option<Cost> {
+        *self.costs.get(index)?
     }
 
     /// Names the fastest, the cheapest and the dearest protocol, and counts those that leave someone out; `None` until all have run.
     pub(crate) fn conclusion(&self) -> Option<String> {
         let (mut finishers, mut incomplete) = (Vec::new(), 0);
-        for entrant in &self.entrants {
+        for (index, entrant) in self.entrants.iter().enumerate() {
             let (name, figures) = (entrant.choice.about().name, entrant.figures?);
             match figures.all_after {
                 Some(after) if figures.up > 1 => finishers.push(Finisher {
                     name,
                     after,
-                    messages: figures.messages + figures.control,
+                    cost: self.cost(index).filter(|_| !entrant.was_stopped),
                 }),
                 // Of a protocol that was stopped, nothing is known.
                 None if figures.missing > 0 && !entrant.was_stopped => incomplete += 1,
@@ -133,12 +209,24 @@ impl ProtocolComparison {
     }
 }
 
+/// Returns the length of a round at the end of a recording, whose last protocol is `in_room`.
+fn round_of(room: &Recording, in_room: ProtocolConfig) -> Span {
+    let mut settings = Settings::default();
+    for given in &room.commands {
+        if let Command::Set(Setting::Number(setting, value)) = given.command {
+            settings.set(setting, value);
+        }
+    }
+    settings.take_round(in_room.round());
+    settings.gossip().unwrap_or(Span::from_secs(1))
+}
+
 /// A protocol that brought the rumor to everyone.
 struct Finisher {
     name: &'static str,
     after: Span,
-    /// The number of all messages, with and without the rumor.
-    messages: u64,
+    /// `None` if it was not counted to the end.
+    cost: Option<Cost>,
 }
 
 /// Names the fastest protocol, and those with the fewest and the most messages; `None` if there are no protocols.
@@ -147,34 +235,41 @@ fn ranking(finishers: &[Finisher]) -> Option<String> {
     let time = |finisher: &Finisher| tenths(SimTime::ZERO + finisher.after);
     let soonest = time(finishers.iter().min_by_key(|it| it.after)?);
     let tied = || finishers.iter().filter(|it| time(it) == soonest);
-    let fastest = tied().min_by_key(|it| it.messages)?.name;
+    let fastest = tied()
+        .min_by_key(|it| it.cost.map_or(u64::MAX, |cost| cost.messages))?
+        .name;
     let ties = match tied().count() - 1 {
         0 => String::new(),
         count => format!(", as with {}", counted(count as u64, "other")),
     };
     let speed = format!("Everyone heard soonest with {fastest} ({soonest}{ties})");
-    let cheapest = finishers.iter().min_by_key(|it| (it.messages, it.after))?;
-    let dearest = finishers.iter().max_by_key(|it| it.messages)?;
-    if cheapest.messages == dearest.messages {
-        return Some(format!(
-            "{speed}, for {}.",
-            counted(dearest.messages, "message")
-        ));
-    }
-    Some(format!(
-        "{speed}; {} needed the fewest messages ({}) and {} the most ({}).",
-        cheapest.name,
-        grouped(cheapest.messages),
-        dearest.name,
-        grouped(dearest.messages)
-    ))
+
+    let costs = || finishers.iter().filter_map(|it| Some((it.name, it.cost?)));
+    let cheapest = costs().min_by_key(|(_, cost)| (cost.messages, cost.bytes));
+    let dearest = costs().max_by_key(|(_, cost)| (cost.messages, cost.bytes));
+    let written = |cost: Cost| {
+        let over = tenths(SimTime::ZERO + cost.over);
+        format!(
+            "{} in {over}, {}",
+            grouped(cost.messages),
+            bytes(cost.bytes)
+        )
+    };
+    Some(match cheapest.zip(dearest) {
+        Some(((cheapest, least), (dearest, most))) if least.messages < most.messages => format!(
+            "{speed}; {cheapest} sent the fewest messages ({}) and {dearest} the most ({}).",
+            written(least),
+            written(most)
+        ),
+        _ => format!("{speed}."),
+    })
 }
 
 impl JobSpec for ProtocolComparison {
     const KIND: &'static str = "contest";
     type Piece = CandidateRun;
     /// The figures, and whether the run was stopped.
-    type Outcome = (RumorMetrics, bool);
+    type Outcome = (Measured, bool);
 
     fn order(&self) -> String {
         self.room.to_json()
@@ -196,33 +291,39 @@ impl JobSpec for ProtocolComparison {
         CandidateRun {
             run,
             stage: Stage::Room(Replayer::default()),
+            meter: None,
         }
     }
 
     /// Advances a run by a few events; it ends when the rumor is over or the work exceeds its limit.
-    fn go_on(&self, round: &mut CandidateRun) -> Option<(RumorMetrics, bool)> {
-        let figures = round.advance(&self.room);
-        if figures.is_none() && round.run.work() >= WORK_MAX {
-            let figures = match &round.stage {
-                Stage::Rumor(BEFORE, telling, _) => telling.figures(&round.run),
-                _ => RumorMetrics::default(),
-            };
-            return Some((figures, true));
-        }
-        figures.map(|figures| (figures, false))
+    fn go_on(&self, round: &mut CandidateRun) -> Option<(Measured, bool)> {
+        let finished = round.advance(&self.room, self.window);
+        let mut figures = match (finished, &round.stage) {
+            (Some(figures), _) => figures,
+            _ if round.run.work() < WORK_MAX => return None,
+            (None, Stage::Rumor(BEFORE, telling, _)) => telling.figures(&round.run),
+            (None, Stage::Counting(figures)) => *figures,
+            (None, _) => RumorMetrics::default(),
+        };
+
+        let cost = round.meter.as_ref().map(|meter| meter.counted);
+        // Together, the two counts of messages are then the network's.
+        figures.control = cost.map_or(0, |cost| cost.messages.saturating_sub(figures.messages));
+        Some((Measured { figures, cost }, finished.is_none()))
     }
 
-    fn take(&mut self, (figures, was_stopped): (RumorMetrics, bool)) {
-        let mut entrants = self.entrants.iter_mut();
-        if let Some(entrant) = entrants.find(|entrant| entrant.figures.is_none()) {
-            entrant.figures = Some(figures);
+    fn take(&mut self, (measured, was_stopped): (Measured, bool)) {
+        if let Some(entrant) = self.entrants.get_mut(self.costs.len()) {
+            entrant.figures = Some(measured.figures);
             entrant.was_stopped = was_stopped;
+            self.costs.push(measured.cost);
         }
     }
 }
 
 impl CandidateRun {
-    fn advance(&mut self, room: &Recording) -> Option<RumorMetrics> {
+    /// Advances it a little; returns its figures once the rumor is over and the traffic of the `window` is counted.
+    fn advance(&mut self, room: &Recording, window: Span) -> Option<RumorMetrics> {
         let rounds = |count: u64| {
             let round = self.run.round().as_micros();
             Span::from_micros(round.saturating_mul(count))
@@ -246,8 +347,19 @@ impl CandidateRun {
                 }
             }
             Stage::Rumor(which, telling, heard) => {
-                pass(run, SimTime::MAX);
+                let counting = self
+                    .meter
+                    .as_ref()
+                    .filter(|meter| meter.counted.over < window);
+                let until = counting.map(|meter| meter.since + window);
+                let ran = pass(run, until.unwrap_or(SimTime::MAX));
                 telling.read(run);
+                if let Some(meter) = &mut self.meter
+                    && (until.is_some() || telling.last_at() > meter.since + meter.counted.over)
+                {
+                    meter.count(run, ran, window);
+                }
+
                 let now = run.now();
                 // Where the next round repeats the rumor before its last copy has landed, some copy is always in flight.
                 let is_repeated = || telling.is_told_again() && telling.figures(run).missing == 0;
@@ -257,19 +369,27 @@ impl CandidateRun {
                 let figures = match heard {
                     Some(heard) if telling.is_told_again() => *heard,
                     // Messages after everyone has heard are part of the cost.
-                    Some(heard) if now >= telling.last_at() + calm => RumorMetrics {
-                        control: heard.control,
-                        ..telling.figures(run)
-                    },
+                    Some(_) if now >= telling.last_at() + calm => telling.figures(run),
                     None if is_silent(run) || now >= telling.since() + patience => {
                         telling.figures(run)
                     }
                     _ => return None,
                 };
-                return match *which {
-                    BEFORE => Some(figures),
-                    before => self.tell(before + 1),
-                };
+                match *which {
+                    BEFORE => self.stage = Stage::Counting(figures),
+                    before => return self.tell(before + 1),
+                }
+            }
+            Stage::Counting(figures) => {
+                let meter = self
+                    .meter
+                    .as_mut()
+                    .expect("BUG: the measured rumor starts the meter");
+                if meter.counted.over >= window {
+                    return Some(*figures);
+                }
+                let ran = pass(run, meter.since + window);
+                meter.count(run, ran, window);
             }
         }
         None
@@ -282,6 +402,7 @@ impl CandidateRun {
             return Some(RumorMetrics::default());
         };
         let telling = RumorTracker::awaited(run, teller);
+        self.meter = (which == BEFORE).then(|| Meter::start(run));
         let picked = run.apply(&Command::Book {
             target: Target::Node(NodeRef::Port(port)),
             title: format!("News {which}"),
@@ -300,9 +421,9 @@ fn teller(run: &Simulation) -> Option<(NodeId, u16)> {
 }
 
 /// Lets a twentieth of a round pass, but not beyond `until`.
-fn pass(run: &mut Simulation, until: SimTime) {
+fn pass(run: &mut Simulation, until: SimTime) -> Ran {
     let pause = run.now() + Span::from_micros(run.round().as_micros() / 20);
-    run.run_until(pause.min(until), WORK_PER_LOOK);
+    run.run_until(pause.min(until), WORK_PER_LOOK)
 }
 
 /// Returns whether no running node has news to tell and nothing is in flight.
@@ -316,7 +437,9 @@ fn is_silent(run: &Simulation) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test_support::rooms::Room;
     use crate::test_support::sessions::{done, done_in_slices, finished};
+    use crate::test_support::{cases, logged};
 
     #[test]
     fn every_protocol_with_favourites_runs_and_time_slices_do_not_change_it() {
@@ -360,16 +483,22 @@ mod tests {
             conclusion.starts_with("Everyone heard soonest with "),
             "{conclusion}"
         );
-        let finishers = contest
-            .entrants()
-            .iter()
-            .filter_map(|it| it.figures.filter(|it| it.all_after.is_some()));
-        let fewest = finishers
-            .map(|it| it.messages + it.control)
-            .min()
-            .expect("some finish");
+        // Anti-entropy sends a table and gets an answer in each round, news or not. Plumtree is silent without news.
+        let cost = |name: &str| {
+            let mut entrants = contest.entrants().iter();
+            let index = entrants.position(|it| it.choice.about().name == name);
+            contest.cost(index.expect(name)).expect(name)
+        };
+        let (tables, tree) = (cost("anti-entropy"), cost("plumtree"));
+        assert_eq!([tables.over, tree.over], [Span::from_secs(10); 2]);
         assert!(
-            conclusion.contains(&format!("fewest messages ({fewest})"))
+            (790..=810).contains(&tables.messages) && tables.bytes > 4_000_000,
+            "{tables:?}"
+        );
+        assert!(tree.messages <= 201, "{tree:?}");
+        assert!(
+            !conclusion.contains("anti-entropy")
+                && conclusion.contains(" and flooding the most (80,")
                 && conclusion.ends_with("left someone out."),
             "{conclusion}"
         );
@@ -377,6 +506,55 @@ mod tests {
             .iter()
             .filter(|it| conclusion.contains(it.name));
         assert!(named.count() <= 3, "{conclusion}");
+    }
+
+    #[test]
+    fn the_cost_of_every_protocol_is_all_that_was_sent_in_the_stated_time() {
+        let mut compared = std::collections::BTreeSet::new();
+        for seed in 0..cases(9, 60) {
+            // The seeds go through the membership protocols.
+            let room = Room::of(seed * (Dissemination::ALL.len() as u64 + 1));
+            if room.run.members().len() > 8 {
+                continue;
+            }
+            let contest = ProtocolComparison::of(room.run.recording());
+            for (number, entrant) in (0..).zip(contest.entrants()) {
+                let mut piece = contest.begin(number);
+                let outcome = std::iter::repeat_with(|| contest.go_on(&mut piece))
+                    .flatten()
+                    .next();
+                let (Measured { figures, cost }, _) = outcome.expect("it ends");
+                let Some((cost, meter)) = cost
+                    .zip(piece.meter)
+                    .filter(|_| piece.run.journal().dropped() == 0)
+                else {
+                    continue;
+                };
+
+                let (what, end) = (
+                    format!("{}\n{}", entrant.choice, room.lines),
+                    meter.since + cost.over,
+                );
+                // The count may begin and end amid an instant.
+                let [least, most] = [1, 0]
+                    .map(Span::from_micros)
+                    .map(|edge| logged(&piece.run, meter.since + edge..=end - edge));
+                assert!(
+                    (least..=most).contains(&cost.messages),
+                    "{cost:?}, {least} to {most}: {what}"
+                );
+                assert_eq!(figures.messages + figures.control, cost.messages, "{what}");
+                assert!(
+                    cost.over >= contest.window && cost.bytes >= 2 * cost.messages,
+                    "{cost:?}: {what}"
+                );
+                compared.insert(entrant.choice.about().name);
+            }
+        }
+        let missing = Dissemination::ALL
+            .iter()
+            .find(|it| it.tells_favourites && !compared.contains(it.name));
+        assert_eq!(missing.map(|it| it.name), None);
     }
 
     #[test]
@@ -399,7 +577,7 @@ mod tests {
             let at = entrants.position(|entrant| entrant.choice.about().name == name);
             let mut round = contest.begin(at.expect(name) as u64);
             loop {
-                if let Some((figures, was_stopped)) = contest.go_on(&mut round) {
+                if let Some((Measured { figures, .. }, was_stopped)) = contest.go_on(&mut round) {
                     assert_eq!((figures.missing, was_stopped), (0, false), "{name}");
                     break figures.messages;
                 }

@@ -66,7 +66,10 @@ pub(super) fn text(ended: &FinishedRun) -> String {
     if run.tells_favourites() {
         lines.push(("knowledge", knowledge));
     }
-    lines.push(("traffic", with(format!("{sent}, {size}"), fates)));
+    lines.push((
+        "traffic",
+        with(format!("{sent}, {size} of JSON without headers"), fates),
+    ));
     if let (Some(each), Some(median), Some(most)) = (
         summary.sent_per_rumor,
         summary.latency_median_us,
@@ -81,7 +84,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
         lines.push((
             "rumors",
             format!(
-                "{rumors}, {each:.1} messages each; {who} after {median} (median), {most} at most"
+                "{rumors}, {each:.1} messages of any kind for each; {who} after {median} (median), {most} at most"
             ),
         ));
     }

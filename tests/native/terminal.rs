@@ -244,8 +244,8 @@ Two friends
        time  1.000 s
       nodes  2
   knowledge  everyone has known every favourite since 0.200 s
-    traffic  5 messages, 392 B: 5 delivered
-     rumors  2, 2.5 messages each; all heard them after 0.100 s (median), 0.100 s at most
+    traffic  5 messages, 392 B of JSON without headers: 5 delivered
+     rumors  2, 2.5 messages of any kind for each; all heard them after 0.100 s (median), 0.100 s at most
        seed  1
 fingerprint  1f002b5c9fd16749
 ";

@@ -91,3 +91,32 @@ fn a_log_that_dropped_unread_entries_gives_no_values_about_failures() {
     copy.remember_like(&run);
     assert_eq!(measured(&copy, &mut absences), whole, "the log is back");
 }
+
+#[test]
+fn with_every_protocol_each_total_of_messages_and_bytes_is_that_of_the_network() {
+    use crate::analysis::narration::MessageOutcomes;
+    use crate::test_support::{cases, logged, rooms::Room};
+
+    for seed in 0..cases(26, 234) {
+        let Room { run, lines, .. } = Room::of(seed);
+        let (values, summary) = (Values::of(&run, &Absences::default(), None), run.summary());
+        let links = run.network().accounts().map(|(.., account)| account.sent);
+        let (messages, bytes) = links.fold((0, 0), |(messages, bytes), sent| {
+            (messages + sent.messages, bytes + sent.bytes)
+        });
+
+        let totals = [
+            values.value(MeasureId::Messages),
+            Some(summary.sent),
+            Some(MessageOutcomes::from(&summary).sent),
+        ];
+        assert_eq!(totals, [Some(messages); 3], "{lines}");
+        assert_eq!(values.value(MeasureId::Bytes), Some(bytes), "{lines}");
+        // The log has no entry for each message that waited at a node when it was killed.
+        let in_log = logged(&run, SimTime::ZERO..=SimTime::MAX);
+        assert!(
+            run.journal().dropped() > 0 || (in_log..=in_log + summary.dead).contains(&messages),
+            "{in_log} of {messages}: {lines}"
+        );
+    }
+}

@@ -173,7 +173,9 @@ fn summary(tree: &Tree, is_replaying: bool) -> String {
     } else {
         " · the log no longer has its beginning"
     };
-    format!("{numbers}{warning}")
+    format!(
+        "{numbers}{warning} · not counted: messages without this rumor, and tables that only repeat it"
+    )
 }
 
 #[derive(PartialEq, Properties)]

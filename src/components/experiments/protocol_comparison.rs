@@ -4,23 +4,34 @@ use yew::prelude::*;
 
 use super::conclusion;
 use crate::analysis::rumor_metrics::RumorMetrics;
+use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::components::widgets::controls::{button, paragraph, stop_or_continue_button};
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
+use crate::display::snapshot::bytes;
 use crate::experiments::job::Job;
-use crate::experiments::protocol_comparison::{Candidate, ProtocolComparison};
+use crate::experiments::protocol_comparison::{Candidate, Cost, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
 
 /// The size of the plot's coordinate system; the plot is scaled to fit the page.
 const PLOT_SIZE: (f64, f64) = (560.0, 280.0);
 
-/// The page: the progress, a plot of messages against time, and a table with a row for each protocol.
+/// The page of a comparison in progress.
 pub(crate) fn protocol_comparison_page(
     dispatch: &Callback<Action>,
     job: &Job<ProtocolComparison>,
 ) -> Html {
-    let candidates = job.work.entrants();
+    comparison_results(dispatch, &job.work, job.is_running)
+}
+
+/// The progress, a plot of messages against time, and a table with a row for each protocol.
+pub(crate) fn comparison_results(
+    dispatch: &Callback<Action>,
+    comparison: &ProtocolComparison,
+    is_running: bool,
+) -> Html {
+    let candidates = comparison.entrants();
     let finished = candidates
         .iter()
         .filter_map(|candidate| Some((candidate, candidate.figures?)));
@@ -45,17 +56,20 @@ pub(crate) fn protocol_comparison_page(
         format!("{}: {duration}, {} messages", point.name, point.messages)
     });
     let plot_description = plot_description.collect::<Vec<_>>().join("; ");
-    let indexed_candidates = candidates.iter().enumerate();
+    let rows = candidates
+        .iter()
+        .enumerate()
+        .map(|(index, candidate)| protocol_row(dispatch, index, candidate, comparison.cost(index)));
     let (width, height) = PLOT_SIZE;
     html! {
         <div class="papers contest">
             <p>
                 { "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, \
-                   one node gets a new favourite. How soon has everyone heard, and how many messages does that take?" }
+                   one node gets a new favourite. How soon has everyone heard, and what does the network carry meanwhile?" }
             </p>
             <p class="option">
                 if plot_points.len() < candidates.len() {
-                    { stop_or_continue_button(dispatch, job.is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
+                    { stop_or_continue_button(dispatch, is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
                 }
                 <span
                     role="status"
@@ -63,7 +77,7 @@ pub(crate) fn protocol_comparison_page(
                     { progress }
                 </span>
             </p>
-            { conclusion(job.work.conclusion()) }
+            { conclusion(comparison.conclusion()) }
             <svg
                 class="chart-drawing"
                 viewBox={format!("0 0 {width} {height}")}
@@ -72,7 +86,9 @@ pub(crate) fn protocol_comparison_page(
             >
                 { shape_elements(&comparison_plot(&plot_points, PLOT_SIZE)) }
             </svg>
-            <p class="axes"><small>{ "Low and to the left is best. Messages without news count too." }</small></p>
+            <p class="axes">
+                <small>{ "Low and to the left is best. Every message counts, with or without this news." }</small>
+            </p>
             <div class="wide">
                 <table>
                     <thead>
@@ -86,12 +102,12 @@ pub(crate) fn protocol_comparison_page(
                                 { "Half, 90%" }
                             </th>
                             <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
-                            <th scope="col" title="Messages that carried the rumor">{ "With news" }</th>
-                            <th
-                                scope="col"
-                                title="Messages without news that were sent in the same time: questions, answers, digests"
-                            >
-                                { "Without" }
+                            <th scope="col" title="All messages that were sent, with or without this news">
+                                { "Messages" }
+                            </th>
+                            <th scope="col" title="Their size as JSON, without headers">{ "Bytes" }</th>
+                            <th scope="col" title="The time after the news for which messages and bytes were counted">
+                                { "Counted for" }
                             </th>
                             <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
                                 { "Repeats" }
@@ -107,24 +123,29 @@ pub(crate) fn protocol_comparison_page(
                             </th>
                         </tr>
                     </thead>
-                    <tbody>
-                        { for indexed_candidates.map(|(index, candidate)| protocol_row(dispatch, index, candidate)) }
-                    </tbody>
+                    <tbody>{ for rows }</tbody>
                 </table>
             </div>
-            { paragraph("note", "Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
-                A protocol that sends only in rounds first waits for the next one; what it repeats later is not counted. \
+            { paragraph("note", "Messages and bytes are all that the nodes send in ten rounds after the news, or until it has \
+                stopped spreading. Bytes are those of the JSON, without headers. \
+                Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
                 Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
     }
 }
 
 /// The table row of a protocol, with the button that compares the run with it.
-fn protocol_row(dispatch: &Callback<Action>, index: usize, candidate: &Candidate) -> Html {
+fn protocol_row(
+    dispatch: &Callback<Action>,
+    index: usize,
+    candidate: &Candidate,
+    cost: Option<Cost>,
+) -> Html {
     let name = candidate.choice.about().name;
     let cells = candidate.figures.map_or_else(
         || vec!["…".to_owned()],
-        |metrics| metric_cells(&metrics, candidate.was_stopped),
+        |metrics| metric_cells(&metrics, cost, candidate.was_stopped),
     );
     html! {
         <tr key={index}>
@@ -140,7 +161,7 @@ fn format_time_to_reach_all(time_to_reach_all: Option<Span>) -> String {
 }
 
 /// Formats the metrics of a protocol, one for each column.
-fn metric_cells(metrics: &RumorMetrics, was_stopped: bool) -> Vec<String> {
+fn metric_cells(metrics: &RumorMetrics, cost: Option<Cost>, was_stopped: bool) -> Vec<String> {
     let time_to_reach_all = match (metrics.all_after, was_stopped) {
         (None, true) => "stopped: took too long".to_owned(),
         (time_to_reach_all, _) => format_time_to_reach_all(time_to_reach_all),
@@ -156,8 +177,9 @@ fn metric_cells(metrics: &RumorMetrics, was_stopped: bool) -> Vec<String> {
             0 => "nobody".to_owned(),
             missing => format!("{missing} of {}", metrics.up),
         },
-        metrics.messages.to_string(),
-        metrics.control.to_string(),
+        grouped(metrics.messages + metrics.control),
+        cost.map_or("–".to_owned(), |cost| bytes(cost.bytes)),
+        cost.map_or("–".to_owned(), |cost| tenths(SimTime::ZERO + cost.over)),
         format!("{:.1}", metrics.redundancy),
         metrics.hops.to_string(),
         format!("{:.1}×", metrics.busiest),
