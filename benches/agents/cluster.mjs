@@ -13,6 +13,7 @@ const LINES = [
   [/serf: EventMemberFailed: (\S+)/, "failed"],
   [/memberlist: Suspect (\S+) has failed/, "suspected"],
   [/memberlist: Failed ping: (\S+)/, "no ack"],
+  [/agent: Received event: user-event: (\S+)/, "heard"],
 ];
 
 /** The time in seconds. */
@@ -33,18 +34,19 @@ export class Cluster {
 
   /**
    * Starts agents and waits until each one lists all. Their timers run from their start, which is therefore random within `spread` seconds.
+   * They listen on 127.0.0.1, unless `hasHalves` gives each half a subnet for the firewall.
    */
-  static async start(count, { command = ["serf", "agent"], spread = 2 } = {}) {
+  static async start(count, { command = ["serf", "agent"], spread = 2, hasHalves = false } = {}) {
     execFileSync("ip", ["link", "set", "lo", "up"]);
     const cluster = new Cluster();
-    cluster.#launch(0, count, command);
+    cluster.#launch(0, count, command, hasHalves);
     await cluster.until(() => cluster.agents[0].alive.size === 1, 10);
     const rest = Array.from({ length: count - 1 }, async (_, i) => {
       await wait(between(0, spread));
-      cluster.#launch(i + 1, count, command);
+      cluster.#launch(i + 1, count, command, hasHalves);
     });
     await Promise.all(rest);
-    await cluster.until(() => cluster.whole(), 60);
+    await cluster.until(() => cluster.whole(), 60 + 2 * count);
     cluster.#watch();
     return cluster;
   }
@@ -58,24 +60,19 @@ export class Cluster {
     }, 25);
   }
 
-  #launch(number, count, [program, ...options]) {
+  #launch(number, count, [program, ...options], hasHalves) {
     const half = number < count / 2 ? 0 : 1;
     const name = `n${number}`;
-    const address = `127.0.${half + 1}.${number + 1}:${7100 + number}`;
+    const host = hasHalves ? `127.0.${half + 1}.${number + 1}` : "127.0.0.1";
+    const address = `${host}:${7100 + number}`;
+    const rpc = `-rpc-addr=127.0.0.1:${7400 + number}`;
     const seed = number > 0 ? [`-join=${this.agents[0].address}`] : [];
     const process = spawn(
       program,
-      [
-        ...options,
-        `-node=${name}`,
-        `-bind=${address}`,
-        `-rpc-addr=127.0.0.1:${7400 + number}`,
-        "-log-level=debug",
-        ...seed,
-      ],
+      [...options, `-node=${name}`, `-bind=${address}`, rpc, "-log-level=debug", ...seed],
       { stdio: ["ignore", "pipe", "inherit"], uid: HALVES[half], cwd: "/" },
     );
-    const agent = { name, address, half, process, alive: new Set() };
+    const agent = { name, address, rpc, half, process, alive: new Set() };
     this.agents.push(agent);
     let rest = "";
     process.stdout.setEncoding("utf8").on("data", (text) => {

@@ -72,11 +72,22 @@ const MEASURES = {
     groups: [4, 6].map((suspicion_mult) => ({ agents: 5, suspicion_mult, runs: 12 })),
     values: ({ suspected, failed }) => ({ suspected, first: failed[0], last: failed.at(-1) }),
   },
+  event: {
+    about:
+      "From 20 s after all have joined, random agents send `events` user events (serf event -coalesce=false), 2 to 3 s apart. " +
+      "all: for each event, the time from the first agent's log line to the last one's. " +
+      "Five agents started a second, and the machine had other work.",
+    groups: [
+      ...[10, 30, 60].map((agents) => ({ agents, profile: "lan" })),
+      ...["wan", "local"].map((profile) => ({ agents: 30, profile })),
+    ].map((group) => ({ ...group, events: 10, runs: 6 })),
+    values: ({ all }) => all.map((seconds) => ({ all: seconds })),
+  },
   traffic: {
     about:
       "What an agent sends in a second while nothing happens, with the IP headers, " +
-      "from 20 s after all have joined; mean of all agents over `seconds`.",
-    groups: [10, 30].map((agents) => ({ agents, seconds: 120, runs: 6 })),
+      "from 20 s after all have joined; mean of all agents over `seconds`. Five agents started a second.",
+    groups: [10, 30, 60, 120].map((agents) => ({ agents, seconds: 180, runs: 3 })),
     values: ({ udp_bytes, tcp_bytes }) => ({ bytes: udp_bytes + tcp_bytes }),
   },
 };
@@ -118,7 +129,8 @@ class Room {
 
   #admit() {
     this.#waiting = this.#waiting.filter(({ agents, enter }) => {
-      if (agents > this.#free) return true;
+      // A cluster that is larger than the room runs alone.
+      if (Math.min(agents, AGENTS) > this.#free) return true;
       this.#free -= agents;
       enter();
       return false;
@@ -162,7 +174,7 @@ async function take(measure, { runs, ...options }) {
     return undefined;
   };
   const results = (await Promise.all(Array.from({ length: runs }, once))).filter(Boolean);
-  return { ...options, summary: summary(results.map(MEASURES[measure].values)), repeated, runs: results };
+  return { ...options, summary: summary(results.flatMap(MEASURES[measure].values)), repeated, runs: results };
 }
 
 await Promise.all(

@@ -1,6 +1,7 @@
 // One measurement with a new cluster. Prints its result as JSON; measure.mjs starts it in namespaces of its own.
 
-import { execFileSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
+import { promisify } from "node:util";
 import { Cluster, HALVES, between, now, wait } from "./cluster.mjs";
 import { report } from "./results.mjs";
 
@@ -47,7 +48,7 @@ const RUNS = {
   /** Splits the agents into two halves for some seconds. */
   async split({ agents, split }) {
     // Serf tries to reconnect every 30 s from an agent's start.
-    const cluster = await Cluster.start(agents, { spread: 30 });
+    const cluster = await Cluster.start(agents, { spread: 30, hasHalves: true });
     await wait(between(4, 9));
     firewall(`table inet split {
       chain output {
@@ -87,9 +88,31 @@ const RUNS = {
     return { suspected: round(cluster.since(start, "suspected")[0].after), failed: rounded(failed()) };
   },
 
+  /** Sends user events, one after the other, each from a random agent. */
+  async event({ agents, profile, events }) {
+    const cluster = await Cluster.start(agents, {
+      command: ["serf", "agent", `-profile=${profile}`],
+      spread: agents / 5,
+    });
+    // Until then the news of the joins fills the packets.
+    await wait(20);
+    const start = now();
+    const all = [];
+    for (let number = 0; number < events; number++) {
+      const name = `event${number}`;
+      await promisify(execFile)("serf", ["event", "-coalesce=false", pick(cluster.agents).rpc, name]);
+      const heard = () => cluster.since(start, "heard").filter(({ about }) => about === name);
+      await cluster.until(() => heard().length === agents, 180);
+      all.push(round(heard().at(-1).at - heard()[0].at));
+      await wait(between(2, 3));
+    }
+    cluster.check(() => false, start);
+    return { all };
+  },
+
   /** Counts the traffic while nothing happens. */
   async traffic({ agents, seconds }) {
-    const cluster = await Cluster.start(agents);
+    const cluster = await Cluster.start(agents, { spread: agents / 5 });
     await wait(20);
     firewall(`table inet traffic {
       counter udp_sent {}
