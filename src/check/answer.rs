@@ -114,7 +114,7 @@ pub(crate) struct Pool {
     pub(crate) verdict: Verdict,
     /// The reason: a sentence with a full stop.
     pub(crate) sentence: String,
-    /// The three figures; none if its settings cannot be modelled.
+    /// The main figures; none if its settings cannot be modelled.
     pub(crate) figures: Vec<Headline>,
     /// The chance of being declared dead, with the user's settings. Empty until it is known, and for systems that only spread news.
     pub(crate) curve: Curve,

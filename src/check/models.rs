@@ -1,22 +1,28 @@
-//! The models of failure detectors: each tells what happens to a node that falls silent. Times are in seconds.
+//! The models of failure detectors: each tells what happens to a node that falls silent. `updates` tells how fast news spreads.
+//! Times are in seconds.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::Span;
 
+use bus::AtRest;
 pub(crate) use bus::Bus;
 pub(crate) use deadline::Deadline;
 pub(crate) use gossiped::{Gossiped, Smoothing};
-pub(crate) use room::{Probes, Room, RoomRun};
+pub(crate) use room::{Probes, Room, RoomRun, Sizes};
+pub(crate) use updates::{Update, Updates};
 
 mod bus;
 mod deadline;
 mod gossiped;
 mod room;
+mod updates;
 
 /// The most silences in a run.
 const SILENCES_MAX: usize = 32;
+/// The updates that spread in each run of a system that has any.
+const UPDATES: usize = 8;
 /// The wait before TCP repeats a lost packet for the first time; it doubles after that. Linux has this minimum.
 const RETRANSMISSION: f64 = 0.2;
 
@@ -140,6 +146,8 @@ pub struct SafetyOutcome {
     pub(crate) bytes: Option<f64>,
     /// The repeats for each useful message.
     pub(crate) repeats: Option<f64>,
+    /// The updates that were spread beside the fault, in a quiet cluster.
+    pub(crate) updates: [Option<Update>; UPDATES],
     /// Whether the run was stopped because it needed too much work.
     pub(crate) is_unfinished: bool,
 }
@@ -164,16 +172,46 @@ pub(crate) fn rounded(number: f64) -> f64 {
     (number * 1e6).round() / 1e6
 }
 
+/// A run: its fault first, and then the figures that have nothing to do with it.
 #[derive(Debug)]
-pub(crate) enum Run {
-    Room(Box<RoomRun>),
-    /// Silences that are drawn one after the other.
-    Drawn(Model, Box<Draws>),
+pub(crate) struct Run {
+    fault: FaultRun,
+    /// The outcome so far, once the fault is over.
+    outcome: Option<SafetyOutcome>,
+    at_rest: Option<AtRest>,
+    updates: Option<(Updates, Draws)>,
 }
 
 impl Run {
     /// Advances it a little; returns its outcome once it is done.
     pub(crate) fn advance(&mut self) -> Option<SafetyOutcome> {
+        let Some(outcome) = &mut self.outcome else {
+            self.outcome = self.fault.advance();
+            return None;
+        };
+
+        if let Some(at_rest) = &mut self.at_rest {
+            at_rest.advance(outcome)?;
+            self.at_rest = None;
+        }
+        let next = outcome.updates.iter_mut().find(|it| it.is_none());
+        if let Some(((updates, draws), next)) = self.updates.as_mut().zip(next) {
+            *next = Some(updates.draw(draws));
+            return None;
+        }
+        self.outcome
+    }
+}
+
+#[derive(Debug)]
+enum FaultRun {
+    Room(Box<RoomRun>),
+    /// Silences that are drawn one after the other.
+    Drawn(Model, Box<Draws>),
+}
+
+impl FaultRun {
+    fn advance(&mut self) -> Option<SafetyOutcome> {
         match self {
             Self::Room(run) => run.advance(),
             Self::Drawn(model, draws) => {
@@ -214,10 +252,24 @@ impl Model {
         Room::new(&protocol, 1e3, None)
     }
 
-    pub(crate) fn begin(&self, given: Conditions, fault: Fault, nth: u64) -> Run {
-        match self {
-            Self::Room(room) => Run::Room(Box::new(room.begin(given, fault, nth))),
-            _ => Run::Drawn(self.clone(), Box::new(Draws::of(given, nth))),
+    pub(crate) fn begin(
+        &self,
+        given: Conditions,
+        fault: Fault,
+        updates: Option<Updates>,
+        nth: u64,
+    ) -> Run {
+        Run {
+            fault: match self {
+                Self::Room(room) => FaultRun::Room(Box::new(room.begin(given, fault, nth))),
+                _ => FaultRun::Drawn(self.clone(), Box::new(Draws::of(given, nth))),
+            },
+            outcome: None,
+            at_rest: match self {
+                Self::Bus(bus) if nth == 0 => bus.at_rest(given),
+                _ => None,
+            },
+            updates: updates.map(|updates| (updates, Draws::of(given, nth))),
         }
     }
 

@@ -270,7 +270,9 @@ impl JobSpec for SafetyCheck {
         SafetyTrial(point.map(|point| {
             let Variant { setup, runs, .. } = &self.variants[point];
             let nth = number - self.runs_before(point);
-            setup.model.begin(setup.given, runs[nth as usize], nth)
+            setup
+                .model
+                .begin(setup.given, runs[nth as usize], setup.updates, nth)
         }))
     }
 

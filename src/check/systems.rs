@@ -67,7 +67,7 @@ mod prelude {
     pub(super) use crate::check::configuration::vendor::{Example, Info, Vendor};
     pub(super) use crate::check::configuration::{Configuration, Found, Key};
     pub(super) use crate::check::document::{Document, Entry, Form};
-    pub(super) use crate::check::models::{Deadline, Model, Probes, Room};
+    pub(super) use crate::check::models::{Deadline, Model, Probes, Room, Sizes, Updates};
     pub(super) use crate::check::words::time;
 }
 

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Configuration;
 use crate::check::amount::{Amount, write_time};
-use crate::check::models::{Conditions, Model, Room};
+use crate::check::models::{Conditions, Model, Room, Updates};
 use crate::check::words::time;
 use crate::protocol::ProtocolConfig;
 
@@ -196,6 +196,15 @@ pub(crate) struct Cure {
     pub(crate) why: &'static str,
 }
 
+/// What is said about the traffic of a system, without a full stop.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Traffic {
+    /// What its figure includes and leaves out, to follow "This counts".
+    Counts(String),
+    /// The reason why there is no figure.
+    Unknown(String),
+}
+
 /// A system with one set of values.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Setup {
@@ -208,6 +217,11 @@ pub(crate) struct Setup {
     pub(crate) dead: String,
     /// Its word for the stage before, if operators see one.
     pub(crate) suspect: Option<String>,
+    /// How updates spread, if they go through memberlist.
+    pub(crate) updates: Option<Updates>,
+    pub(crate) traffic: Traffic,
+    /// What the verdict of the runs assumes beside the question, to follow "This assumes".
+    pub(crate) assumption: Option<String>,
     /// Facts beside the figures, a sentence each.
     pub(crate) notes: Vec<String>,
     #[serde(skip)]
@@ -224,6 +238,9 @@ impl Setup {
             flaw: None,
             dead: dead.to_owned(),
             suspect: None,
+            updates: None,
+            traffic: Traffic::Unknown("it is not modelled".to_owned()),
+            assumption: None,
             notes: Vec::new(),
             cures: Vec::new(),
         }
@@ -232,8 +249,15 @@ impl Setup {
     /// Returns the setup of a system whose nodes only spread news, with the options of its settings.
     pub(crate) fn of_news(values: &Values<'_>, mut room: Room) -> Result<Self, String> {
         values.add_options(&mut room, &[])?;
-        let setup = Self::new(values, Model::Room(room), "");
+        let traffic = room.traffic_of_news(values.given.nodes);
+        let setup = Self::new(values, Model::Room(room), "").counting(traffic);
         Ok(setup.noting("At least one node crashes. Peer scores, large messages, pauses and splits are not modelled."))
+    }
+
+    /// Says what its figure of the traffic [counts](Traffic::Counts).
+    pub(crate) fn counting(mut self, what: impl Into<String>) -> Self {
+        self.traffic = Traffic::Counts(what.into());
+        self
     }
 
     pub(crate) fn noting(mut self, note: impl Into<String>) -> Self {

@@ -8,10 +8,17 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Draws, Silence, rounded, tcp_delay};
+use super::{Conditions, Draws, SafetyOutcome, Silence, rounded, tcp_delay};
 
-/// The largest cluster that is simulated.
+/// The largest cluster in which a node falls silent.
 pub(super) const NODES_MAX: u32 = 100;
+/// The largest cluster whose traffic is counted, and the most entries of gossip that may be delivered for that.
+const AT_REST_MAX: u32 = 1_000;
+const ENTRIES_MAX: u64 = 200_000_000;
+/// The runs of `clusterCron` between two looks at a cluster at rest.
+const CRONS_PER_LOOK: usize = 50;
+/// The longest time between two pings that is simulated. Gossip brings a newer pong before that.
+const PING_MAX: f64 = 60.0;
 /// The runs of `clusterCron` in a second.
 const TICKS: u32 = 10;
 /// The bytes of a ping or pong, and of each node that it gossips about.
@@ -26,19 +33,19 @@ pub(crate) struct Bus {
 }
 
 /// A cluster, of which one node falls silent. The primaries come first.
-struct Cluster<'a> {
-    draws: &'a mut Draws,
+#[derive(Debug)]
+struct Cluster {
     nodes: Vec<Node>,
     primaries: usize,
     victim: usize,
     is_silent: bool,
     is_killed: bool,
     now: f64,
-    messages: u32,
+    messages: u64,
     has_failed: bool,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 struct Node {
     /// The time of the last pong of each node, its own or one that it has heard of.
     pongs: Vec<f64>,
@@ -53,7 +60,62 @@ struct Node {
     reporters: Vec<usize>,
 }
 
+/// A cluster of the real size in which nothing fails. It settles for some time, and its messages are counted for as long again.
+#[derive(Debug)]
+pub(super) struct AtRest {
+    cluster: Cluster,
+    draws: Draws,
+    ping: f64,
+    /// The runs of `clusterCron` so far, of all nodes.
+    crons: usize,
+    /// The messages until it had settled.
+    before: u64,
+}
+
+impl AtRest {
+    /// Advances it a little. Once it is done, the outcome has its traffic, unless that was too much work.
+    pub(super) fn advance(&mut self, outcome: &mut SafetyOutcome) -> Option<()> {
+        let (count, seconds) = (self.cluster.nodes.len(), (2.0 * self.ping).max(4.0).ceil());
+        let settled = seconds as usize * TICKS as usize * count;
+
+        for _ in 0..CRONS_PER_LOOK {
+            if self.crons == settled {
+                self.before = self.cluster.messages;
+            } else if self.crons == 2 * settled {
+                let rate = (self.cluster.messages - self.before) as f64 / seconds / count as f64;
+                let bytes = (BYTES.0 + BYTES.1 * self.cluster.gossiped()) as f64;
+                (outcome.messages, outcome.bytes) =
+                    (Some(rounded(rate)), Some((rate * bytes).round()));
+                return Some(());
+            }
+            let tick = (self.crons / count) as u32;
+            self.cluster.now = f64::from(tick) / f64::from(TICKS);
+            self.cluster.cron(
+                self.crons % count,
+                tick,
+                self.ping,
+                f64::MAX,
+                &mut self.draws,
+            );
+            self.crons += 1;
+        }
+        (self.cluster.messages * self.cluster.gossiped() as u64 > ENTRIES_MAX).then_some(())
+    }
+}
+
 impl Bus {
+    /// Returns the cluster whose traffic is counted; `None` if it is too large.
+    pub(super) fn at_rest(&self, given: Conditions) -> Option<AtRest> {
+        let (ping, mut draws) = (self.ping.min(PING_MAX), Draws::of(given, 0));
+        (given.nodes <= AT_REST_MAX).then(|| AtRest {
+            cluster: Cluster::new(given.nodes as usize, ping, &mut draws),
+            draws,
+            ping,
+            crons: 0,
+            before: 0,
+        })
+    }
+
     /// Returns the times of a crash, with the limit of a pause.
     pub(super) fn draw(&self, draws: &mut Draws) -> Option<Silence> {
         let limit = self.silence(false, draws)?.limit;
@@ -65,44 +127,19 @@ impl Bus {
         let given = draws.given;
         let count = given.nodes.min(NODES_MAX) as usize;
         // Nothing changes while all wait for a long timeout, so that time is skipped.
-        let ping = self.ping.min(60.0);
+        let ping = self.ping.min(PING_MAX);
         let timeout = self.timeout.min(4.0 * ping + 1.0);
         let skipped = self.timeout - timeout;
-        let node = |_| Node {
-            pongs: (0..count).map(|_| -ping * draws.unit()).collect(),
-            due: 0.0,
-            phase: draws.below(TICKS as usize) as u32,
-            waits_since: None,
-            has_flagged: false,
-            reporters: Vec::new(),
-        };
-        let nodes = (0..count).map(node).collect();
+        let mut cluster = Cluster::new(count, ping, draws);
         let silent_at = (2.0 + draws.unit()) * ping.max(1.0);
-        let mut cluster = Cluster {
-            nodes,
-            // From six nodes on, each primary has a replica.
-            primaries: if count < 6 { count } else { count.div_ceil(2) },
-            victim: draws.below(count),
-            draws,
-            is_silent: false,
-            is_killed,
-            now: 0.0,
-            messages: 0,
-            has_failed: false,
-        };
+        (cluster.victim, cluster.is_killed) = (draws.below(count), is_killed);
         let mut flagged = None;
         for tick in 0.. {
             cluster.now = f64::from(tick) / f64::from(TICKS);
             let silent_for = cluster.now - silent_at;
-            if silent_for > 0.0 && !std::mem::replace(&mut cluster.is_silent, true) {
-                let rate = f64::from(cluster.messages) / cluster.now / count as f64;
-                let bytes = (BYTES.0 + BYTES.1 * cluster.gossiped()) as f64;
-                let seen = &mut cluster.draws.seen;
-                seen.messages = (given.nodes <= NODES_MAX).then(|| rounded(rate));
-                seen.bytes = seen.messages.map(|rate| (rate * bytes).round());
-            }
+            cluster.is_silent = silent_for > 0.0;
             for node in 0..count {
-                cluster.cron(node, tick, ping, timeout);
+                cluster.cron(node, tick, ping, timeout, draws);
             }
             if cluster.nodes.iter().any(|node| node.has_flagged) {
                 flagged = flagged.or(Some(silent_for + skipped));
@@ -124,7 +161,30 @@ impl Bus {
     }
 }
 
-impl Cluster<'_> {
+impl Cluster {
+    /// Returns a cluster in which no node is silent yet.
+    fn new(count: usize, ping: f64, draws: &mut Draws) -> Self {
+        let node = |_| Node {
+            pongs: (0..count).map(|_| -ping * draws.unit()).collect(),
+            due: 0.0,
+            phase: draws.below(TICKS as usize) as u32,
+            waits_since: None,
+            has_flagged: false,
+            reporters: Vec::new(),
+        };
+        Self {
+            nodes: (0..count).map(node).collect(),
+            // From six nodes on, each primary has a replica.
+            primaries: if count < 6 { count } else { count.div_ceil(2) },
+            victim: 0,
+            is_silent: false,
+            is_killed: false,
+            now: 0.0,
+            messages: 0,
+            has_failed: false,
+        }
+    }
+
     /// Returns the number of nodes that a message gossips about.
     fn gossiped(&self) -> usize {
         (self.nodes.len() / 10).max(3).min(self.nodes.len() - 2)
@@ -134,19 +194,19 @@ impl Cluster<'_> {
         to != from && (to != self.victim || self.nodes[from].waits_since.is_none())
     }
 
-    fn cron(&mut self, at: usize, tick: u32, ping: f64, timeout: f64) {
+    fn cron(&mut self, at: usize, tick: u32, ping: f64, timeout: f64, draws: &mut Draws) {
         if self.is_silent && at == self.victim {
             return;
         }
         let (count, now) = (self.nodes.len(), self.now);
         if tick % TICKS == self.nodes[at].phase {
-            let five = [(); 5].map(|()| self.draws.below(count));
+            let five = [(); 5].map(|()| draws.below(count));
             let pongs = &self.nodes[at].pongs;
             let is_closed = |to| self.is_killed && self.is_silent && to == self.victim;
             let is_open = |to: &usize| self.can_ping(at, *to) && !is_closed(*to);
             let open = five.into_iter().filter(is_open);
             if let Some(to) = open.min_by(|one, other| pongs[*one].total_cmp(&pongs[*other])) {
-                self.ping(at, to);
+                self.ping(at, to, draws);
             }
         }
         if now > self.nodes[at].due {
@@ -154,7 +214,7 @@ impl Cluster<'_> {
             for to in 0..count {
                 match self.nodes[at].pongs[to] {
                     _ if !self.can_ping(at, to) => {}
-                    pong if now - pong > ping => self.ping(at, to),
+                    pong if now - pong > ping => self.ping(at, to, draws),
                     pong => oldest = oldest.min(pong),
                 }
             }
@@ -164,21 +224,21 @@ impl Cluster<'_> {
         node.has_flagged = node.waits_since.is_some_and(|since| now - since > timeout);
     }
 
-    fn ping(&mut self, from: usize, to: usize) {
+    fn ping(&mut self, from: usize, to: usize, draws: &mut Draws) {
         if self.is_silent && to == self.victim {
             self.nodes[from].waits_since = Some(self.now);
             return;
         }
-        self.gossip(from, to);
+        self.gossip(from, to, draws);
         self.nodes[from].pongs[to] = self.now;
-        self.gossip(to, from);
+        self.gossip(to, from, draws);
     }
 
     /// Delivers what a ping or pong says about other nodes.
-    fn gossip(&mut self, from: usize, to: usize) {
+    fn gossip(&mut self, from: usize, to: usize, draws: &mut Draws) {
         self.messages += 1;
         let count = self.nodes.len();
-        let start = self.draws.below(count);
+        let start = draws.below(count);
         let others = (start..count).chain(0..start).filter(|it| *it != from);
         for about in others.take(self.gossiped()) {
             // Messages have whole seconds.

@@ -10,6 +10,7 @@ use crate::analysis::measures::{MeasureId, Values};
 use crate::base::english::grouped;
 use crate::base::rng::Seed;
 use crate::base::time::Span;
+use crate::check::words::time;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Reason;
@@ -54,6 +55,8 @@ pub(crate) struct Room {
     pub(crate) round: u64,
     /// What the runs need to know about its probes; `None` if nodes only spread news.
     pub(crate) probes: Option<Probes>,
+    /// The peers of each node, if it does not know all others.
+    pub(crate) peers: Option<u32>,
 }
 
 /// The settings that decide how long a run has to be.
@@ -67,8 +70,17 @@ pub(crate) struct Probes {
     pub(crate) is_fixed: bool,
     /// The time between two calls to lost nodes, if runs have to show whether a split heals.
     pub(crate) reconnect: Option<f64>,
-    /// The bytes of a message at rest, if they have been measured.
-    pub(crate) bytes: Option<f64>,
+    /// The sizes of its messages at rest, if they have been measured.
+    pub(crate) sizes: Option<Sizes>,
+}
+
+/// The bytes that a node sends at rest.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Sizes {
+    /// Those of any message.
+    pub(crate) message: f64,
+    /// Those that exchanges of full lists add in a second, among the real number of nodes.
+    pub(crate) lists: f64,
 }
 
 /// The commands of a run, and the beginning and the end of its fault.
@@ -85,6 +97,7 @@ impl Room {
             protocol: protocol.to_owned(),
             round: round.round() as u64,
             probes,
+            peers: None,
         }
     }
 
@@ -122,6 +135,16 @@ impl Room {
         (room, hit.max(1))
     }
 
+    /// Returns what the traffic of a room that only spreads news counts, to follow "This counts".
+    pub(crate) fn traffic_of_news(&self, nodes: u32) -> String {
+        let (room, _) = self.size(nodes, Fault::Outage);
+        let lasts = time(self.rounds(CALM + AFTERMATH));
+        format!(
+            "runs in which each of {room} nodes publishes two short messages in about {lasts}, as JSON without headers. Your cluster's \
+            traffic is not given: it depends on what you publish"
+        )
+    }
+
     pub(super) fn runs(&self, given: Conditions) -> Vec<Fault> {
         let Some(probes) = &self.probes else {
             let (room, _) = self.size(given.nodes, Fault::Outage);
@@ -145,11 +168,11 @@ impl Room {
         Some(match self.probes {
             None if nodes > news => format!("All figures are extrapolated from {news} nodes."),
             Some(_) if nodes > ROOM_MAX => format!(
-                "Pauses and crashes are extrapolated from {most} nodes, the rest from {small}."
+                "Pauses and crashes are extrapolated from {most} nodes; splits, isolation and false deaths from {small}."
             ),
-            Some(_) if nodes > small => format!(
-                "All figures but those of pauses and crashes are extrapolated from {small} nodes."
-            ),
+            Some(_) if nodes > small => {
+                format!("Splits, isolation and false deaths are extrapolated from {small} nodes.")
+            }
             _ => return None,
         })
     }
@@ -187,8 +210,12 @@ impl Room {
         let (latency, loss) = (given.latency.as_micros(), f64::from(given.loss) / 1e4);
         let (least, most, seed) = (latency / 2, latency + latency / 2, Seed(1).nth(nth).0);
         let (round, protocol) = (self.round, &self.protocol);
+        let topology = match self.peers {
+            Some(peers) if peers < room - 1 => format!("regular {peers}"),
+            _ => "complete".to_owned(),
+        };
         let text = format!(
-            "seed {seed}\nlatency uniform {least}us..{most}us\nloss {loss}%\nset gossip {round}ms\nset topology complete\n\
+            "seed {seed}\nlatency uniform {least}us..{most}us\nloss {loss}%\nset gossip {round}ms\nset topology {topology}\n\
              protocol {protocol}\nnew {room}\n{what}"
         );
         let [at, end] = [at, end].map(|millis| millis / 1e3);
@@ -401,8 +428,9 @@ impl RoomRun {
             Fault::Calm => outcome.exposure = exposure,
             Fault::Crash => {
                 outcome.exposure = exposure;
-                let bytes = outcome.messages.zip(probes.and_then(|probes| probes.bytes));
-                outcome.bytes = bytes.map(|(messages, bytes)| (messages * bytes).round());
+                let sent = outcome.messages.zip(probes.and_then(|probes| probes.sizes));
+                outcome.bytes =
+                    sent.map(|(messages, sizes)| (messages * sizes.message + sizes.lists).round());
                 for one in &self.watched {
                     // An objection needs as long to spread as the news of a death, but those who heard the suspicion late wait longer.
                     let spread =

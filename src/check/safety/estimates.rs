@@ -28,6 +28,7 @@ pub(crate) enum Figure {
     HealedAfterSplit,
     DeadAfterPause,
     FalseAlarms,
+    UpdateReachedAll,
 }
 
 impl Figure {
@@ -45,8 +46,8 @@ impl Figure {
     }
 }
 
-/// The figures in their order: three about news, two about traffic, and those about failures.
-const NAMES: [(Figure, &str); 12] = [
+/// The figures in their order: three about news, two about traffic, those about failures, and one about updates.
+const NAMES: [(Figure, &str); 13] = [
     (Figure::HeardByAll, "heard_by_all_s"),
     (Figure::MessagesMissed, "messages_missed"),
     (Figure::RepeatsPerNews, "repeats_per_news"),
@@ -59,6 +60,7 @@ const NAMES: [(Figure, &str); 12] = [
     (Figure::HealedAfterSplit, "healed_after_split_s"),
     (Figure::DeadAfterPause, "declared_dead_after_pause"),
     (Figure::FalseAlarms, "false_alarms_per_node_hour"),
+    (Figure::UpdateReachedAll, "update_reached_all_s"),
 ];
 
 /// What the runs show to be wrong with a set of values.
@@ -89,6 +91,10 @@ pub struct Figures {
     pub(crate) longest_pause: Option<f64>,
     /// The seconds within which nine of ten crashes are noticed.
     pub(super) most_noticed: Option<f64>,
+    /// The seconds within which nine of ten updates reach all nodes; infinity if they never do.
+    pub(super) most_updated: Option<f64>,
+    /// The number of updates with which gossip missed a node, and of all.
+    pub(super) patchy: (usize, usize),
     /// The seconds within which all splits healed.
     pub(super) slowest_healing: Option<f64>,
     /// The number of pauses that were survived although a few nodes missed the objection.
@@ -159,6 +165,8 @@ impl Figures {
         let firsts = sorted(silences.iter().map(|one| one.first));
         let healings = sorted(after(Fault::Split));
         let splits = of(Fault::Split).count();
+        let updates = || outcomes.iter().flat_map(|one| one.updates).flatten();
+        let updated = sorted(updates().map(|one| one.all.unwrap_or(f64::INFINITY)));
 
         let mut figures = Self {
             runs: outcomes.len(),
@@ -166,6 +174,8 @@ impl Figures {
             missed: sum(|one| one.missed),
             splits: (splits - healings.len(), splits),
             most_noticed: firsts.get(firsts.len() * 9 / 10).copied(),
+            most_updated: updated.get(updated.len() * 9 / 10).copied(),
+            patchy: (updates().filter(|one| one.is_patchy).count(), updated.len()),
             slowest_healing: healings.last().copied(),
             split_stays: matches!(setup.split, Split::Stays(_)) || healings.len() * 2 < splits,
             has_flaw: setup.flaw.is_some(),
@@ -207,6 +217,9 @@ impl Figures {
             Figure::CutOffGivesUp => median(after(Fault::CutOff)),
             Figure::HealedAfterSplit => healed,
             Figure::FalseAlarms => Some(rate),
+            Figure::UpdateReachedAll => {
+                median(updated.iter().copied()).filter(|it| it.middle.is_finite())
+            }
         };
         let all = Figure::all(is_about_news).iter();
         let estimates = all.filter_map(|(figure, name)| Some((*name, estimate(figure)?)));

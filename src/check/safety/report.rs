@@ -4,12 +4,12 @@ use super::estimates::{Failing, Figure, Figures};
 use super::plan::PoolPlan;
 use super::verdict::Judgement;
 use super::{SafetyCheck, Tried};
-use crate::base::english::capital;
+use crate::base::english::{capital, grouped};
 use crate::base::stats::Interval;
 use crate::base::text::joined;
 use crate::check::answer::{Advice, Answer, Headline, Pool, Verdict};
 use crate::check::configuration::Warning;
-use crate::check::configuration::setup::Split;
+use crate::check::configuration::setup::{Split, Traffic};
 use crate::check::models::Model;
 use crate::check::words::{limit, number, time};
 
@@ -19,12 +19,13 @@ const SLOW_HEALING: f64 = 3_600.0;
 
 const DEFAULTS: &str = "These are the defaults: none of the simulated timers is set. ";
 
-/// One of the three figures that stand at the top of an answer.
+/// One of the figures that stand at the top of an answer.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Topic {
     Pause,
     Crash,
     Split,
+    Update,
     Delivery,
     Delay,
     Repeats,
@@ -36,6 +37,7 @@ impl Topic {
             Self::Pause => "Survives a pause of",
             Self::Crash => "Notices a crash after",
             Self::Split => "After a split",
+            Self::Update => "All have an update after",
             Self::Delivery => "After a tenth of the nodes crash",
             Self::Delay => "All have a message after",
             Self::Repeats => "Repeats per useful message",
@@ -100,6 +102,7 @@ impl Tried<'_> {
             (Topic::Split, _) if figures.split_stays => "never heals".to_owned(),
             (Topic::Split, Split::Downs(_)) => "one side is downed".to_owned(),
             (Topic::Split, _) => "heals".to_owned(),
+            (Topic::Update, _) => time_of(Figure::UpdateReachedAll).unwrap_or("never".to_owned()),
             (Topic::Delivery, _) if harmed == 0 => "no news is lost".to_owned(),
             (Topic::Delivery, _) => "news is lost".to_owned(),
             (Topic::Delay, _) => time_of(Figure::HeardByAll)?,
@@ -108,6 +111,7 @@ impl Tried<'_> {
         let detail = match topic {
             Topic::Crash => self.crash_detail(),
             Topic::Split if !figures.split_stays => self.split_detail(),
+            Topic::Update => self.update_detail(),
             Topic::Delivery if harmed > 0 => Some(format!("in {harmed} of {all} runs")),
             _ => None,
         };
@@ -122,6 +126,52 @@ impl Tried<'_> {
             (Some((suspect, after)), None) => format!("{suspect} after {after}"),
             _ => format!("9 of 10 within {}", time(self.figures.most_noticed?)),
         })
+    }
+
+    fn update_detail(&self) -> Option<String> {
+        let (most, (patchy, all)) = (self.figures.most_updated?, self.figures.patchy);
+        Some(if most.is_finite() {
+            format!("9 of 10 within {}", time(most))
+        } else {
+            format!("for some nodes, {patchy} of {all} are lost")
+        })
+    }
+
+    /// Returns what becomes of updates with which gossip misses a node, if there were any.
+    fn patchy_note(&self) -> Option<String> {
+        let (patchy @ 1.., all) = self.figures.patchy else {
+            return None;
+        };
+        let then = match self.setup.updates?.exchange_among(self.setup.given.nodes) {
+            Some(period) => format!(
+                "Such a node waits for an exchange of the full state, which each starts every {}",
+                time(period)
+            ),
+            None => "Without exchanges of the full state, such a node never gets it".to_owned(),
+        };
+        Some(format!(
+            "Gossip missed a node with {patchy} of {all} updates. {then}."
+        ))
+    }
+
+    /// Returns the traffic of a node with what it includes, or the reason why it is not known.
+    fn traffic_note(&self) -> String {
+        let (rate, what) = match (&self.setup.traffic, self.figures.middle(Figure::MessageRate)) {
+            (Traffic::Unknown(why), _) => return format!("Traffic is not given: {why}."),
+            (_, None) => return "Traffic is not given: so many nodes with these timers are too much work to simulate at rest.".to_owned(),
+            (Traffic::Counts(what), Some(rate)) => (number(rate), what),
+        };
+
+        let noun = if rate == "1" { "message" } else { "messages" };
+        match self.figures.middle(Figure::ByteRate) {
+            Some(bytes) => format!(
+                "A node sends {rate} {noun} a second, about {} bytes. This counts {what}.",
+                grouped(bytes.round() as u64)
+            ),
+            None => format!(
+                "A node sends {rate} {noun} a second, whose bytes are not modelled. This counts {what}."
+            ),
+        }
     }
 
     fn split_detail(&self) -> Option<String> {
@@ -158,12 +208,8 @@ impl Tried<'_> {
             let note = format!("A node that is cut off gives up on the others after {after}.");
             notes.push(note);
         }
-        if let Some(rate) = figures.middle(Figure::MessageRate).map(number) {
-            let bytes = figures.middle(Figure::ByteRate);
-            let bytes = bytes.map_or(String::new(), |it| format!(", about {it:.0} bytes"));
-            let noun = if rate == "1" { "message" } else { "messages" };
-            notes.push(format!("A node sends {rate} {noun} a second{bytes}."));
-        }
+        notes.extend(self.patchy_note());
+        notes.extend((!figures.is_unfinished).then(|| self.traffic_note()));
         notes.push("These figures hold if all nodes have these timers.".to_owned());
         notes
     }
@@ -254,17 +300,23 @@ impl SafetyCheck {
         let curve = |point| self.tried(point).map(|it| it.figures.curve.clone());
         let model = plan.yours.map(|point| &self.variants[point].setup.model);
         let notes = self.tried(plan.yours).into_iter().flat_map(|it| it.notes());
-        let topics = if self.is_about_news {
-            [Topic::Delivery, Topic::Delay, Topic::Repeats]
-        } else {
-            [Topic::Pause, Topic::Crash, Topic::Split]
+        let has_updates = plan
+            .yours
+            .is_some_and(|point| self.variants[point].setup.updates.is_some());
+        let topics: &[Topic] = match model {
+            None => &[],
+            _ if self.is_about_news => &[Topic::Delivery, Topic::Delay, Topic::Repeats],
+            _ if has_updates => &[Topic::Pause, Topic::Crash, Topic::Split, Topic::Update],
+            _ => &[Topic::Pause, Topic::Crash, Topic::Split],
         };
-        let headlines = model.map(|_| topics.map(|topic| self.headline(plan, topic)));
         Pool {
             name: plan.name.clone(),
             verdict,
             sentence: sentence(&why),
-            figures: headlines.map(Vec::from).unwrap_or_default(),
+            figures: topics
+                .iter()
+                .map(|topic| self.headline(plan, *topic))
+                .collect(),
             curve: curve(plan.yours).unwrap_or_default(),
             default_curve: curve(plan.default).unwrap_or_default(),
             notes: notes.chain(self.way_out(plan)).collect(),
@@ -273,7 +325,7 @@ impl SafetyCheck {
         }
     }
 
-    /// Returns one of the three figures of a pool.
+    /// Returns one of the figures of a pool.
     fn headline(&self, plan: &PoolPlan, topic: Topic) -> Headline {
         const UNKNOWN: &str = "not known";
         let (yours, is_split) = (self.tried(plan.yours), topic == Topic::Split);

@@ -10,6 +10,7 @@ use crate::scenario::file::ScenarioFile;
 
 mod advice;
 mod cases;
+mod figures;
 
 const RESOLVER: &str =
     "akka.cluster.downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n";

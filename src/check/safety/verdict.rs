@@ -74,7 +74,12 @@ impl SafetyCheck {
             _ => Vec::new(),
         };
         let assumed = all.into_iter().filter(|(is_assumed, _)| *is_assumed);
-        assumed.map(|(_, words)| words).collect()
+        let is_of_runs = verdict == Safe || verdict == Unsafe && plan.findings.failures.is_empty();
+        let of_model = plan
+            .yours
+            .filter(|_| is_of_runs)
+            .and_then(|point| self.variants[point].setup.assumption.clone());
+        assumed.map(|(_, words)| words).chain(of_model).collect()
     }
 
     /// Returns whether a verdict is one on the default timers, because the text sets none. Another setting may be what fails.

@@ -75,6 +75,9 @@ const FACTS: &[Fact] = &[
         compare these yourself, or use keep-majority")),
 ];
 
+const TRAFFIC: &str =
+    "heartbeats, their answers and a gossip message a second, without the messages of actors";
+
 #[derive(Debug)]
 pub(super) struct Akka;
 
@@ -138,9 +141,10 @@ impl Vendor for Akka {
         let last_detection = deadline.grace.max(0.0) + deadline.check;
         let (unreachable, model) = (time(deadline.grace.max(0.0)), Model::Deadline(deadline));
         if wait.is_none() {
-            return Ok(Setup::new(values, model, "marked unreachable"));
+            return Ok(Setup::new(values, model, "marked unreachable").counting(TRAFFIC));
         }
         let mut setup = Setup::new(values, model, "downed")
+            .counting(TRAFFIC)
             .noting(format!("A pause of more than {unreachable} can make a node unreachable. That is undone when it answers again."));
         setup.suspect = Some("unreachable".to_owned());
         let why = "with auto-down each side removes the other, and two clusters go on";

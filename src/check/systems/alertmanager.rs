@@ -70,7 +70,12 @@ impl Vendor for Alertmanager {
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
         let mut setup = memberlist::probing(values)?;
         setup.split = Split::Heals(Some(15.0));
-        Ok(setup)
+        // Its queue sends as many copies as half of its --cluster.peer flags, and at least three.
+        setup.updates = setup.updates.map(|updates| Updates {
+            copies: 3.0,
+            ..updates
+        });
+        Ok(setup.noting("An update is a small silence or notification. With eight --cluster.peer flags or more, it spreads faster."))
     }
 
     fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {

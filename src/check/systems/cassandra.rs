@@ -53,7 +53,8 @@ impl Vendor for Cassandra {
             longest: values.positive("fd_max_interval_ms")?,
             smoothing: None,
         };
-        Ok(Setup::new(values, Model::Gossiped(gossiped), "marked down"))
+        Ok(Setup::new(values, Model::Gossiped(gossiped), "marked down")
+            .counting("the three messages of each gossip exchange, without calls to seeds"))
     }
 
     fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {

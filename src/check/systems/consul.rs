@@ -108,7 +108,7 @@ impl Vendor for Consul {
         let has_wan = matches!(self, Self::Lan) && values.config.has(&SERVER);
         let note = "These are the figures of the LAN pool. Servers also gossip in a WAN pool.";
         setup.notes.extend(has_wan.then(|| note.to_owned()));
-        Ok(setup)
+        Ok(setup.noting("An update is a user event or a change of membership. The catalog and the key-value store use Raft instead."))
     }
 
     fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder> {

@@ -71,7 +71,7 @@ impl Vendor for Foca {
             longest: 1.0,
             is_fixed: true,
             reconnect: None,
-            bytes: None,
+            sizes: None,
         };
         let protocol = "mail over memberlist udp-only awareness 1 suspicion 2 longest 1";
         let mut room = Room::new(protocol, values.round("probe-interval")?, Some(probes));
@@ -89,7 +89,8 @@ impl Vendor for Foca {
             let number = (values.number(name) * scale).ceil();
             values.add(&mut room, &format!("{option} {number}"), name)?;
         }
-        let mut setup = Setup::new(values, Model::Room(room), "declared down");
+        let mut setup = Setup::new(values, Model::Room(room), "declared down")
+            .counting("probes and announcements at rest, without your broadcasts");
         setup.remembers_for(values, "remove_down_after");
         if values.number("reconnect-time") == 0.0 {
             let why = "no node calls one that it has declared down";

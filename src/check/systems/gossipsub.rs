@@ -100,6 +100,9 @@ const LOTUS: &[Row] = keys! {
     Harmless "DirectPeers" = "[]", "peers that always get every message";
 };
 
+/// The peers of a node in the topic. With links to all, a publisher that floods would reach everyone without a mesh.
+const PEERS: u32 = 20;
+
 const IN_GO: Release = Release {
     program: "go-libp2p-pubsub since 0.14.3",
     source: "github.com/libp2p/go-libp2p-pubsub/blob/v0.14.3/gossipsub.go",
@@ -195,7 +198,15 @@ impl Vendor for Gossipsub {
             let percent = (values.number("gossip-factor") * 100.0).round().min(100.0);
             values.add(&mut room, &format!("factor {percent}"), "gossip-factor")?;
         }
-        Setup::of_news(values, room)
+        room.peers = Some(PEERS);
+
+        let mut setup = Setup::of_news(values, room)?;
+        setup.assumption = Some(if values.given.nodes - 1 > PEERS {
+            format!("{PEERS} peers for each node")
+        } else {
+            "links between all nodes".to_owned()
+        });
+        Ok(setup)
     }
 
     fn statement(&self, program: &Program<'_>) -> Option<Change> {

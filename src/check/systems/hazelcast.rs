@@ -69,7 +69,8 @@ impl Vendor for Hazelcast {
             messages: Some(f64::from(given.nodes - 1) / period),
             ..Deadline::default()
         };
-        let mut setup = Setup::new(values, Model::Deadline(deadline), "removed");
+        let mut setup = Setup::new(values, Model::Deadline(deadline), "removed")
+            .counting("a heartbeat to every other member, and nothing else");
         // With the default, the first merge comes while the cluster is still starting.
         let [first, next] =
             ["first.run.delay.seconds", "merge-interval"].map(|it| values.number(it));

@@ -115,6 +115,16 @@ impl Vendor for Loki {
         let model = Model::Deadline(deadline);
         let mut setup = Setup::new(values, model, "marked unhealthy in the ring");
         setup.flaw = paused_in_other_ring(values);
+        setup.updates = Some(Updates {
+            interval,
+            fanout,
+            copies: values.number("retransmit-mult"),
+            probe: values.number("probe-interval"),
+            exchange: values.number("push-pull"),
+            is_over_tcp: true,
+        });
+        let why = "most of it is the rings, whose size depends on tokens and components that the check does not read";
+        setup.traffic = Traffic::Unknown(why.to_owned());
         let why = "without a rejoin_interval above 0, no instance calls one that it has declared dead (the default configurations in the \
             charts of Loki and Mimir now set it)";
         match values.number("reconnect-interval") {
@@ -127,7 +137,7 @@ impl Vendor for Loki {
         if values.config.profile() == "tempo" && !values.is_set("ring-timeout") {
             setup = setup.noting("These are the defaults of Tempo 2. Tempo 3 has no ingester, and its rings time out after 60 s.");
         }
-        Ok(setup.noting("The figures are those of the ring that takes the writes."))
+        Ok(setup.noting("The figures are those of the ring that takes the writes. An update is a change of that ring."))
     }
 
     fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {

@@ -2,6 +2,7 @@
 
 use super::prelude::*;
 use crate::check::document::calls;
+use crate::protocol::{Layer, ProtocolConfig};
 
 const KEYS: &[Row] = keys! {
     Modelled "profile" = "lan", "profile", Choices(PROFILES);
@@ -30,8 +31,12 @@ const CONSTRUCTORS: [&str; 3] = ["DefaultLANConfig", "DefaultWANConfig", "Defaul
 pub(super) const PROFILES: &str = "lan wan local";
 /// The most lines between a ticker and the call that it repeats.
 const LOOP_MAX: usize = 12;
-/// The mean bytes of a message at rest with its IP headers, the exchanges of full lists included, as measured in `tests/agents/`.
-const BYTES: f64 = 155.0;
+/// The mean bytes of a ping or an ack with its IP headers, as measured in `tests/agents/`.
+const MESSAGE_BYTES: f64 = 134.0;
+/// The bytes that both sides of an exchange of full lists send beyond two such messages, and those for each member; from the same source.
+const LIST_BYTES: (f64, f64) = (1_230.0, 21.0);
+const TRAFFIC: &str = "pings, acks and exchanges of the member list at rest, with IP headers, in the sizes of real agents with short \
+    names and no tags. Updates and the application's state come on top";
 /// The seconds between two calls to lost nodes in a program that has no setting for them.
 const RECONNECT: f64 = 30.0;
 /// The rounds that are allowed for both halves of a split to learn of each other, after a call has connected them.
@@ -77,7 +82,7 @@ impl Vendor for Memberlist {
             0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
             every => setup.split = Split::Heals(Some(every)),
         }
-        Ok(setup)
+        Ok(setup.noting("An update is a broadcast of your delegate, which also has to put it into its LocalState."))
     }
 
     fn ladders(&self, values: &Values<'_>, is_too_slow: bool) -> Vec<Ladder> {
@@ -160,15 +165,7 @@ fn starts_from_zero(text: &Text<'_>) -> bool {
 /// Returns the model of the library with the settings that a system has. It says nothing about splits.
 pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
     let round = values.round("probe-interval")?;
-    let mult = values.number_or("suspicion-mult", 4.0);
-    let probes = Probes {
-        suspicion: mult * round / 1e3,
-        longest: values.number_or("max-suspicion-mult", 6.0),
-        is_fixed: false,
-        reconnect: None,
-        bytes: Some(BYTES),
-    };
-    let mut room = Room::new(values.config.system.protocol, round, Some(probes));
+    let mut room = Room::new(values.config.system.protocol, round, None);
     if let Some(profile) = PROFILES.split(' ').find(|it| values.is("profile", it)) {
         values.add(&mut room, &format!("profile {profile}"), "profile")?;
     }
@@ -176,7 +173,50 @@ pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
     let calls = (values.number_or("reconnect-interval", RECONNECT) * 1e3).round();
     let option = format!("reconnect {calls}");
     values.add(&mut room, &option, "reconnect-interval")?;
-    Ok(Setup::new(values, Model::Room(room), "declared dead"))
+
+    let (updates, nodes) = (updates_of(&room), values.given.nodes);
+    let list = LIST_BYTES.0 + LIST_BYTES.1 * f64::from(nodes);
+    room.probes = Some(Probes {
+        suspicion: values.number_or("suspicion-mult", 4.0) * round / 1e3,
+        longest: values.number_or("max-suspicion-mult", 6.0),
+        is_fixed: false,
+        reconnect: None,
+        sizes: Some(Sizes {
+            message: MESSAGE_BYTES,
+            lists: updates
+                .exchange_among(nodes)
+                .map_or(0.0, |period| (list / period).round()),
+        }),
+    });
+    let mut setup = Setup::new(values, Model::Room(room), "declared dead").counting(TRAFFIC);
+    setup.updates = Some(updates);
+    Ok(setup)
+}
+
+/// Returns how updates spread with the options of a room's protocol, those of its profile included.
+fn updates_of(room: &Room) -> Updates {
+    let config = ProtocolConfig::read(&Vec::from_iter(room.protocol.split(' ')));
+    let config = config.expect("BUG: each option is checked when it is added");
+    let number = |word| {
+        let place = config
+            .about_membership()
+            .options
+            .iter()
+            .position(|it| it.words == [word]);
+        let (_, number) = config.option(
+            Layer::Membership,
+            place.expect("BUG: memberlist has the option"),
+        );
+        f64::from(number)
+    };
+    Updates {
+        interval: number("tick") / 1e3,
+        fanout: number("fanout"),
+        copies: number("copies"),
+        probe: room.round as f64 / 1e3,
+        exchange: number("exchange") / 1e3,
+        is_over_tcp: false,
+    }
 }
 
 /// Returns the model of a program that calls lost nodes until it forgets them. The smaller side of a split calls in every interval.

@@ -75,7 +75,8 @@ impl Vendor for Nomad {
             ..Deadline::default()
         };
         let [least, most] = [ttl + grace, 2.0 * ttl + grace].map(time);
-        Ok(Setup::new(values, Model::Deadline(deadline), "marked down").noting(format!(
+        let setup = Setup::new(values, Model::Deadline(deadline), "marked down");
+        Ok(setup.counting("the heartbeats of a client; the servers get those of all clients").noting(format!(
             "A client is down {least} to {most} after its last heartbeat, and its allocations are replaced. Only the servers gossip, \
              with settings that cannot be changed."
         )))

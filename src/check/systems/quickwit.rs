@@ -71,7 +71,8 @@ impl Vendor for Quickwit {
             let why = "max_interval is below two gossip intervals, so that few gaps are learnt, which has no model here; raise it";
             return Err(why.to_owned());
         }
-        let setup = Setup::new(values, Model::Gossiped(gossiped), "declared dead");
+        let setup = Setup::new(values, Model::Gossiped(gossiped), "declared dead")
+            .counting("the three messages of each gossip exchange, without calls to seeds");
         Ok(setup.noting("In its first minutes a cluster is more patient than this."))
     }
 

@@ -76,7 +76,8 @@ impl Vendor for Redis {
         let timeout = values.positive("failure-timeout")?;
         let ping = values.number("heartbeat-interval");
         let ping = if ping > 0.0 { ping } else { timeout / 2.0 };
-        let mut setup = Setup::new(values, Model::Bus(Bus { timeout, ping }), "marked FAIL");
+        let mut setup = Setup::new(values, Model::Bus(Bus { timeout, ping }), "marked FAIL")
+.counting("the pings and pongs of the cluster bus at rest, without TCP headers, clients, replication and Pub/Sub");
         setup.suspect = Some("PFAIL".to_owned());
         Ok(setup.noting(format!("{roles} In a split, a side without a majority of the primaries stops accepting writes after the \
             timeout.")))

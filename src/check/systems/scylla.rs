@@ -53,7 +53,8 @@ impl Vendor for Scylla {
             messages: Some(others.into()),
             ..Deadline::default()
         };
-        Ok(Setup::new(values, Model::Deadline(deadline), "marked down"))
+        Ok(Setup::new(values, Model::Deadline(deadline), "marked down")
+            .counting("the echoes to all other nodes and their answers, without gossip"))
     }
 
     fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {

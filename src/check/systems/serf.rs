@@ -44,7 +44,8 @@ impl Vendor for Serf {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        memberlist::reconnecting(values)
+        Ok(memberlist::reconnecting(values)?
+            .noting("An update is a user event that is not coalesced, or a change of tags."))
     }
 
     fn ladders(&self, _: &Values<'_>, _: bool) -> Vec<Ladder> {

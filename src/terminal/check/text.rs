@@ -64,7 +64,7 @@ fn change(advice: &Advice) -> String {
     format!("Advice: {instruction}\n{old}{new}")
 }
 
-/// Returns the three figures, beside those of the defaults.
+/// Returns the main figures, beside those of the defaults.
 fn figures(pool: &Pool) -> String {
     let yours = pool.figures.iter().map(|figure| {
         let value = figure.value.clone().unwrap_or_default();

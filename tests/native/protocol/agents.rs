@@ -31,7 +31,7 @@ const PROGRAMS: [(&str, &str, [&str; 2]); 5] = [
 ];
 
 /// Returns the groups of a measurement.
-fn measured(program: &str, what: &str) -> Vec<Value> {
+pub(super) fn measured(program: &str, what: &str) -> Vec<Value> {
     let text = std::fs::read_to_string(format!("tests/agents/{program}.json"));
     let all: Value =
         serde_json::from_str(&text.expect("the measurements are there")).expect("it is JSON");
@@ -160,6 +160,15 @@ fn a_node_that_is_alone_gives_up_as_soon_as_a_real_agent() {
         let text = format!("SuspicionMult = {}", group["suspicion_mult"]);
         let found = simulated(&group, "memberlist", &text).get("cut_off_gives_up_s");
         assert_close(&text, found.middle, &group, "first");
+    }
+}
+
+#[test]
+fn an_update_reaches_everyone_as_soon_as_an_event_of_real_agents() {
+    for group in measured("serf", "event") {
+        let text = format!("{{ \"profile\": {} }}", group["profile"]);
+        let found = simulated(&group, "serf", &text).get("update_reached_all_s");
+        assert_close(&text, found.middle, &group, "all");
     }
 }
 

@@ -1,0 +1,175 @@
+//! An update that spreads through memberlist, as `gossip`, `getBroadcasts` and `pushPull` in its source send it.
+//!
+//! Only the time at which each node has it is followed, so that the cluster can have its real size. The cluster is quiet: the update fits
+//! into every packet.
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Draws, RETRANSMISSION, loss, rounded};
+use crate::base::sort;
+
+/// The number of nodes above which full states are exchanged less often (pushPullScaleThreshold).
+const CROWD: f64 = 32.0;
+/// The most copies that a node sends. More of them change no time.
+const COPIES_MAX: f64 = 400.0;
+
+/// The settings that decide how updates spread.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Updates {
+    /// The time between two rounds of gossip, or 0 for none, and the nodes that are told in each.
+    pub(crate) interval: f64,
+    pub(crate) fanout: f64,
+    /// The copies that a node sends for each decimal digit of the cluster's size.
+    pub(crate) copies: f64,
+    /// The time between two probes. Updates also ride on pings and acks.
+    pub(crate) probe: f64,
+    /// The time between two exchanges of the full state in a small cluster, or 0 for none.
+    pub(crate) exchange: f64,
+    /// Whether each packet has a TCP connection of its own, so that a loss is a delay.
+    pub(crate) is_over_tcp: bool,
+}
+
+/// The spread of one update.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Update {
+    /// The time until all nodes had it; `None` if some never do.
+    pub(crate) all: Option<f64>,
+    /// Whether gossip missed a node.
+    pub(crate) is_patchy: bool,
+}
+
+impl Updates {
+    /// Returns the time between two exchanges of a node among that many; `None` if there are none.
+    pub(crate) fn exchange_among(&self, nodes: u32) -> Option<f64> {
+        let factor = 1.0 + libm::log2(f64::from(nodes) / CROWD).ceil().max(0.0);
+        (self.exchange > 0.0).then_some(self.exchange * factor)
+    }
+
+    pub(super) fn draw(&self, draws: &mut Draws) -> Update {
+        let mut times = self.gossip(draws);
+        let is_patchy = latest(&times).is_infinite();
+        if let Some(period) = self.exchange_among(draws.given.nodes) {
+            exchange(period, &mut times, draws);
+        }
+
+        let all = Some(latest(&times)).filter(|time| time.is_finite());
+        Update {
+            all: all.map(rounded),
+            is_patchy,
+        }
+    }
+
+    /// Returns the time at which gossip brings the update of the first node to each node; infinity if it never does.
+    fn gossip(&self, draws: &mut Draws) -> Vec<f64> {
+        let count = draws.given.nodes as usize;
+        let mut times = vec![f64::INFINITY; count];
+        times[0] = 0.0;
+        // The bits of times that are not negative have the same order.
+        let mut arrivals = BinaryHeap::from([Reverse((0, 0))]);
+        // The distances to the other nodes. Shuffling a beginning of them picks distinct ones.
+        let mut others: Vec<usize> = (1..count).collect();
+
+        while let Some(Reverse((bits, from))) = arrivals.pop() {
+            if bits != times[from].to_bits() {
+                continue;
+            }
+            for (sent, copies) in self.sendings(times[from], draws) {
+                for nth in 0..copies {
+                    others.swap(nth, nth + draws.below(count - 1 - nth));
+                    let (to, arrives) = ((from + others[nth]) % count, sent + self.delay(draws));
+                    if arrives < times[to] {
+                        times[to] = arrives;
+                        arrivals.push(Reverse((arrives.to_bits(), to)));
+                    }
+                }
+            }
+        }
+        times
+    }
+
+    /// Returns the times at which a node sends the update that it got at `heard`, each with the number of copies.
+    fn sendings(&self, heard: f64, draws: &mut Draws) -> Vec<(f64, usize)> {
+        let nodes = draws.given.nodes;
+        let fanout = self.fanout.min(f64::from(nodes - 1)) as usize;
+        // The limit is checked after the first copy.
+        let mut left =
+            (self.copies * f64::from(nodes.ilog10() + 1)).clamp(1.0, COPIES_MAX) as usize;
+        // The pings of others come at random times, and each gets an ack.
+        let until_ping = |draws: &mut Draws| -self.probe * libm::log(1.0 - draws.unit());
+
+        let gossips = self.interval > 0.0 && fanout > 0;
+        let mut gossip = if gossips {
+            heard + self.interval * draws.unit()
+        } else {
+            f64::INFINITY
+        };
+        let (mut ping, mut ack) = (heard + self.probe * draws.unit(), heard + until_ping(draws));
+        let mut all = Vec::new();
+        while left > 0 {
+            let (now, mut copies) = (gossip.min(ping).min(ack), 1);
+            if now == gossip {
+                gossip += self.interval;
+                copies = fanout.min(left);
+            } else if now == ping {
+                ping += self.probe;
+            } else {
+                ack += until_ping(draws);
+            }
+            all.push((now, copies));
+            left -= copies;
+        }
+        all
+    }
+
+    /// Draws the time that a packet takes; infinity if it is lost.
+    fn delay(&self, draws: &mut Draws) -> f64 {
+        let (latency, loss) = (
+            draws.given.latency.as_secs_f64() * (0.5 + draws.unit()),
+            loss(draws.given),
+        );
+        if !self.is_over_tcp {
+            return if draws.unit() < loss {
+                f64::INFINITY
+            } else {
+                latency
+            };
+        }
+
+        // The handshake comes first.
+        let (mut delay, mut wait) = (3.0 * latency, RETRANSMISSION);
+        while draws.unit() < loss && delay.is_finite() {
+            delay += wait;
+            wait *= 2.0;
+        }
+        delay
+    }
+}
+
+fn latest(times: &[f64]) -> f64 {
+    times.iter().copied().fold(0.0, f64::max)
+}
+
+/// Lets each node exchange its state with a random one in every period, until all have the update. They do not gossip what they get so.
+fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
+    let count = times.len();
+    let mut turns: Vec<(f64, usize)> = (0..count)
+        .map(|node| (period * draws.unit(), node))
+        .collect();
+    sort::sort_by(&mut turns, |one, other| one.0.total_cmp(&other.0));
+
+    let mut start = 0.0;
+    while start < latest(times) {
+        for &(phase, node) in &turns {
+            let (now, partner) = (start + phase, (node + 1 + draws.below(count - 1)) % count);
+            let arrives = now + 3.0 * draws.given.latency.as_secs_f64();
+            if times[node].min(times[partner]) <= now {
+                times[node] = times[node].min(arrives);
+                times[partner] = times[partner].min(arrives);
+            }
+        }
+        start += period;
+    }
+}
