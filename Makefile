@@ -88,7 +88,7 @@ test-native: ## test the library and the terminal command from outside: property
 	@cargo test --test '*'
 	@cargo test --doc
 
-test-comparisons: ## compare our protocols with foca and iroh-gossip
+test-comparisons: ## compare our protocols with chitchat, crdts, foca and iroh-gossip
 	@$(WITH) -- cargo test --locked --manifest-path tests/comparisons/Cargo.toml --target-dir target/benches
 
 test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js

@@ -16,6 +16,7 @@ use watercooler::simulation::{Ran, Simulation};
 use crate::runs::{command, give, set_up};
 
 mod agents;
+mod libraries;
 
 /// The faults, two seconds apart. At the end all of them are repaired.
 const FAULTS: [&str; 9] = [

@@ -1,13 +1,16 @@
-//! A comparison of Watercooler's SWIM with the crate foca: same simulated network, same parameters, same faults.
+//! A comparison of Watercooler's SWIM, and of the news that rides on it, with the crate foca: same network, parameters and faults.
 //!
 //! `--nocapture` prints the means over several runs, and `docs/validation.md` lists them.
 //! Comments beside the assertions explain the differences; `src/protocol/swim.rs` has a summary.
 
+use std::cell::Cell;
+use std::convert::Infallible;
 use std::num::{NonZeroU8, NonZeroUsize};
+use std::rc::Rc;
 use std::time::Duration;
 
 use foca::{
-    AccumulatingRuntime, Config, Foca, Identity, Member, NoCustomBroadcast, PeriodicParams,
+    AccumulatingRuntime, BroadcastHandler, Config, Foca, Identity, Member, PeriodicParams,
     PostcardCodec, State, Timer,
 };
 use rayon::prelude::*;
@@ -17,7 +20,7 @@ use watercooler::base::rng::{Purpose, Seed, Stream};
 use watercooler::base::time::Span;
 use watercooler::message::{Kind, Liveness, NodeId, Packet};
 use watercooler::network::{
-    Latency, LinkSelector, LinkSetting, Network, NetworkEvent, OutgoingMessage,
+    Latency, LinkSelector, LinkSetting, Network, NetworkEvent, OutgoingMessage, Ratio,
 };
 use watercooler::simulation::Simulation;
 
@@ -60,6 +63,8 @@ enum Fault {
     Heal,
     /// A number of new nodes, which all join through the first node at the same time.
     Join(usize),
+    /// The percentage of messages that are lost from now on.
+    Loss(u32),
 }
 
 /// A cluster with a failure detector. Nodes are identified by their index.
@@ -69,13 +74,17 @@ trait Room {
     fn inject(&mut self, fault: Fault);
     /// Returns a node's beliefs about all nodes, in order.
     fn beliefs(&self, of: usize) -> Vec<Option<Liveness>>;
+    /// Gives the first node news that rides on the probes.
+    fn publish(&mut self);
+    /// Returns the number of nodes that have that news.
+    fn holders(&self) -> usize;
 }
 
 /// Returns a stable cluster in which every node knows every other.
 fn room(swim: Swim, size: usize, retry: u64, seed: u64) -> Box<dyn Room> {
     let mut room: Box<dyn Room> = match swim {
-        Swim::Plain => Box::new(Ours::new("plain", size, retry, seed)),
-        Swim::Lifeguard => Box::new(Ours::new("lifeguard", size, retry, seed)),
+        Swim::Plain => Box::new(Ours::new("mail", "plain", size, retry, seed)),
+        Swim::Lifeguard => Box::new(Ours::new("mail", "lifeguard", size, retry, seed)),
         Swim::Foca => Box::new(Theirs::new(size, retry, seed)),
     };
     // Each seed stops at another phase of the period.
@@ -101,13 +110,13 @@ fn halves(size: usize) -> [Vec<NodeId>; 2] {
 struct Ours(Simulation);
 
 impl Ours {
-    fn new(health: &str, size: usize, retry: u64, seed: u64) -> Self {
+    fn new(news: &str, health: &str, size: usize, retry: u64, seed: u64) -> Self {
         let mut room = Self(Simulation::new(Seed(seed)));
         room.give(&format!("latency {LATENCY}"));
         room.give(&format!("set gossip {PERIOD}"));
         room.give("set topology complete");
         room.give(&format!(
-            "protocol mail over swim helpers {HELPERS} suspicion {SUSPICION} {health} retry {retry}"
+            "protocol {news} over swim helpers {HELPERS} suspicion {SUSPICION} {health} retry {retry}"
         ));
         room.give(&format!("new {size}"));
         room
@@ -147,7 +156,16 @@ impl Room for Ours {
                     self.give(&format!("new newcomer{nth} join {}", port(0).0));
                 }
             }
+            Fault::Loss(percent) => self.give(&format!("loss {percent}%")),
         }
+    }
+
+    fn publish(&mut self) {
+        self.give(&format!("book {} \"News\"", port(0).0));
+    }
+
+    fn holders(&self) -> usize {
+        self.0.coverage().holders(port(0)) as usize
     }
 
     fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
@@ -198,7 +216,31 @@ impl Identity for Name {
     }
 }
 
-type Node = Foca<Name, PostcardCodec, Draws, NoCustomBroadcast>;
+/// A node's handler of foca's custom broadcasts. A run has one of them, which a node passes on when it first gets it.
+struct Inbox {
+    has_news: bool,
+    /// The number of nodes that have it.
+    holders: Rc<Cell<usize>>,
+}
+
+impl BroadcastHandler<Name> for Inbox {
+    type Key = &'static [u8];
+    type Error = Infallible;
+
+    fn receive_item(
+        &mut self,
+        _: &[u8],
+        _: Option<&Name>,
+    ) -> Result<Option<Self::Key>, Infallible> {
+        let is_new = !std::mem::replace(&mut self.has_news, true);
+        self.holders.update(|holders| holders + usize::from(is_new));
+        Ok(is_new.then_some(NEWS))
+    }
+}
+
+const NEWS: &[u8] = b"News";
+
+type Node = Foca<Name, PostcardCodec, Draws, Inbox>;
 
 struct Theirs {
     seed: Seed,
@@ -208,6 +250,7 @@ struct Theirs {
     nodes: Vec<Node>,
     /// The datagrams by number. The simulated network carries no bytes, so its packets contain the number.
     sent: Vec<Vec<u8>>,
+    holders: Rc<Cell<usize>>,
 }
 
 impl Theirs {
@@ -238,6 +281,7 @@ impl Theirs {
             network: Network::new(seed),
             nodes: Vec::new(),
             sent: Vec::new(),
+            holders: Rc::default(),
         };
         let latency = LinkSetting::Latency(Some(LATENCY));
         let now = room.network.now();
@@ -259,7 +303,12 @@ impl Theirs {
         let stream = Stream::new(self.seed, Purpose::Choice, place as u64);
         let draws = Draws::of(stream);
         let config = self.config.clone();
-        let node = Foca::new(Name::first(place), config, draws, PostcardCodec);
+        let inbox = Inbox {
+            has_news: false,
+            holders: Rc::clone(&self.holders),
+        };
+        let node =
+            Foca::with_custom_broadcast(Name::first(place), config, draws, PostcardCodec, inbox);
         self.nodes.push(node);
         self.network.open(port(place));
     }
@@ -343,7 +392,22 @@ impl Room for Theirs {
                     self.with(newcomer, |node, out| node.announce(Name::first(0), out));
                 }
             }
+            Fault::Loss(percent) => {
+                let (loss, now) = (
+                    LinkSetting::Loss(Some(Ratio::from_ppm(percent * 10_000).into())),
+                    self.network.now(),
+                );
+                self.network.links.set(LinkSelector::Everywhere, loss, now);
+            }
         }
+    }
+
+    fn publish(&mut self) {
+        self.nodes[0].add_broadcast(NEWS).expect("it is small");
+    }
+
+    fn holders(&self) -> usize {
+        self.holders.get()
     }
 
     fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
@@ -550,4 +614,53 @@ fn nodes_that_join_together_are_known_later_than_in_foca_because_messages_carry_
     // Watercooler takes 3.2 periods.
     assert!((0.75..4.0).contains(&(plain[0] / foca)), "{means:?}");
     assert_eq!(lifeguard, plain, "no node doubts its own health");
+}
+
+/// Publishes news in a quiet room; returns the seconds until the last node that gets it has it, and the percentage of the nodes that do.
+fn spread(mut room: impl Room, loss: u32, seed: u64) -> [f64; 2] {
+    // By then our nodes have told their first favourites.
+    room.pass(Span::from_millis(25_000 + seed * 137 % 1_000));
+    room.inject(Fault::Loss(loss));
+    room.publish();
+
+    let mut last = 0;
+    for looks in 1..=100 {
+        let before = room.holders();
+        room.pass(LOOK);
+        if room.holders() > before {
+            last = looks;
+        }
+    }
+    [
+        f64::from(last) / 10.0,
+        100.0 * room.holders() as f64 / NODES as f64,
+    ]
+}
+
+#[test]
+fn piggybacked_news_spreads_as_fast_as_a_custom_broadcast_of_foca() {
+    const RUNS: u64 = 60;
+    let mean = |run: &(dyn Fn(u64) -> [f64; 2] + Sync)| {
+        let all: Vec<_> = (1..=RUNS).into_par_iter().map(run).collect();
+        [0, 1].map(|at| all.iter().map(|run| run[at]).sum::<f64>() / RUNS as f64)
+    };
+
+    for loss in [0, 20] {
+        let ours = mean(&|seed| {
+            spread(
+                Ours::new("piggyback", "plain", NODES, RETRY, seed),
+                loss,
+                seed,
+            )
+        });
+        let theirs = mean(&|seed| spread(Theirs::new(NODES, RETRY, seed), loss, seed));
+        println!(
+            "piggyback, {loss}% loss: seconds to the last node, percent reached: ours {ours:.2?}, foca {theirs:.2?}"
+        );
+        assert!(
+            (ours[0] / theirs[0] - 1.0).abs() < 0.15,
+            "{ours:?}, {theirs:?}"
+        );
+        assert!((ours[1] - theirs[1]).abs() < 1.0, "{ours:?}, {theirs:?}");
+    }
 }
