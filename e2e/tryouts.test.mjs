@@ -24,6 +24,11 @@ test("tryouts: all protocols are compared in the example room", async ({ newPage
   assert.equal(await window.locator("tbody tr").count(), await window.locator("svg .dot").count());
   assert.match(await window.locator("tbody tr").first().innerText(), /^flooding\s+\d+\.\d+ s/);
   assert.match(await window.locator(".conclusion").innerText(), /^Everyone heard soonest .* the most /);
+  assert.match(
+    await window.locator("tr", { hasText: "anti-entropy" }).innerText(),
+    /\s(79|80)\d\s+4\.\d MB\s+10\.0 s\s/,
+  );
+  await shot(page, "protocol-comparison");
   await button(window, "anti-entropy").click();
   await window.waitFor({ state: "detached" });
   await page.getByText("protocol anti-entropy").first().waitFor({ state: "attached" });

@@ -15,6 +15,8 @@ use crate::base::sort;
 const CROWD: f64 = 32.0;
 /// The most copies that a node sends. More of them change no time.
 const COPIES_MAX: f64 = 400.0;
+/// The longest wait before TCP repeats a packet. After that the packet counts as lost.
+const TCP_WAIT_MAX: f64 = 120.0;
 
 /// The settings that decide how updates spread.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
@@ -140,7 +142,10 @@ impl Updates {
 
         // The handshake comes first.
         let (mut delay, mut wait) = (3.0 * latency, RETRANSMISSION);
-        while draws.unit() < loss && delay.is_finite() {
+        while draws.unit() < loss {
+            if wait > TCP_WAIT_MAX {
+                return f64::INFINITY;
+            }
             delay += wait;
             wait *= 2.0;
         }
@@ -154,7 +159,9 @@ fn latest(times: &[f64]) -> f64 {
 
 /// Lets each node exchange its state with a random one in every period, until all have the update. They do not gossip what they get so.
 fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
-    let count = times.len();
+    let (count, lasts) = (times.len(), 3.0 * draws.given.latency.as_secs_f64());
+    // A node begins an exchange only when its last one is over.
+    let period = period.max(lasts);
     let mut turns: Vec<(f64, usize)> = (0..count)
         .map(|node| (period * draws.unit(), node))
         .collect();
@@ -164,7 +171,7 @@ fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
     while start < latest(times) {
         for &(phase, node) in &turns {
             let (now, partner) = (start + phase, (node + 1 + draws.below(count - 1)) % count);
-            let arrives = now + 3.0 * draws.given.latency.as_secs_f64();
+            let arrives = now + lasts;
             if times[node].min(times[partner]) <= now {
                 times[node] = times[node].min(arrives);
                 times[partner] = times[partner].min(arrives);

@@ -153,7 +153,9 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     <HopsChart {tree} />
                     <details class="chart-more">
                         <summary>{ "What the numbers mean" }</summary>
-                        { paragraph("note", "Last delivery hop (LDH): the most links that any first copy crossed. \
+                        { paragraph("note", "Messages: the copies of this rumor. Messages without it are not counted, nor are \
+                            tables of many favourites that only repeat it. \
+                            Last delivery hop (LDH): the most links that any first copy crossed. \
                             Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
                             0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
                             broadcast trees (Plumtree), 2007.") }
@@ -173,9 +175,7 @@ fn summary(tree: &Tree, is_replaying: bool) -> String {
     } else {
         " · the log no longer has its beginning"
     };
-    format!(
-        "{numbers}{warning} · not counted: messages without this rumor, and tables that only repeat it"
-    )
+    format!("{numbers}{warning}")
 }
 
 #[derive(PartialEq, Properties)]

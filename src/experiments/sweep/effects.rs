@@ -84,7 +84,7 @@ fn ignoring(grid: &Grid, axis: &Axis) -> Vec<&'static str> {
         match command {
             Command::Protocol(config) if !config.ignores(setting) => return Vec::new(),
             Command::Protocol(config) if !names.contains(&config.about().name) => {
-                names.push(config.about().name)
+                names.push(config.about().name);
             }
             _ => {}
         }

@@ -200,6 +200,16 @@ fn only_systems_on_memberlist_have_the_row_of_updates_and_it_changes_no_verdict(
 }
 
 #[test]
+fn an_update_ends_although_exchanges_are_far_quicker_than_the_network() {
+    let given = Conditions {
+        latency: Span::from_secs(10),
+        ..lossy(50, 999_000)
+    };
+    let seconds = updated("memberlist.pull_push_interval: 1ns", "Loki", given);
+    assert!((60.0..600.0).contains(&seconds), "{seconds}");
+}
+
+#[test]
 fn traffic_is_given_with_what_it_counts_or_with_the_reason_why_not() {
     for system in SYSTEMS.iter() {
         let safety = begun(asked("", system.name, among(3, 2.0)));
