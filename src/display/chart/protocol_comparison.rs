@@ -35,6 +35,12 @@ fn overlap(a: &Area, b: &Area) -> bool {
     a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]
 }
 
+/// Formats a power of ten for an axis: `100`, `10k`, `1M`.
+fn power_of_ten(power: u32) -> String {
+    let unit = ["", "k", "M", "G", "T", "P", "E"][power as usize / 3];
+    format!("{}{unit}", 10_u32.pow(power % 3))
+}
+
 /// Returns the plot, in this size.
 #[must_use]
 pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
@@ -43,10 +49,19 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
     let most = marks.iter().map(|mark| mark.messages).max().unwrap_or(0);
     let size = (width - NEVER_PX, height - 2.0 * TITLE_PX);
     let plot = Plot::new(size, TITLE_PX, SimTime::ZERO, until);
-    let (mut shapes, high) = plot.count_grid(most);
+    // A protocol that repeats everything in each round sends hundreds of times as much as one that does not.
+    let powers = most.max(1).ilog10() + 1;
+    let mut shapes = Vec::new();
+    for power in 0..=powers {
+        plot.row(
+            f64::from(power) / f64::from(powers),
+            power_of_ten(power),
+            &mut shapes,
+        );
+    }
     plot.times(&mut shapes);
     let (right, bottom) = (plot.right(), plot.bottom());
-    let title = "All messages sent";
+    let title = "All messages sent (logarithmic)";
     shapes.push(Shape::text("tick-label", (4.0, 12.0), title));
     let title = "Time until everyone has heard";
     let under = (plot.left + plot.width / 2.0, bottom + 16.0 + TITLE_PX);
@@ -59,7 +74,8 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
             Some(after) => plot.x(SimTime::ZERO + after),
             None => right + 24.0,
         };
-        (x, plot.y(mark.messages as f64 / high))
+        let power = libm::log10(mark.messages.max(1) as f64);
+        (x, plot.y(power / f64::from(powers)))
     });
     let dots: Vec<(f64, f64)> = dots.collect();
     let around = |(x, y): &(f64, f64)| [x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX];
@@ -115,6 +131,29 @@ mod tests {
     use crate::test_support::texts;
 
     #[test]
+    fn each_power_of_ten_has_a_line_up_to_the_dearest_protocol() {
+        let mark = Mark {
+            name: "flooding",
+            all_after: None,
+            messages: 80_345,
+        };
+        let shapes = contest(&[mark], (560.0, 260.0));
+        let labels = Vec::from_iter(texts(&shapes).map(|(.., text)| text).take(7));
+        assert_eq!(
+            labels,
+            [
+                "1",
+                "10",
+                "100",
+                "1k",
+                "10k",
+                "100k",
+                "All messages sent (logarithmic)"
+            ]
+        );
+    }
+
+    #[test]
     fn names_are_near_their_points_and_do_not_overlap() {
         let mark = |name, seconds: Option<u64>, messages| Mark {
             name,
@@ -155,7 +194,10 @@ mod tests {
             names[5].1.0 > size.0 - NEVER_PX,
             "an unfinished protocol is at the right"
         );
-        for title in ["All messages sent", "Time until everyone has heard"] {
+        for title in [
+            "All messages sent (logarithmic)",
+            "Time until everyone has heard",
+        ] {
             assert!(texts.iter().any(|(text, _)| *text == title), "{title}");
         }
     }
