@@ -165,7 +165,7 @@ fn a_script_shows_its_fields_its_memory_and_its_line() {
     let script = "fn on_start(book) { this.pings = 0; }\nfn on_timer() { send(this.peers[0], #{ kind: \"ping\", n: 7 }); }\n\
         fn on_message(m, from) {\nif m.kind == \"ping\" { this.pings += m.n;\nsend(from, #{ kind: \"pong\" });\n} }";
     let view = latest(
-        &format!("{TRIANGLE}\nscript mine\n```\n{script}\n```\ngossip ada\nrun 1s"),
+        &format!("{TRIANGLE}\nscript mine\n```\n{script}\n```\nrun 1ms\ngossip ada\nrun 1s"),
         "Ada → Bob",
     );
 
@@ -230,8 +230,8 @@ fn under_every_protocol_a_logged_message_opens_and_agrees_with_the_log() {
 
 #[test]
 fn an_answer_is_not_said_to_be_answered() {
-    let lines = "protocol anti-entropy\nset gossip 10s\nlatency 100ms\nnew ada book Dune\nnew bob join ada\ngossip ada\nrun 1s";
-    let view = latest(lines, "Bob → Ada");
+    let lines = format!("protocol anti-entropy\n{TRIANGLE}\nunlink ada cat\ngossip ada\nrun 1s");
+    let view = latest(&lines, "Bob → Ada");
 
     assert_eq!(
         view.rules,
