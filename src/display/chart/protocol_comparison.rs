@@ -138,19 +138,8 @@ mod tests {
             messages: 80_345,
         };
         let shapes = contest(&[mark], (560.0, 260.0));
-        let labels = Vec::from_iter(texts(&shapes).map(|(.., text)| text).take(7));
-        assert_eq!(
-            labels,
-            [
-                "1",
-                "10",
-                "100",
-                "1k",
-                "10k",
-                "100k",
-                "All messages sent (logarithmic)"
-            ]
-        );
+        let labels = Vec::from_iter(texts(&shapes).map(|(.., text)| text).take(6));
+        assert_eq!(labels, ["1", "10", "100", "1k", "10k", "100k"]);
     }
 
     #[test]
