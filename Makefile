@@ -77,7 +77,7 @@ deny: ## check the licences, sources and duplicate versions of the dependencies 
 tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/with.test.mjs
 	@$(WITH) node -- node scripts/names.test.mjs
-	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs
+	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs scripts/preview.test.mjs
 
 test-core: ## run the native tests: those of make test and make test-native
 	@$(WITH) -- cargo test

@@ -14,15 +14,15 @@ import {
   echo,
   eventually,
   give,
+  go,
   isPlaying,
   menu,
   must,
   open,
+  showMore,
 } from "./page.mjs";
 
-test("first screen: First rumor runs, unless motion is reduced, and one line offers the first lesson", async ({
-  newPage,
-}) => {
+test("first screen: First rumor runs, unless motion is reduced, below a headline", async ({ newPage }) => {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     const page = await open(newPage, { path: "", reducedMotion });
     await becomes(() => cards(page).count(), 5);
@@ -30,8 +30,9 @@ test("first screen: First rumor runs, unless motion is reduced, and one line off
     assert.equal(await isPlaying(page), reducedMotion !== "reduce");
     const { width, height } = await page.locator(".cards-room").boundingBox();
     assert.ok(width >= 845 && height >= 520, `the cards have ${width} x ${height}`);
-    await button(page, "Learn it in one minute").click();
-    await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 1 of 8/);
+    assert.equal(await page.locator(".headline h2").innerText(), "Nobody is in charge. Everyone finds out.");
+    assert.deepEqual(await page.locator("button.primary:visible").allInnerTexts(), ["Tell Ada"]);
+    await go(page, "Learn");
     assert.deepEqual(
       await page.evaluate(() => Object.keys(localStorage)),
       [],
@@ -43,6 +44,7 @@ test("first screen: First rumor runs, unless motion is reduced, and one line off
 test("first screen: the commands for everyone are in sight, with their opposites", async ({ newPage }) => {
   for (const path of ["?explore", "?present=1"]) {
     const page = await open(newPage, { path });
+    await showMore(page);
     const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));
     const before = await where();
     for (const [name, line, network] of [

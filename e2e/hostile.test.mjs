@@ -45,7 +45,7 @@ test("hostile: an endless instant can be stopped", async ({ newPage }) => {
 test("hostile: a stored run is offered without being run", async ({ newPage }) => {
   const kept = JSON.stringify({ version: 1, link: restarts.link });
   const page = await open(newPage, { init: `localStorage.setItem("watercooler.run", ${JSON.stringify(kept)})` });
-  await button(page, "Go on with A run from a link, 0.000 s").waitFor();
+  await button(page, "Go on with A run from a link, 0.0 s").waitFor();
   await must(page, "run 1s");
   await eventually(async () => assert.equal(await clock(page), "1.000 s"));
 });

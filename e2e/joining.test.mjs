@@ -2,20 +2,20 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { allKnow, becomes, button, card, echo, must, open, run } from "./page.mjs";
+import { allKnow, becomes, button, caption, card, echo, must, open, run } from "./page.mjs";
 
 test("joining: a newcomer is one press from the room, on its card and in the caption", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "watercooler new jimmy:81");
   await must(page, "watercooler new tod:82");
-  await becomes(() => page.locator(".notice p").innerText(), "Jimmy and Tod know nobody yet.");
+  await becomes(() => caption(page), "You added Tod. Jimmy and Tod know nobody yet.");
   await shot(page, "joining");
   assert.deepEqual((await axe(page)).violations, []);
 
   await button(page, "Add node").click();
   await becomes(() => echo(page), /new 1 join ada: creates a node,/);
   await button(card(page, "tod"), "link tod ada").click();
-  await button(page.locator(".notice"), "link jimmy ada").click();
+  await button(page.locator(".caption"), "link jimmy ada").click();
   await run(page, "until converged");
   await becomes(() => allKnow(page, 8), true);
 });

@@ -371,7 +371,7 @@ test("layout: a projector shows all fifty tiles at once, below whole cards", asy
   await scenario(page, "Fifty people");
   await run(page, "2s");
   // As during a talk.
-  await page.locator('.to-command[aria-expanded="true"]').click();
+  await button(page, "Less").click();
   /** Measures the card area and every card, from top to bottom. */
   const seen = () =>
     page.locator(".cards-room").evaluate((room) => {

@@ -48,10 +48,15 @@ async function fingerprint(page) {
 }
 
 async function walk(browser, site) {
-  const first = await browser.page(site.url);
+  let first = await browser.page(site.url);
   await isMounted(first);
   await becomes(async () => Number.parseFloat(await clock(first)) > 0, true, "the playground runs");
-  await first.press("Learn it in one minute");
+  await first.enter("#path-title", "Kim");
+  await becomes(() => first.text(".caption p"), /^Ada now likes Kim/);
+  await first.shot(`${OUT}${name}-path.png`);
+
+  first = await browser.page(`${site.url}?lesson=gossip`);
+  await isMounted(first);
   await becomes(() => first.text(".lesson-main"), /^Ada has a new/);
   await first.press("10 s");
   await becomes(() => first.text(".lesson-main"), "Ada tells the four people she knows.");

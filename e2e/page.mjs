@@ -74,8 +74,14 @@ const MENUS = {
   Speed: ".speed",
 };
 
+/** On the stage of Present, shows the controls that it leaves out. */
+export async function showMore(page) {
+  if (await page.locator(".app.bare").count()) await button(page.locator(".stage-tools"), "More").click();
+}
+
 /** Opens a small panel if it is closed, and returns it. */
 export async function menu(page, name) {
+  await showMore(page);
   const root = page.locator(MENUS[name]);
   if ((await root.getAttribute("open")) === null) await root.locator("> summary").click();
   const panel = root.locator(".popover-panel");
@@ -98,6 +104,7 @@ export async function choose(page, name, item) {
 
 /** Presses a button that is in sight on a wide screen, and in a menu on a narrow one. */
 async function pressOrChoose(page, name, item) {
+  await showMore(page);
   if (await button(page, item).isVisible()) await button(page, item).click();
   else await choose(page, name, item);
 }
@@ -245,6 +252,7 @@ export async function assertSound(page) {
 export async function openBar(page) {
   const closed = page.locator('.to-command[aria-expanded="false"]:visible');
   if (await closed.count()) await closed.click();
+  else if (await page.locator(".on-stage .command:not(.open)").count()) await page.keyboard.press("Control+k");
 }
 
 /** Types a line into the command bar and runs it. Returns the response of the bar. */

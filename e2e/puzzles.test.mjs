@@ -190,8 +190,8 @@ test("puzzles: a lesson ends with its own", async ({ newPage }) => {
   await becomes(() => page.locator(".lesson-place").innerText(), "Puzzle 4 of 24: One introduction");
 });
 
-test("puzzles: the home page's dare leads to the first, lost or won", async ({ newPage }) => {
-  const page = await newPage({ path: "" });
+test("puzzles: the playground's dare leads to the first, lost or won", async ({ newPage }) => {
+  const page = await newPage({ path: "?autoplay=1" });
   const offer = (name) => page.locator(".caption").getByRole("button", { name }).click();
   await offer(/a new favourite$/);
   await offer(/^Can you keep the next one from Barbara/);

@@ -399,7 +399,7 @@ test("share: the next visit offers to continue the last run", async ({ newPage, 
   await page.locator("#app > .app").waitFor();
   await becomes(() => isPlaying(page), true);
   assert.equal(await page.locator(".card.frozen").count(), 0, "the stored run is offered, not opened");
-  await page.getByRole("button", { name: "Go on with First rumor, 11.000 s" }).click();
+  await page.getByRole("button", { name: "Go on with First rumor, 11.0 s" }).click();
   await becomes(() => echo(page), "went on with the last run: First rumor");
   await becomes(() => clock(page), "11.000 s");
   assert.equal(await isPlaying(page), false);

@@ -143,7 +143,7 @@ test("stopped: after the second crash in a row the page starts clean", async ({ 
   assert.equal(new URL(page.url()).hash, "");
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
   await runs(page);
-  await page.getByRole("button", { name: /^Bring back First rumor, 9\.000 s/ }).waitFor();
+  await page.getByRole("button", { name: /^Bring back First rumor, 9\.0 s/ }).waitFor();
   // After the clean start, the count of crashes begins again.
   await stop(page);
   assert.doesNotMatch(await dialog(page).innerText(), /second time/);

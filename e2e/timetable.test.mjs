@@ -140,7 +140,7 @@ test("timetable: Undo restores the previous run, also after a reload", async ({ 
   await scenario(page, "Fifty people");
   await run(page, "1s");
   const panel = await runs(page);
-  await panel.getByRole("button", { name: "Bring back First rumor, 9.000 s" }).first().click();
+  await panel.getByRole("button", { name: "Bring back First rumor, 9.0 s" }).first().click();
   await becomes(() => clock(page), "9.000 s");
   assert.equal(await fingerprint(page), print);
 });

@@ -242,7 +242,7 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
     await page.locator("html").evaluate(({ dataset }) => [dataset.theme, dataset.text, dataset.motion]),
     ["dark", "125", "still"],
   );
-  await button(page, "Go on with Three in a ring, 3.000 s").waitFor();
+  await button(page, "Go on with Three in a ring, 3.0 s").waitFor();
   // Only the tab that stored a run can go back to it.
   await page.keyboard.press("ControlOrMeta+z");
   await becomes(() => echo(page), /^went back to: Three in a ring/);

@@ -6,6 +6,7 @@ import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { nameByContent } from "./names.mjs";
+import { pictureTags } from "./preview.mjs";
 
 const site = process.env.TRUNK_STAGING_DIR;
 const page = join(site, "index.html");
@@ -51,6 +52,7 @@ async function finishRelease() {
   const { joinStyles } = await import("./styles.mjs");
   joinStyles(folder);
   nameByContent(folder);
+  replaceInPage("</head>", `${pictureTags(process.env.SITE_URL, readdirSync(site))}</head>`);
 
   // Browsers look for updates of a service worker at its old address.
   copyFileSync("static/offline.js", join(site, "offline.js"));

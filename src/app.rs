@@ -14,14 +14,17 @@ use yew::prelude::*;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
-use crate::components::room::caption::{greeting, story_caption};
+use crate::components::room::caption::{story_caption, welcome_back};
 use crate::components::room::command_bar::CommandBar;
 use crate::components::room::context::RoomContext;
 use crate::components::room::node_form::NodeFormContext;
 use crate::components::room::node_menu::NodeMenu;
+use crate::components::room::path::{PathCaption, headline};
 use crate::components::room::protocol_dialog::ProtocolDialog;
-use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
-use crate::components::share::{invitation, qr_code_dialog, share_dialog, share_sweep_dialog};
+use crate::components::room::tools::{RoomToolbar, StageTools, ToolbarSummary};
+use crate::components::share::{
+    invitation, qr_code_dialog, share_dialog, share_screen_dialog, share_sweep_dialog,
+};
 use crate::components::stage::{Scene, crowd_class, stage};
 use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, send_on_click};
@@ -36,7 +39,7 @@ use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
 use crate::page::action::{
-    Action, BarAction, Dialog, LessonAction, Place, TimeAction, View, WriteAction,
+    Action, BarAction, Dialog, LessonAction, Place, RoomAction, TimeAction, View, WriteAction,
 };
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
@@ -72,6 +75,7 @@ mod listeners;
 mod marking;
 mod message;
 mod node_form;
+mod path;
 mod puzzles;
 mod refresh;
 mod routing;
@@ -383,7 +387,13 @@ impl Component for App {
         // A lesson has a room, but not its controls.
         let has_controls = place.has_room();
         let is_inspector_open = self.inspector.is_open && self.has_inspector();
-        let is_greeted = self.story.offers_lesson && place == Place::Playground;
+        let path = self.path_in_sight();
+        let has_headline = path.is_some()
+            && self.stage.view == View::Both
+            && !is_inspector_open
+            && !snapshot.nodes.is_empty();
+        let is_on_stage = self.is_on_stage();
+        let is_bare = is_on_stage && !self.stage.shows_more;
         let words = self.caption_with_notes();
         let story = self
             .story
@@ -408,6 +418,8 @@ impl Component for App {
             inspector_place,
             writing.map(|_| "writing"),
             self.mode.is_embedded.then_some("embedded"),
+            is_on_stage.then_some("on-stage"),
+            is_bare.then_some("bare"),
             is_lesson.then_some("lesson"),
             is_puzzle.then_some("puzzle"),
             (!has_controls && !is_lesson).then_some("roomless"),
@@ -427,7 +439,7 @@ impl Component for App {
                         }
                     </Toolbar>
                 </nav>
-                if !self.mode.is_embedded {
+                if !self.mode.is_embedded && !is_bare {
                     <PageHeader
                         {dispatch}
                         {place}
@@ -449,6 +461,7 @@ impl Component for App {
                             view={self.stage.view}
                             last_room_view={self.stage.room}
                             can_compare={self.can_compare()}
+                            has_room_buttons={!is_on_stage}
                             is_inspector_open={writing.is_none().then_some(self.inspector.is_open)}
                         />
                     }
@@ -465,15 +478,27 @@ impl Component for App {
                         onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
                     >
                         // Elsewhere the header has it.
-                        if self.mode.is_embedded {
+                        if self.mode.is_embedded || is_bare {
                             <h1 class="unseen">{ format!("{} in Watercooler", self.session.title) }</h1>
                         }
                         if is_lesson {
                             { self.view_lesson(&scene) }
                         } else {
-                            <div class={classes!("narration", self.showcase().map(|_| "explained"))}>
-                                { story_caption(dispatch, &words, story.unwrap_or(&untold), self.voice.notice.as_ref()) }
-                                if is_greeted || self.offer.is_some() { { greeting(dispatch, self.offer.as_deref()) } }
+                            if has_headline { { headline() } }
+                            <div
+                                class={classes!("narration", self.showcase().map(|_| "explained"), path.map(|_| "on-path"))}
+                            >
+                                if let Some(path) = path {
+                                    <PathCaption
+                                        {dispatch}
+                                        step={path.step}
+                                        {words}
+                                        story={story.cloned().unwrap_or(untold)}
+                                    />
+                                } else {
+                                    { story_caption(dispatch, &words, story.unwrap_or(&untold)) }
+                                }
+                                if let Some(label) = &self.offer { { welcome_back(dispatch, label) } }
                             </div>
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
                             if writing.is_some() { { self.view_written_node() } }
@@ -517,7 +542,14 @@ impl Component for App {
                             is_running={self.session.is_seeking()}
                             speed={playback.speed}
                             keeping={playback.keeping().map(AttrValue::from)}
-                            is_primary={self.voice.words.primary.is_none() && writing.is_none()}
+                            is_primary={self.voice.words.primary.is_none() && writing.is_none() && path.is_none()}
+                        />
+                    }
+                    if is_on_stage {
+                        <StageTools
+                            {dispatch}
+                            summary={ToolbarSummary::of(snapshot)}
+                            shows_more={self.stage.shows_more}
                         />
                     }
                     if self.mode.has_command_bar() && has_controls {
@@ -541,6 +573,9 @@ impl Component for App {
                     Some(Dialog::Share(_)) if self.route.homework().is_some() => qr_code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
                     Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Share(_)) if let Some(title) = self.roomless_title() => {
+                        share_screen_dialog(dispatch, title, &self.windows.shared)
+                    }
                     Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
                     Some(Dialog::Code) => qr_code_dialog(dispatch, &self.windows.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
@@ -609,7 +644,10 @@ impl App {
 
         self.apply_display();
         self.is_greeting = hash.is_empty() && !mode.is_set && !browser::starts_clean();
-        self.offer_lesson();
+        self.offer_path();
+        if self.story.path.is_some() {
+            self.refresh_words();
+        }
         // A visitor must have time to read what went wrong.
         let greets = self.is_greeting && !self.look.is_still && self.bar.echo.refused().is_none();
         let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
@@ -646,7 +684,33 @@ impl App {
         !self.mode.is_embedded && self.place() == Place::Playground
     }
 
+    /// Returns whether the playground is presented, with only what a class has to see. Plans and frames keep their own controls.
+    fn is_on_stage(&self) -> bool {
+        self.mode.is_presenting && !self.mode.is_embedded && self.route == Place::Playground.into()
+    }
+
     // -- keys --
+
+    /// Returns what Escape does on the stage, unless something that is open takes the key.
+    fn escape_from_stage(&self, event: &KeyboardEvent) -> Option<Action> {
+        let windows = &self.windows;
+        let is_taken = windows.dialog.is_some()
+            || windows.menu.is_some()
+            || windows.message.is_some()
+            || browser::focus_of(event) == keys::Focus::Field
+            || browser::has(".popover[open], .thing-actions, .thing-note:not(.with-undo)");
+        if !self.is_on_stage() || is_taken {
+            return None;
+        }
+
+        Some(if self.inspector.is_open {
+            Action::Inspector
+        } else if self.stage.shows_more || self.bar.is_open {
+            Action::Room(RoomAction::ShowMore(false))
+        } else {
+            Action::Present
+        })
+    }
 
     /// Returns whether letters are shortcuts: they are only where nobody would begin to type a command.
     fn has_letter_shortcuts(&self) -> bool {

@@ -15,6 +15,7 @@ pub mod methods;
 mod node_actions;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod node_menu;
+pub(crate) mod notices;
 pub(crate) mod renamed;
 pub(crate) mod root;
 mod run_figures;

@@ -37,10 +37,20 @@ jobs:
   page:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/set-up
+      # The preview of a link needs the site's address. Where Pages is off there is none, and the tests run anyway.
+      - id: pages
+        if: github.ref == 'refs/heads/main'
+        uses: actions/configure-pages@v5
+        continue-on-error: true
       - run: make test-rest PARTS=page
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       # The jobs below publish the very site that was tested.
       - uses: actions/upload-artifact@v7
         with:

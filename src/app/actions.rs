@@ -17,13 +17,14 @@ use crate::page::action::{
 use crate::page::drawing::halves;
 use crate::page::experiment::ExperimentPage;
 use crate::page::route::Route;
+use crate::page::story::path::Path;
 
 use super::refresh::LOG_ROWS_MAX;
 
 impl App {
     pub(super) fn act(&mut self, action: Action) {
         match action {
-            Action::Command(line) => self.apply(&format!("watercooler {line}")),
+            Action::Command(line) => self.press(&line),
             Action::Split => {
                 let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
                 match halves(&ports) {
@@ -41,8 +42,10 @@ impl App {
             Action::Present => {
                 self.mode.is_presenting = !self.mode.is_presenting;
                 if self.mode.is_presenting {
-                    self.inspector.is_open = false;
+                    (self.inspector.is_open, self.bar.is_open) = (false, false);
                 }
+                self.stage.shows_more = false;
+                self.story.teller.interrupt();
                 self.apply_display();
                 self.refresh();
             }
@@ -334,7 +337,13 @@ impl App {
     /// Restarts the scenario with another seed.
     pub(super) fn reseed(&mut self, seed: Seed) {
         match self.session.scenario {
-            Some(scenario) => drop(self.load(scenario, Some(seed))),
+            Some(scenario) => {
+                let left = self.load(scenario, Some(seed));
+                if left.is_some_and(|left| left.path.is_some()) {
+                    self.story.path = Some(Path::new(self.session.run()));
+                    self.refresh();
+                }
+            }
             None => {
                 let why = "an opened run keeps its own seed; choose a scenario to try another";
                 self.bar.echo = Echo::Refused(why.into());
@@ -350,6 +359,7 @@ impl App {
             view: self.stage.view,
             selected: self.selection.node,
             is_greeting: self.is_greeting,
+            path: self.story.path.take(),
         }
     }
 
@@ -361,6 +371,7 @@ impl App {
         self.session.playback.speed = speed;
         self.selection.node = parked.selected;
         self.is_greeting = parked.is_greeting;
+        self.story.path = parked.path;
         self.show_view(parked.view);
         self.resume_run(parked.stored_at);
         left

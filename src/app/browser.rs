@@ -466,3 +466,8 @@ pub(super) fn click(id: &str) {
         element.click();
     }
 }
+
+/// Returns whether the page has an element that matches a selector.
+pub(super) fn has(selector: &str) -> bool {
+    matches!(document().query_selector(selector), Ok(Some(_)))
+}

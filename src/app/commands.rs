@@ -18,6 +18,7 @@ use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::keys::TimeWord;
+use crate::page::story::rehearsal::ttl_after_growing;
 use crate::scenario::showcase::{Objection, Timing};
 use yew::AttrValue;
 
@@ -38,6 +39,20 @@ impl App {
         if self.bar.echo.refused().is_some() && state(self) == before {
             self.bar.text = line;
         }
+    }
+
+    /// Gives the command of a button. If it adds nodes that a flood would not reach, the TTL is raised with it.
+    pub(super) fn press(&mut self, line: &str) {
+        let Some(ttl) = ttl_after_growing(self.session.run(), line) else {
+            return self.apply(&format!("watercooler {line}"));
+        };
+
+        let before = self.session.run().settings().ttl();
+        self.apply_all(&format!("watercooler set ttl {ttl}; watercooler {line}"));
+        self.add_to_echo(&format!("with set ttl {ttl}"));
+        self.voice.notes.push(format!(
+            "a TTL of {before} would not reach everyone, so it is now {ttl}"
+        ));
     }
 
     /// Gives several commands in order; those after a `run` wait until it is over.

@@ -12,6 +12,7 @@ use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
 use crate::components::experiments::sweep::{SweepPageState, sweep_page};
+use crate::components::room::path::path_steps;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
@@ -27,6 +28,7 @@ use crate::page::action::{
 use crate::page::experiment::ExperimentPage;
 use crate::page::keys::Focus;
 use crate::page::lesson::progress;
+use crate::page::story::path::Step;
 use crate::scenario::loader::Loader;
 
 /// The experiments, and their timing.
@@ -132,13 +134,19 @@ impl App {
                 .map(|job| protocol_comparison_page(dispatch, job)),
             Dialog::Sweep => all.sweep.as_ref().map(|it| sweep_page(dispatch, it)),
             Dialog::Bugs => Some(self.view_built_in_hunt()),
-            _ => all
-                .crowd
-                .as_ref()
-                .map(|it| crowd_page(dispatch, it, look.is_dark, look.is_still)),
+            _ => all.crowd.as_ref().map(|it| {
+                crowd_page(
+                    dispatch,
+                    it,
+                    self.story.crowd_title.clone(),
+                    look.is_dark,
+                    look.is_still,
+                )
+            }),
         };
         // A frame has no other places.
-        let back = if self.mode.is_embedded {
+        let is_on_path = self.story.crowd_title.is_some();
+        let back = if self.mode.is_embedded || is_on_path {
             Place::Playground
         } else {
             page.place
@@ -153,6 +161,7 @@ impl App {
                         { back.label() }
                     </button>
                     <h2>{ page.title }</h2>
+                    if is_on_path { { path_steps(dispatch, Step::Crowd) } }
                 </div>
                 if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 if page.dialog == Dialog::Contest {

@@ -37,7 +37,18 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
             event.stop_immediate_propagation();
         }
     });
-    let mut listeners = vec![composing, keys];
+    // It has to see what is open before the key closes that.
+    let link = ctx.link().clone();
+    let escape = EventListener::new_with_options(&window(), "keydown", options, move |event| {
+        let event = event
+            .dyn_ref::<KeyboardEvent>()
+            .filter(|event| event.key() == "Escape");
+        if let Some(action) = event.and_then(|event| link.get_component()?.escape_from_stage(event))
+        {
+            link.send_message(Msg::Act(action));
+        }
+    });
+    let mut listeners = vec![composing, escape, keys];
     listeners.extend(listen_for_files(ctx));
     let link = ctx.link().clone();
     // Not as a message: Yew may put one off, and the page ends now.

@@ -29,7 +29,7 @@ impl App {
         else {
             return;
         };
-        self.apply(&format!("watercooler {line}"));
+        self.press(&line);
         if self.bar.echo.refused().is_some() {
             return;
         }

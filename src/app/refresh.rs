@@ -324,7 +324,6 @@ impl App {
 
     pub(super) fn refresh_words(&mut self) {
         let is_playing = self.session.playback.is_playing;
-        let is_live = self.session.history.is_live();
         if self.is_in_short_seek() {
             return;
         }
@@ -333,7 +332,6 @@ impl App {
             return;
         }
         self.voice.task = self.open_task();
-        self.voice.notice = notices::notice(&self.snapshot).filter(|_| is_live);
         if is_playing && self.story.teller.shown().is_some() {
             return;
         }
@@ -342,12 +340,15 @@ impl App {
         let is_at_start =
             run.now() == SimTime::ZERO && run.events() == 0 && run.commands().len() <= opening;
         // A bare title is not worth the first seconds of the story.
-        if is_at_start && !(is_playing && self.session.story.is_empty()) {
+        let has_introduction = !is_playing || !self.session.story.is_empty();
+        if is_at_start && has_introduction && self.path_in_sight().is_none() {
             return self.introduce();
         }
         let mut story = self.current_story();
         if !is_playing {
-            if let Some(incident) = self.incident().filter(|_| !self.story.teller.tells_step()) {
+            let is_outranked =
+                story.is_attempt || story.is_trouble || self.story.teller.tells_step();
+            if let Some(incident) = self.incident().filter(|_| !is_outranked) {
                 story = Story {
                     offer: story.offer,
                     named: story.named,

@@ -16,6 +16,7 @@ use crate::components::room::command_bar::Echo;
 use crate::components::teaching::learn::Learn;
 use crate::components::teaching::plan_end::plan_end;
 use crate::page::action::{Place, View};
+use crate::page::experiment::CROWD_PAGE;
 use crate::page::lesson::progress;
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
@@ -81,6 +82,11 @@ impl App {
         self.windows.dialog = None;
         self.windows.menu = None;
         self.close_experiment();
+        if next.experiment() != Some(&CROWD_PAGE) {
+            self.story.crowd_title = None;
+        }
+        // The path is told in the playground alone.
+        self.story.teller.interrupt();
         self.close_puzzle();
 
         if !next.place().has_room() {

@@ -378,10 +378,22 @@ impl App {
         Some(job.grid.sweep())
     }
 
+    /// Returns the title of the screen, if that has nothing to do with the playground's room.
+    pub(super) fn roomless_title(&self) -> Option<&'static str> {
+        match self.route.experiment() {
+            Some(page) => {
+                matches!(page.dialog, Dialog::Crowd | Dialog::Papers).then_some(page.title)
+            }
+            None => (self.route == Place::Learn.into()).then(|| Place::Learn.label()),
+        }
+    }
+
     /// Returns the link to what is on the screen; empty for a built-in lesson, which the query names.
     fn shared_link(&self, extent: Extent) -> String {
         match (&self.lesson.open, self.sweep_in_sight()) {
-            _ if self.route.homework().is_some() => String::new(),
+            _ if self.route.homework().is_some() || self.roomless_title().is_some() => {
+                String::new()
+            }
             (Some(lesson), _) if lesson.slug().is_some() => String::new(),
             (Some(lesson), _) => format!("{LESSON}{}", encode_link_body(&lesson.lesson().text)),
             (None, Some(sweep)) => self.session.link_to_sweep(sweep),
@@ -401,6 +413,7 @@ impl App {
             }
             // The link to a sweep leads to its page by itself.
             None if self.sweep_in_sight().is_some() => None,
+            None if self.roomless_title().is_some() => Some(self.route.options()),
             None => self.route.experiment().map(|page| page.option.to_owned()),
         }
     }
@@ -423,13 +436,14 @@ impl App {
              loading=\"lazy\"></iframe>",
             option.map_or(String::new(), |option| format!("&amp;{option}")),
             // The title is written by users.
-            attribute(&self.session.title),
+            attribute(self.roomless_title().unwrap_or(&self.session.title)),
         );
+        let has_run = self.roomless_title().is_none();
         ShareData {
             address: format!("{base}{query}{hash}"),
             frame,
-            is_open_ended: self.session.history.current().is_open_ended(),
-            is_beside_another: self.beside.seen().other.is_some(),
+            is_open_ended: has_run && self.session.history.current().is_open_ended(),
+            is_beside_another: has_run && self.beside.seen().other.is_some(),
             copied: None,
         }
     }

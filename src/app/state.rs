@@ -32,6 +32,7 @@ use crate::page::message::{MessageView, Opening};
 use crate::page::notices::Words;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
+use crate::page::story::path::Path;
 
 /// A run with a number of commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,8 +83,6 @@ pub(super) struct Texts {
     pub(super) words: Words,
     /// Notes on what was opened. They stay below the caption until the user moves on, whatever the command bar says meanwhile.
     pub(super) notes: Vec<String>,
-    /// A hint on what stops news from spreading, and the button that fixes it.
-    pub(super) notice: Option<Words>,
     /// What the scenario asks the user to try, and its command.
     pub(super) task: Option<(&'static str, &'static str)>,
     pub(super) is_task_done: bool,
@@ -178,6 +177,8 @@ pub(super) struct Stage {
     /// The indexes of the nodes whose full cards are on the screen.
     pub(super) cards_in_sight: std::ops::Range<usize>,
     pub(super) form: FormState,
+    /// On the stage of *Present*, the other controls are in sight too.
+    pub(super) shows_more: bool,
 }
 
 /// The inspector.
@@ -261,4 +262,5 @@ pub(super) struct ParkedRun {
     pub(super) view: View,
     pub(super) selected: Option<NodeId>,
     pub(super) is_greeting: bool,
+    pub(super) path: Option<Path>,
 }

@@ -1,7 +1,6 @@
 //! The playground's story on the page: its caption, the news that is followed, and the cards that are open.
 
 use super::App;
-use super::browser::Area;
 use crate::components::room::context::RoomContext;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
@@ -10,12 +9,12 @@ use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, View};
-use crate::page::lesson::progress;
 use crate::page::notices::Words;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
+use crate::page::story::path::Path;
 use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::showcase::{Showcase, Timing};
@@ -35,8 +34,10 @@ pub(super) struct StoryState {
     picked: Vec<NodeId>,
     /// The number of full cards that fit in a large room.
     cards_fit: usize,
-    /// The caption links to the first lesson.
-    pub(super) offers_lesson: bool,
+    /// The path through the first minute, in the room that has greeted the visitor.
+    pub(super) path: Option<Path>,
+    /// The visitor's favourite, while the crowd is open as the last step of the path.
+    pub(super) crowd_title: Option<String>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
     pub(super) wants_rules: Option<bool>,
 }
@@ -46,7 +47,6 @@ impl StoryState {
     pub(super) fn forget_run(&mut self, is_another_run: bool) {
         *self = Self {
             cards_fit: self.cards_fit,
-            offers_lesson: self.offers_lesson,
             room: RoomContext {
                 opening_count: self.room.opening_count + u64::from(is_another_run),
                 ..RoomContext::default()
@@ -63,14 +63,6 @@ impl StoryState {
 }
 
 impl App {
-    /// Offers the first lesson to a visitor who has not finished any.
-    pub(super) fn offer_lesson(&mut self) {
-        let has_finished_none = progress::finished(&Area::Shared)
-            .iter()
-            .all(String::is_empty);
-        self.story.offers_lesson = self.is_greeting && has_finished_none;
-    }
-
     pub(super) fn act_on_room(&mut self, action: RoomAction) {
         let run = self.session.run();
         let follow = |news: Option<News>| news.map(Choice::News);
@@ -82,6 +74,11 @@ impl App {
             RoomAction::CardsInSight(indexes) => return self.show_cards(indexes),
             RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),
             RoomAction::Message(action) => return self.act_on_message(action),
+            RoomAction::Path(action) => return self.act_on_path(&action),
+            RoomAction::ShowMore(is_shown) => {
+                (self.stage.shows_more, self.bar.is_open) = (is_shown, is_shown);
+                return;
+            }
             // A lesson has its own story.
             _ if self.route.has_lesson() => return,
             RoomAction::Try(line) => return self.try_line(&line),
@@ -212,6 +209,7 @@ impl App {
         read: impl FnOnce(&mut Storyteller, Situation<'_>, &History) -> T,
     ) -> T {
         let (history, task) = (&self.session.history, self.task_offer());
+        let has_path = self.path_in_sight().is_some();
         let situation = Situation {
             run: self.session.run(),
             snapshot: &self.snapshot,
@@ -219,6 +217,7 @@ impl App {
             giver: &|place| history.current().command_source(place),
             task: task.as_ref(),
             showcase: self.showcase(),
+            path: self.story.path.as_ref().filter(|_| has_path),
             tried: None,
             prospects: None,
         };
@@ -232,7 +231,6 @@ impl App {
             return;
         }
         if self.route.has_lesson() {
-            self.story.offers_lesson = false;
             return self.story.forget_run(false);
         }
         let is_playing = self.session.playback.is_playing;

@@ -11,6 +11,7 @@ pub(crate) mod message_panel;
 pub(crate) mod meter;
 pub(crate) mod node_form;
 pub(crate) mod node_menu;
+pub(crate) mod path;
 pub(crate) mod peers;
 pub(crate) mod picture;
 pub(crate) mod protocol_dialog;

@@ -61,17 +61,52 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
             { paragraph("note", chosen_entry.map_or("", |(_, _, explanation)| *explanation)) }
         </>
     };
-    link_dialog(dispatch, extent_choice, share)
+    link_dialog(dispatch, extent_choice, run_files(dispatch), share)
 }
 
 /// The dialog on the page of a sweep.
 pub(crate) fn share_sweep_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     let explanation = "The room with all your commands, and this sweep over it. The link computes the same results again.";
-    link_dialog(dispatch, paragraph("note", explanation), share)
+    link_dialog(
+        dispatch,
+        paragraph("note", explanation),
+        run_files(dispatch),
+        share,
+    )
+}
+
+/// The dialog on a screen that has nothing to do with the playground's room.
+pub(crate) fn share_screen_dialog(
+    dispatch: &Callback<Action>,
+    title: &str,
+    share: &ShareData,
+) -> Html {
+    let explanation = format!("The link opens “{title}”.");
+    link_dialog(
+        dispatch,
+        paragraph("note", explanation),
+        Html::default(),
+        share,
+    )
+}
+
+/// The buttons that save the run.
+fn run_files(dispatch: &Callback<Action>) -> Html {
+    html! {
+        <>
+            <h3>{ "As a file" }</h3>
+            <p class="share-files">
+                { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
+                { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
+            </p>
+            { paragraph("note", "A recording replays the run exactly. A scenario is the same as text that you can \
+                edit. To open a file, drop it on the page, or use the scenario menu.") }
+        </>
+    }
 }
 
 /// The link in all its forms, below an `intro` that says what it contains.
-fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> Html {
+fn link_dialog(dispatch: &Callback<Action>, intro: Html, files: Html, share: &ShareData) -> Html {
     let length = share.address.chars().count();
     // Some programs limit the whole address.
     let is_long = length > CHARS_SAFE;
@@ -127,13 +162,7 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, share: &ShareData) -> H
                         value={share.frame.clone()}
                     />
                     { button(dispatch, "", "Copy embed code", Action::Copy(share.frame.clone())) }
-                    <h3>{ "As a file" }</h3>
-                    <p class="share-files">
-                        { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
-                        { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
-                    </p>
-                    { paragraph("note", "A recording replays the run exactly. A scenario is the same as text that you can \
-                        edit. To open a file, drop it on the page, or use the scenario menu.") }
+                    { files }
                 </div>
             </div>
         </ModalDialog>

@@ -371,6 +371,22 @@ pub enum MessageAction {
     Edit,
 }
 
+/// An action on the path through a visitor's first minute.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PathAction {
+    /// Gives the first running node this favourite, or an example if the title is empty.
+    Tell(String),
+    /// Begins a step, by its index.
+    Step(usize),
+    /// Makes another attempt at the current step.
+    Again,
+    /// Shows the headline and the path.
+    Open,
+    /// Hides them, also on later visits.
+    Close,
+}
+
 /// An action on the story of the room.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -385,6 +401,10 @@ pub enum RoomAction {
     Form(FormAction),
     /// Acts on the panel of a message.
     Message(MessageAction),
+    /// Acts on the path through the first minute.
+    Path(PathAction),
+    /// Shows (`true`) or hides the controls that the stage of *Present* leaves out.
+    ShowMore(bool),
     /// Hurries to a node's next round.
     Hurry(NodeId),
     /// Accepts the dare to keep a node's next favourite from another.

@@ -231,7 +231,10 @@ pub const KEYS: [(&str, &str); 25] = [
         "in Messages: from event to event, from lane to lane; zoom in, zoom out, show all",
     ),
     ("?", "this help"),
-    ("Esc", "close what is open, leave the command bar"),
+    (
+        "Esc",
+        "close what is open, leave the command bar, and then Present",
+    ),
     (
         "Page Down, Page Up, F5, B",
         "in Present, for any remote: from mark to mark; play or pause; a QR code for phones",

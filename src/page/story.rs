@@ -30,11 +30,13 @@ mod books;
 mod dare;
 pub(crate) mod exchange;
 pub(crate) mod favourite;
-mod growth;
 mod left_out;
 mod offers;
+pub(crate) mod path;
+pub(crate) mod rehearsal;
 mod showcase;
 mod teller;
+mod trouble;
 
 /// The state of a room in words. Each text is empty, or whole sentences.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -54,6 +56,10 @@ pub(crate) struct Story {
     pub offer: Option<Offer>,
     /// The user has won or lost a dare, and may like more of that kind.
     pub leads_to_puzzles: bool,
+    /// It is about what the user is trying to do, which outranks whatever else could be said.
+    pub is_attempt: bool,
+    /// It tells why its offer is needed, which a command's own description would not.
+    pub is_trouble: bool,
     /// The people that it names, the most important first.
     pub named: Vec<NodeId>,
     /// It must not outlast its figures, which are those of the cards.
@@ -139,14 +145,21 @@ pub(crate) struct Situation<'a> {
     pub task: Option<&'a Offer>,
     /// The scenario, if it is that of a protocol.
     pub showcase: Option<Showcase>,
+    /// The path through the first minute, while it is in sight.
+    pub path: Option<&'a path::Path>,
     /// The label of a task that stands for the user's last commands.
     pub tried: Option<&'a str>,
     /// The storyteller's latest diagnosis.
     pub prospects: Option<&'a Prospects>,
 }
 
-/// Returns the story of the room's question.
+/// Returns the story of the room.
 fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
+    trouble::add(situation, of_question(situation, followed))
+}
+
+/// Returns the story of the room's question.
+fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     let Situation { run, snapshot, .. } = situation;
     if snapshot.nodes.is_empty() {
         return Story::plain("Nobody is here.".to_owned());
@@ -295,5 +308,7 @@ impl<'a> Situation<'a> {
 
 #[cfg(test)]
 mod geometry_tests;
+#[cfg(test)]
+mod path_tests;
 #[cfg(test)]
 mod tests;

@@ -45,10 +45,6 @@ macro_rules! scenarios {
     };
 }
 
-/// The number of scenarios in the menu. The Protocol dialog offers the rest.
-#[cfg(all(target_arch = "wasm32", feature = "ui"))]
-pub(crate) const IN_THE_MENU: usize = 24;
-
 /// The built-in scenarios, in the order in which they are offered; then those in `scenarios/protocols/`.
 pub const SCENARIOS: &[Scenario] = scenarios! {
     "first-rumor"

@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::sort;
-use crate::display::snapshot::seconds;
+use crate::base::time::tenths;
 use crate::scenario::link::{Link, LinkError};
 
 pub(crate) mod backend;
@@ -69,7 +69,7 @@ impl SavedRun {
     #[must_use]
     pub fn label(&self) -> String {
         let moment = Link::decode(&self.link).ok().and_then(|link| link.moment);
-        let at = moment.map_or(String::new(), |moment| format!(", {}", seconds(moment.at)));
+        let at = moment.map_or(String::new(), |moment| format!(", {}", tenths(moment.at)));
         format!("{}{at}", self.title)
     }
 

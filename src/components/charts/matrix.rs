@@ -170,6 +170,7 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
         Topic::Favourites => (
             "Each cell is a version: ",
             &[
+                (Cell::Own(1), "its own"),
                 (Cell::Newest(1), "newest version"),
                 (Cell::Behind(1, 1), "one behind"),
                 (Cell::Behind(1, 2), "further behind"),

@@ -8,16 +8,18 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::base::english::{counted, grouped};
+use crate::base::text::printable;
 use crate::command::NODES_MAX;
 use crate::components::widgets::controls::{
-    checkbox, index_or_zero, labelled_select, send_on_click, table_head,
+    button, checkbox, index_or_zero, labelled_select, send_on_click, table_head,
 };
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
 use crate::experiments::job::Job;
-use crate::page::action::{Action, CrowdAction};
+use crate::page::action::{Action, CrowdAction, Dialog, Place};
+use crate::scenario::link::Extent;
 use picture::{CrowdPicture, colour_scale_for};
 
 mod picture;
@@ -44,10 +46,13 @@ pub struct CrowdPageState {
     pub job: Option<Job<Crowds>>,
 }
 
-/// The page. With `skips_animation` the rumor is shown at its end and does not play by itself.
+/// The page. A visitor who comes by the path of the first minute brings a `title`.
+///
+/// With `skips_animation` the rumor is shown at its end and does not play by itself.
 pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
     state: &CrowdPageState,
+    title: Option<String>,
     is_dark: bool,
     skips_animation: bool,
 ) -> Html {
@@ -55,7 +60,11 @@ pub(crate) fn crowd_page(
     let finished_job = job.filter(|job| job.is_over());
     let spreads = finished_job.map_or_else(Vec::new, |job| job.work.outcomes.clone());
     let conditions = job.map(|job| job.work.given);
-    html! { <div class="crowds"><CrowdExperiment {dispatch} {conditions} {spreads} {is_dark} {skips_animation} /></div> }
+    html! {
+        <div class="crowds">
+            <CrowdExperiment {dispatch} {conditions} {spreads} {title} {is_dark} {skips_animation} />
+        </div>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -65,6 +74,7 @@ struct CrowdExperimentProps {
     conditions: Option<CrowdConditions>,
     /// The results, once there are all three.
     spreads: Vec<Rc<CrowdSpread>>,
+    title: Option<String>,
     is_dark: bool,
     skips_animation: bool,
 }
@@ -263,10 +273,13 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                         selected={*selected_node}
                         on_select={on_select.clone()}
                     />
-                    { playback_controls(&playback, last_round, has_started, &progress_text) }
+                    { playback_controls(&playback, last_round, has_started && props.title.is_none(), &progress_text) }
                     <p class="crowd-now" aria-hidden="true">{ for legend }</p>
                 </div>
                 <div class="crowd-side">
+                    if let Some(title) = &props.title {
+                        { visitors_rumor(dispatch, title, conditions, &rooms, playback.has_ever_finished) }
+                    }
                     if has_started {
                         <p class="crowd-caption" aria-hidden="true">{ progress_text }</p>
                         <div class="views" role="group" aria-label="Number of people in the picture">
@@ -279,7 +292,7 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                     <div role="status" class="crowd-answer">
                         if is_simulating {
                             <p>{ "Simulating 100,000 people…" }</p>
-                        } else if playback.has_ever_finished {
+                        } else if playback.has_ever_finished && props.title.is_none() {
                             { answer(*guess_index, conditions, &rooms) }
                         }
                     </div>
@@ -392,6 +405,48 @@ fn guess_form(dispatch: &Callback<Action>, guess_index: &UseStateHandle<Option<u
             <button type="button" class="primary" onclick={send_on_click(dispatch, Action::Crowd(start))}>
                 { "Start" }
             </button>
+        </div>
+    }
+}
+
+/// The end of the path through the first minute: what has become of the visitor's favourite, and where to go on.
+fn visitors_rumor(
+    dispatch: &Callback<Action>,
+    title: &str,
+    conditions: CrowdConditions,
+    rooms: &[RoomResult],
+    is_over: bool,
+) -> Html {
+    let title = html! { <cite translate="no">{ printable(title).into_owned() }</cite> };
+    let largest = &rooms[LARGEST_ROOM_INDEX];
+    let (reached, told) = (
+        grouped(largest.reached_count().into()),
+        counted(conditions.fanout.into(), "other"),
+    );
+    let rounds = format!(
+        " That took {}, and {} among 10 people.",
+        counted(largest.last_round() as u64, "round"),
+        rooms[0].last_round()
+    );
+
+    html! {
+        <div class="crowd-path" role="status">
+            if is_over {
+                <p><strong>{ format!("{reached} of 100,000 have heard of ") }{ title }{ "." }</strong>{ rounds }</p>
+                <p>
+                    { "Gossip is good for large groups: it needs no centre, each member does little, and news finds a way around \
+                       failures. That is how Cassandra and Consul keep thousands of servers informed." }
+                </p>
+                <p class="crowd-onward">
+                    { button(dispatch, "primary", "Learn how it works", Action::Go(Place::Learn)) }
+                    { button(dispatch, "", "Share this", Action::Dialog(Some(Dialog::Share(Extent::default())))) }
+                </p>
+            } else {
+                <p>
+                    <strong>{ format!("Ada tells {told} about ") }{ title }{ "." }</strong>
+                    { " Each of them does the same once, with people picked at random. Every dot is a person." }
+                </p>
+            }
         </div>
     }
 }

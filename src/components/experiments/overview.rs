@@ -5,10 +5,15 @@ use yew::prelude::*;
 use super::sweep::EXAMPLE_SWEEP;
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, Dialog, RunAction, Side, SweepAction, TimeAction, View};
+use crate::page::action::{
+    Action, BugAction, Dialog, RunAction, Side, SweepAction, TimeAction, View, WriteAction,
+};
+use crate::protocol::Dissemination;
 
 /// The setting with which the example compares the run.
 const COMPARED_SETTING: &str = "loss 30%";
+/// The protocol that the example searches for a bug.
+const SEARCHED_PROTOCOL: &str = "infect-and-die";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct OverviewProps {
@@ -34,6 +39,16 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         Action::View(View::Compare),
         Action::Runs(RunAction::Vary(Side::Other, COMPARED_SETTING.to_owned())),
         Action::Time(TimeAction::Play),
+    ];
+    // The list of the search begins with the playground's protocol.
+    let searched = Dissemination::ALL
+        .iter()
+        .position(|protocol| protocol.name == SEARCHED_PROTOCOL);
+    let search_actions = [
+        Action::Dialog(Some(Dialog::Bugs)),
+        Action::Write(WriteAction::Bugs(BugAction::Protocol(
+            searched.map_or(0, |index| index + 1),
+        ))),
     ];
     let experiments = [
         ExperimentCard {
@@ -87,7 +102,9 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             title: "Find a bug",
             description: "Tries a protocol in many small rooms with faults, and explains the smallest run in which it fails.",
             example_question: "Can infect and die miss a node?",
-            buttons: vec![dialog_button("", "Find a bug", Dialog::Bugs)],
+            buttons: vec![html! {
+                <button type="button" onclick={send_all_on_click(dispatch, search_actions)}>{ "Find a bug" }</button>
+            }],
         },
     ];
     html! {

@@ -11,104 +11,110 @@ use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
-/// The caption, and a notice if something keeps news from spreading. `offer` is the label and the command of a thing to try.
+/// The caption. `offer` is the label and the command of a thing to try. A notice adds its text, and its buttons take the offer's place.
 pub fn caption(
     dispatch: &Callback<Action>,
     content: &Words,
     offer: Option<(&'static str, &'static str)>,
     notice: Option<&Words>,
 ) -> Html {
+    let mut content = content.clone();
+    if let Some(notice) = notice {
+        content.text = format!("{} {}", content.text, notice.text);
+        content.buttons.extend(notice.buttons.iter().cloned());
+    }
+
     // `Try` gives the command and starts the time, so that the effect is seen.
-    let offer = offer.map(|(label, command)| Offer {
-        label: format!("Try: {label}"),
-        action: Action::Bar(BarAction::Try(command)),
-    });
+    let offer = offer
+        .filter(|_| notice.is_none())
+        .map(|(label, command)| Offer {
+            label: format!("Try: {label}"),
+            action: Action::Bar(BarAction::Try(command)),
+        });
     story_caption(
         dispatch,
-        content,
+        &content,
         &Story {
             offer,
             ..Story::default()
         },
-        notice,
     )
 }
 
-/// The [`caption`] with a story's aside and its one thing to try. A story with a lead takes the place of the text; its lead is bold.
-pub(crate) fn story_caption(
+/// The [`caption`] with a story's aside and its one thing to try.
+pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story: &Story) -> Html {
+    let puzzles = Action::Lesson(LessonAction::Puzzle(0));
+    let next_steps = html! {
+        <>
+            { for story.offer.iter().map(|offer| offer_button(dispatch, "task inline", offer)) }
+            if story.leads_to_puzzles { { button(dispatch, "task inline", "Try the puzzles", puzzles) } }
+        </>
+    };
+    caption_with(dispatch, content, story, next_steps)
+}
+
+pub(super) fn offer_button(
+    dispatch: &Callback<Action>,
+    class: &'static str,
+    offer: &Offer,
+) -> Html {
+    // A command stays as it is typed.
+    let is_command = matches!(&offer.action, Action::Command(line) if *line == offer.label);
+    html! {
+        <button
+            key="task"
+            type="button"
+            {class}
+            data-place="next-step"
+            translate={is_command.then_some("no")}
+            onclick={send_on_first_click(dispatch, offer.action.clone())}
+        >
+            <span>{ sentence(&offer.label) }</span>
+        </button>
+    }
+}
+
+/// The words of a caption above its buttons. A story with a lead takes the place of the text; its lead is bold.
+pub(super) fn caption_with(
     dispatch: &Callback<Action>,
     content: &Words,
     story: &Story,
-    notice: Option<&Words>,
+    next_steps: Html,
 ) -> Html {
-    let offer = story.offer.as_ref();
     let (lead, rest) = if story.lead.is_empty() {
         (String::new(), content.text.clone())
     } else {
         story.lead_and_rest()
     };
-    // A notice has its own button, so the offer is hidden.
-    let offer_button = offer
-        .filter(|_| notice.is_none())
-        .map(|Offer { label, action }| {
-            html! {
-                <button
-                    key="task"
-                    type="button"
-                    class="task inline"
-                    onclick={send_on_first_click(dispatch, action.clone())}
-                >
-                    <span>{ sentence(label) }</span>
-                </button>
-            }
-        });
+
     html! {
-        <>
-            <div class="caption">
-                <div class="caption-text">
-                    <p>
-                        if !lead.is_empty() { <strong>{ sentence(&bind_units_to_numbers(&lead)) }</strong> }
-                        { sentence(&bind_units_to_numbers(&rest)) }
-                    </p>
-                    if !story.aside.is_empty() {
-                        <div class="caption-aside">{ sentence(&bind_units_to_numbers(&story.aside)) }</div>
-                    }
-                    if !content.notes.is_empty() {
-                        <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
-                    }
-                </div>
-                <Toolbar class="caption-buttons" label="What to do next">
-                    { for action_buttons(dispatch, content) }
-                    { for offer_button }
-                    if story.leads_to_puzzles {
-                        { button(dispatch, "task inline", "Try the puzzles", Action::Lesson(LessonAction::Puzzle(0))) }
-                    }
-                </Toolbar>
+        <div class="caption">
+            <div class="caption-text">
+                <p>
+                    if !lead.is_empty() { <strong>{ sentence(&bind_units_to_numbers(&lead)) }</strong> }
+                    { sentence(&bind_units_to_numbers(&rest)) }
+                </p>
+                if !story.aside.is_empty() {
+                    <div class="caption-aside">{ sentence(&bind_units_to_numbers(&story.aside)) }</div>
+                }
+                if !content.notes.is_empty() {
+                    <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                }
             </div>
-            if let Some(notice) = notice {
-                <div class="notice" role="note">
-                    <p role="alert">{ sentence(&bind_units_to_numbers(&notice.text)) }</p>
-                    <div class="caption-buttons" translate="no">{ for action_buttons(dispatch, notice) }</div>
-                </div>
-            }
-        </>
+            <Toolbar class="caption-buttons" label="What to do next">
+                { for action_buttons(dispatch, content) }
+                { next_steps }
+            </Toolbar>
+        </div>
     }
 }
 
-/// The line that greets a visitor. It offers their stored run if there is a label for that, or else the first lesson.
-pub(crate) fn greeting(dispatch: &Callback<Action>, stored_run_label: Option<&str>) -> Html {
-    let (text, label, action) = match stored_run_label {
-        Some(label) => ("Welcome back. ", label, Action::OpenKept),
-        None => (
-            "This is a gossip protocol. ",
-            "Learn it in one minute",
-            Action::Lesson(LessonAction::Open(0)),
-        ),
-    };
+/// The line that offers a visitor their stored run.
+pub(crate) fn welcome_back(dispatch: &Callback<Action>, label: &str) -> Html {
     html! {
         <p class="greeting">
-            { text }
-            <button type="button" class="inline" onclick={send_on_click(dispatch, action)}>
+            { "Welcome back. " }
+            <button type="button" class="inline" onclick={send_on_click(dispatch, Action::OpenKept)}>
                 { label.to_owned() }
                 { icon(lucide::ARROW_RIGHT) }
             </button>
@@ -136,7 +142,7 @@ pub(crate) fn bind_units_to_numbers(text: &str) -> String {
     joined
 }
 
-/// The buttons that belong to a caption or a notice.
+/// The buttons that belong to a caption.
 fn action_buttons<'a>(
     dispatch: &'a Callback<Action>,
     content: &'a Words,

@@ -9,7 +9,8 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::Action;
-use crate::scenario::file::{IN_THE_MENU, SCENARIOS};
+use crate::page::room::scenario_groups::groups;
+use crate::scenario::file::SCENARIOS;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ScenarioMenuProps {
@@ -48,6 +49,7 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
     };
     html! {
         <Popover class="run-menu" title="Choose a scenario, a seed or a file" face={button_content}>
+            <ScenarioList dispatch={dispatch.clone()} selected_index={props.scenario_index} />
             <div class="run-source">
                 <form
                     class="field seed"
@@ -78,7 +80,6 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                 </form>
                 { button(dispatch, "", "Open a file…", Action::AskForFile) }
             </div>
-            <ScenarioList dispatch={dispatch.clone()} selected_index={props.scenario_index} />
         </Popover>
     }
 }
@@ -89,22 +90,11 @@ struct ScenarioListProps {
     selected_index: Option<usize>,
 }
 
-/// The number of scenarios that the menu lists before those of the well-known protocols.
-const INTRO_SCENARIO_COUNT: usize = 6;
-
 /// The scenarios, each with the first sentence of its story. It is a component, so that it is computed only while the menu is open.
 #[component]
 fn ScenarioList(props: &ScenarioListProps) -> Html {
-    // The indexes of scenarios are public and fixed, so new ones are appended after the empty room. The menu moves those up, behind
-    // the introductory ones, so that the empty room is last.
-    let empty_room_index = SCENARIOS
-        .iter()
-        .position(|scenario| scenario.slug == "empty-room");
-    let first_appended_index = empty_room_index.map_or(IN_THE_MENU, |index| index + 1);
-    let order = (0..INTRO_SCENARIO_COUNT)
-        .chain(first_appended_index..IN_THE_MENU)
-        .chain(INTRO_SCENARIO_COUNT..first_appended_index);
-    let scenarios = order.map(|index| (index, &SCENARIOS[index])).map(|(index, scenario)| {
+    let scenario_button = |index: usize| {
+        let scenario = &SCENARIOS[index];
         let aria_pressed = (props.selected_index == Some(index)).to_string();
         let onclick = send_on_click(&props.dispatch, Action::Scenario(index));
         html! {
@@ -113,6 +103,15 @@ fn ScenarioList(props: &ScenarioListProps) -> Html {
                 <small>{ scenario.summary() }</small>
             </button>
         }
+    };
+    let groups = groups().map(|(heading, indexes)| {
+        html! {
+            <div role="group" aria-label={heading}>
+                <p class="group" aria-hidden="true">{ heading }</p>
+                { for indexes.into_iter().map(scenario_button) }
+            </div>
+        }
     });
-    html! { <Toolbar class="scenarios" label="Scenario">{ for scenarios }</Toolbar> }
+
+    html! { <Toolbar class="scenarios" label="Scenario">{ for groups }</Toolbar> }
 }

@@ -14,7 +14,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Fault, Snapshot, Status};
-use crate::page::action::{Action, Dialog, View};
+use crate::page::action::{Action, Dialog, RoomAction, View};
 use crate::page::joining::add_node_command;
 use crate::protocol::ProtocolConfig;
 
@@ -97,6 +97,9 @@ pub(crate) struct RoomToolbarProps {
     pub(crate) last_room_view: View,
     /// There is a second run, or Compare is open.
     pub(crate) can_compare: bool,
+    /// It has the buttons that add, freeze and split. On the stage of *Present* they are at the bottom.
+    #[prop_or(true)]
+    pub(crate) has_room_buttons: bool,
     /// Whether the inspector is open; `None` if something else has its place.
     pub(crate) is_inspector_open: Option<bool>,
 }
@@ -225,20 +228,70 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
-                { RoomButton::add_node(summary).into_html(dispatch) }
-                <Popover
-                    class="wordless name-node"
-                    label={NAME_A_NODE}
-                    title={NAME_A_NODE}
-                    face={icon(lucide::PENCIL)}
-                >
-                    <NodeForm {dispatch} takes_focus=true />
-                </Popover>
-                { RoomButton::freeze_or_thaw(summary).into_html(dispatch) }
-                { RoomButton::split_or_heal(summary).into_html(dispatch) }
+                if props.has_room_buttons { { room_buttons(dispatch, summary, "") } }
                 { overflow_menu(props) }
             </Toolbar>
             { view_toolbar(props) }
+        </section>
+    }
+}
+
+/// The buttons that add, freeze and split. `form_class` places the form for a new node.
+fn room_buttons(
+    dispatch: &Callback<Action>,
+    summary: &ToolbarSummary,
+    form_class: &'static str,
+) -> Html {
+    html! {
+        <>
+            { RoomButton::add_node(summary).into_html(dispatch) }
+            <Popover
+                class={classes!("wordless", "name-node", form_class)}
+                label={NAME_A_NODE}
+                title={NAME_A_NODE}
+                face={icon(lucide::PENCIL)}
+            >
+                <NodeForm {dispatch} takes_focus=true />
+            </Popover>
+            { RoomButton::freeze_or_thaw(summary).into_html(dispatch) }
+            { RoomButton::split_or_heal(summary).into_html(dispatch) }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct StageToolsProps {
+    pub(crate) dispatch: Callback<Action>,
+    pub(crate) summary: ToolbarSummary,
+    pub(crate) shows_more: bool,
+}
+
+/// The controls beside the time on the stage of *Present*.
+#[component]
+pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
+    let dispatch = &props.dispatch;
+    html! {
+        <section class="stage-tools" aria-label="The stage">
+            <Toolbar class="room-actions" label="Stage">
+                { room_buttons(dispatch, &props.summary, "upward") }
+                <button
+                    type="button"
+                    class="quiet"
+                    title="Scenarios, views, steps, the command bar and more"
+                    aria-expanded={props.shows_more.to_string()}
+                    onclick={send_on_click(dispatch, Action::Room(RoomAction::ShowMore(!props.shows_more)))}
+                >
+                    { if props.shows_more { "Less" } else { "More" } }
+                </button>
+                <button
+                    type="button"
+                    class="quiet"
+                    title="Leave Present (Esc)"
+                    onclick={send_on_click(dispatch, Action::Present)}
+                >
+                    { "Leave" }
+                </button>
+            </Toolbar>
         </section>
     }
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::homework::SetHomework;
-use super::thumbnail::{ProtocolThumbnail, PuzzleThumbnail, Thumbnail};
+use super::thumbnail::{ProtocolThumbnail, PuzzleThumbnail, Thumbnail, crowd_thumbnail};
 use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::help::manual_link;
@@ -164,6 +164,7 @@ fn titled_gallery(title: &'static str, tiles: impl Iterator<Item = Html>) -> Htm
 
 fn crowd_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
     let tile = Tile {
+        picture: crowd_thumbnail(),
         is_done: is_done(CROWD, finished_slugs),
         ..Tile::plain(&Part::Crowd.title(), "How much longer than among 10?")
     };

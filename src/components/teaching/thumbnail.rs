@@ -75,6 +75,34 @@ fn thumbnail_svg(figure: &Figure) -> Html {
     }
 }
 
+/// The picture of the crowd: rings of people around the one who had the news first. Those at the rim have not heard.
+pub(super) fn crowd_thumbnail() -> Html {
+    const RINGS: u8 = 5;
+    const RING_WIDTH: f64 = 25.0;
+
+    let (x, y) = (px(WIDTH / 2.0), px(HEIGHT / 2.0));
+    let rings = (1..=RINGS).map(|ring| {
+        // The dashes are dots, and the path's length is their number.
+        html! {
+            <circle
+                class={classes!("crowd-ring", (ring == RINGS).then_some("unheard"))}
+                cx={x.clone()}
+                cy={y.clone()}
+                r={px(f64::from(ring) * RING_WIDTH)}
+                pathLength={(u32::from(ring) * (5 + u32::from(ring))).to_string()}
+                stroke-width={px(RING_WIDTH * 0.7 - 1.3 * f64::from(ring))}
+            />
+        }
+    });
+
+    html! {
+        <svg class="thumbnail" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
+            <circle class="crowd-origin" cx={x.clone()} cy={y.clone()} r="10" />
+            { for rings }
+        </svg>
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub(super) struct ProtocolThumbnailProps {
     pub showcase: Showcase,

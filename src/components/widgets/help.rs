@@ -4,10 +4,12 @@ use yew::prelude::*;
 
 use super::controls::{button, table_head};
 use super::dialogs::ModalDialog;
+use super::size::is_in_frame;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
-use crate::page::action::{Action, Dialog};
+use crate::page::action::{Action, Dialog, PathAction};
 use crate::page::keys::KEYS;
+use crate::page::story::path;
 use crate::protocol;
 
 const FIRST_STEPS: [&str; 4] = [
@@ -29,6 +31,9 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
             <h3>{ "First steps" }</h3>
             <ol class="first-steps">{ for FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
             <p class="help-links">
+                if !is_in_frame() {
+                    { button(dispatch, "inline", "Show the first minute", path::action(PathAction::Open)) }
+                }
                 { manual_link("manual-tour.html", "Take the tour") }
                 { manual_link("manual.html", "Manual") }
                 { manual_link("manual-glossary.html", "Glossary") }

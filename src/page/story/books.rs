@@ -1,7 +1,7 @@
 //! The story of a room that spreads favourite books: of one piece of news, or of everyone's.
 
 use super::offers::{dare, new_favourite};
-use super::{Figures, Offer, Situation, Story, growth, left_out};
+use super::{Figures, Offer, Situation, Story, left_out};
 use crate::analysis::diagnosis::{Remedy, Wording, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent, whole};
 use crate::base::time::{SimTime, Span, tenths};
@@ -81,6 +81,8 @@ fn of_everything(situation: Situation<'_>) -> Story {
     if summary.up < 2 {
         story.outcome = Some("Gossip needs at least two running nodes.".to_owned());
         story.lead = deed.unwrap_or_default();
+        story.offer =
+            (summary.nodes > 1).then(|| left_out::offer(situation, Remedy::Restart(None)));
     } else if let Some(at) = run.coverage().converged_at() {
         let everyone = if summary.up as usize == summary.nodes {
             "Everyone"
@@ -167,8 +169,8 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
             format!("Everyone has heard{that}.")
         });
         let is_untouched = situation.task.filter(|_| news.version == 1);
-        story.offer = growth::second_step(situation, news.origin)
-            .or_else(|| is_untouched.cloned())
+        story.offer = is_untouched
+            .cloned()
             .or_else(|| dare(situation, audience))
             .or_else(|| new_favourite(situation, Some(news.origin)));
     } else if audience.heard == 1 && news.wait(run).is_some_and(|wait| wait >= LONG_WAIT) {

@@ -2,12 +2,15 @@
 
 use super::books::of_news;
 use super::offers::new_favourite;
-use super::{Figures, Offer, Situation, Story, growth, left_out};
+use super::{Figures, Offer, Situation, Story, left_out};
 use crate::analysis::diagnosis::Remedy;
+use crate::base::english::listed;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::simulation::Status;
+
+const MEANS: &str = "First freeze or kill the people in between, cut links, or split the room.";
 
 /// A dare that the user has accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,8 +22,23 @@ pub(super) struct Dare {
 }
 
 impl Dare {
-    /// Returns the story of the attempt; `None` if the run has left it behind.
-    pub(super) fn story(self, situation: Situation<'_>) -> Option<Story> {
+    /// Offers the same dare once more.
+    pub(super) fn again(self) -> Offer {
+        Offer {
+            label: "Try again".to_owned(),
+            action: Action::Room(RoomAction::Dare {
+                origin: self.before.origin,
+                outsider: self.outsider,
+            }),
+        }
+    }
+
+    /// Returns the story of the attempt, with an offer for after a loss or a win; `None` if the run has left it behind.
+    pub(super) fn story(
+        self,
+        situation: Situation<'_>,
+        [after_loss, after_win]: [Option<Offer>; 2],
+    ) -> Option<Story> {
         let outsider = situation.run.members().place(self.outsider)?;
         let news = News::newest(situation.run, self.before.origin)?;
         if news == self.before {
@@ -29,10 +47,13 @@ impl Dare {
                     .unwrap_or_else(|| self.briefing(situation)),
             );
         }
+
         let audience = Audience::of(situation.run, news)
             .filter(|_| news.version == self.before.version + 1)?;
         let mut story = of_news(situation, &audience);
         story.named.insert(0, self.outsider);
+        story.is_attempt = true;
+
         let (name, title) = (situation.name(self.outsider), &audience.title);
         if let Some(hearing) = audience.hearings[outsider] {
             (story.left_out, story.figures) = (String::new(), Figures::InProgress);
@@ -44,31 +65,45 @@ impl Dare {
                 "{name} has heard of {title} after all, from {}.",
                 teller.as_deref().unwrap_or("you")
             );
+            story.aside = self.hint(situation);
             story.leads_to_puzzles = true;
-            let action = Action::Room(RoomAction::Dare {
-                origin: news.origin,
-                outsider: self.outsider,
-            });
-            story.offer = Some(Offer {
-                label: "Try again".to_owned(),
-                action,
-            });
+            story.offer = after_loss;
         } else if let Some(foul) = self.foul(situation) {
             return Some(foul);
         } else if story.outcome.is_some() {
             story.lead = format!("You kept {title} from {name}.");
             story.leads_to_puzzles = true;
-            story.offer = growth::first_step(situation, news.origin).or(story.offer);
+            story.offer = after_win.or(story.offer);
         }
         Some(story)
     }
 
+    /// Tells which ways lead to the outsider.
+    fn hint(self, situation: Situation<'_>) -> String {
+        /// The most peers that are worth naming.
+        const NAMED_MAX: usize = 4;
+
+        let name = situation.name(self.outsider);
+        let outsider = situation.run.members().get(self.outsider);
+        let peers = outsider.map_or(&[][..], |member| member.node.peers());
+        if peers.is_empty() || peers.len() > NAMED_MAX {
+            return format!("News takes any open way, so block every way to {name}.");
+        }
+
+        let names: Vec<String> = peers.iter().map(|peer| situation.name(*peer)).collect();
+        format!(
+            "News takes any open way. {name} hears from {}.",
+            listed(&names)
+        )
+    }
+
     /// Tells that stopping the outsider does not count, if the user has done that.
     fn foul(self, situation: Situation<'_>) -> Option<Story> {
-        let (doing, remedy) = match situation.run.members().get(self.outsider)?.status {
-            Status::Up => return None,
-            Status::Frozen => ("Freezing", Remedy::Thaw(Some(self.outsider))),
-            Status::Dead => ("Killing", Remedy::Restart(Some(self.outsider))),
+        let remedy = wake(situation, self.outsider)?;
+        let doing = if matches!(remedy, Remedy::Thaw(_)) {
+            "Freezing"
+        } else {
+            "Killing"
         };
         let name = situation.name(self.outsider);
         Some(Story {
@@ -76,6 +111,7 @@ impl Dare {
             left_out: format!("Keep {name} running, and stop the news on its way."),
             offer: Some(left_out::offer(situation, remedy)),
             named: vec![self.outsider, self.before.origin],
+            is_attempt: true,
             ..Story::default()
         })
     }
@@ -83,17 +119,37 @@ impl Dare {
     /// Tells what to do before the news leaves.
     fn briefing(self, situation: Situation<'_>) -> Story {
         let origin = self.before.origin;
-        let hint = || "First freeze or kill somebody in between, or split the room.".to_owned();
+        let name = situation.name(origin);
+
+        let (left_out, offer) = match wake(situation, origin) {
+            Some(remedy) => (
+                format!("{name} has to run, or there is no news."),
+                Some(left_out::offer(situation, remedy)),
+            ),
+            None => (
+                situation.deed().unwrap_or_else(|| MEANS.to_owned()),
+                new_favourite(situation, Some(origin)),
+            ),
+        };
         Story {
             lead: format!(
-                "Keep {}'s next book from {}.",
-                situation.name(origin),
+                "Keep {name}'s next book from {}.",
                 situation.name(self.outsider)
             ),
-            left_out: situation.deed().unwrap_or_else(hint),
-            offer: new_favourite(situation, Some(origin)),
+            left_out,
+            offer,
             named: vec![self.outsider, origin],
+            is_attempt: true,
             ..Story::default()
         }
+    }
+}
+
+/// Returns the remedy for a node that does not run.
+fn wake(situation: Situation<'_>, node: NodeId) -> Option<Remedy> {
+    match situation.run.members().get(node)?.status {
+        Status::Up => None,
+        Status::Frozen => Some(Remedy::Thaw(Some(node))),
+        Status::Dead => Some(Remedy::Restart(Some(node))),
     }
 }

@@ -104,6 +104,10 @@ impl Storyteller {
         self.step.is_some()
     }
 
+    fn is_attempting(&self) -> bool {
+        self.dare.is_some() || self.shown.as_ref().is_some_and(|story| story.is_attempt)
+    }
+
     /// Takes note of what has happened in the run.
     pub(crate) fn look(&mut self, situation: Situation<'_>, is_playing: bool) {
         let run = situation.run;
@@ -121,7 +125,7 @@ impl Storyteller {
         let is_complete = || self.followed().is_some_and(|it| it.audience.is_complete());
         let cue = match command {
             Some(_) => Cue::Command,
-            None if self.dare.is_none() && (self.has_rested || !is_playing && is_complete()) => {
+            None if !self.is_attempting() && (self.has_rested || !is_playing && is_complete()) => {
                 Cue::Settled
             }
             None => Cue::Time,
@@ -156,14 +160,19 @@ impl Storyteller {
         };
         let attempt = self
             .dare
-            .and_then(|dare| dare.story(situation))
+            .and_then(|dare| dare.story(situation, [Some(dare.again()), None]))
             .or_else(|| self.tracker.story(situation));
         let is_over = self
             .tracker
             .exchange()
             .is_none_or(|exchange| situation.run.now() >= exchange.end());
-        let story =
-            attempt.unwrap_or_else(|| story(situation, self.followed().map(|it| &it.audience)));
+
+        let of_room = || story(situation, self.followed().map(|it| &it.audience));
+        let story = match (attempt, situation.path) {
+            (Some(attempt), _) => attempt,
+            (None, Some(path)) => path.story(situation, of_room),
+            (None, None) => of_room(),
+        };
         match progress {
             Some(progress) => progress.explain(story, situation, is_over),
             None => story,

@@ -10,12 +10,13 @@ use crate::scenario::file::SCENARIOS;
 use crate::test_support::{give, played};
 
 /// A user in front of the page, while time runs at real speed.
-struct Visit {
-    run: Simulation,
+pub(super) struct Visit {
+    pub run: Simulation,
     opening: usize,
     showcase: Option<Showcase>,
+    pub path: Option<path::Path>,
     snapshotter: Snapshotter,
-    teller: Storyteller,
+    pub teller: Storyteller,
     now_ms: f64,
     /// The captions so far, each with the time at which its sentences appeared.
     captions: Vec<(f64, String)>,
@@ -28,6 +29,7 @@ impl Visit {
             run,
             opening,
             showcase: None,
+            path: None,
             snapshotter: Snapshotter::default(),
             teller: Storyteller::default(),
             now_ms: 0.0,
@@ -37,7 +39,7 @@ impl Visit {
         visit
     }
 
-    fn first_rumor() -> Self {
+    pub(super) fn first_rumor() -> Self {
         Self::to(
             Session::scenario(0, None)
                 .expect(SCENARIOS[0].slug)
@@ -46,7 +48,7 @@ impl Visit {
         )
     }
 
-    fn look(&mut self) {
+    pub(super) fn look(&mut self) {
         let snapshot = self.snapshotter.snapshot(&self.run, 0);
         let situation = Situation {
             run: &self.run,
@@ -55,6 +57,7 @@ impl Visit {
             giver: &|_| YOU,
             task: None,
             showcase: self.showcase,
+            path: self.path.as_ref(),
             tried: None,
             prospects: None,
         };
@@ -68,7 +71,7 @@ impl Visit {
     }
 
     /// Returns the caption, with its offer in brackets.
-    fn caption(&self) -> String {
+    pub(super) fn caption(&self) -> String {
         let story = self.teller.shown().expect("a story");
         let offer = story
             .offer
@@ -77,7 +80,7 @@ impl Visit {
         story.text() + &offer.unwrap_or_default()
     }
 
-    fn wait(&mut self, seconds: u64) -> String {
+    pub(super) fn wait(&mut self, seconds: u64) -> String {
         for _ in 0..seconds * 4 {
             self.run
                 .run_until(self.run.now() + Span::from_millis(250), u64::MAX);
@@ -87,7 +90,7 @@ impl Visit {
         self.caption()
     }
 
-    fn give(&mut self, line: &str) -> String {
+    pub(super) fn give(&mut self, line: &str) -> String {
         for piece in crate::command::statements(line) {
             give(&mut self.run, piece.text);
         }
@@ -95,10 +98,23 @@ impl Visit {
         self.caption()
     }
 
-    fn accept_offer(&mut self) -> String {
+    pub(super) fn accept_offer(&mut self) -> String {
         let offer = self.teller.shown().and_then(|story| story.offer.clone());
-        match offer.expect("an offer").action {
-            Action::Room(RoomAction::Try(line)) => return self.give(&line),
+        self.press(offer.expect("an offer").action)
+    }
+
+    pub(super) fn press(&mut self, action: Action) -> String {
+        match action {
+            Action::Command(line) | Action::Room(RoomAction::Try(line)) => return self.give(&line),
+            Action::Room(RoomAction::Hurry(_)) => {}
+            Action::Room(RoomAction::Path(action)) => {
+                let path = self.path.as_mut().expect("a path");
+                for line in path.act(&action, &self.run) {
+                    give(&mut self.run, &line);
+                    self.look();
+                }
+                self.teller.interrupt();
+            }
             Action::Room(RoomAction::NewFavourite(id)) => {
                 let line = favourite::command(&self.snapshotter.snapshot(&self.run, 0), id);
                 return self.give(&line.expect("a title"));
@@ -219,7 +235,7 @@ fn a_dare_is_lost_or_won() {
     );
     assert_eq!(
         visit.accept_offer(),
-        "Keep Ada's next book from Barbara. First freeze or kill somebody in between, or split the \
+        "Keep Ada's next book from Barbara. First freeze or kill the people in between, cut links, or split the \
         room. [Give Ada a new favourite]"
     );
     assert_eq!(
@@ -274,34 +290,75 @@ fn stopping_the_outsider_does_not_win_the_dare() {
 }
 
 #[test]
-fn a_won_dare_leads_to_60_people_and_then_2000_whose_waves_take_five_to_ten_seconds() {
+fn what_the_user_attempts_outranks_a_remedy() {
     let mut visit = dared();
-    visit.give("freeze leslie");
-    visit.give("kill edsger");
-    visit.accept_offer();
-    visit.wait(15);
-    for (people, label) in [(60, "60"), (2_000, "2,000")] {
-        assert!(
-            visit
-                .wait(5)
-                .ends_with(&format!("[Grow the room to {label} people]")),
-            "{}",
-            visit.caption()
-        );
+
+    assert_eq!(
+        visit.give("kill leslie; kill edsger"),
+        "Keep Ada's next book from Barbara. You killed Edsger. [Give Ada a new favourite]"
+    );
+    assert_eq!(
+        visit.give("new jimmy:81; freeze ada"),
+        "Keep Ada's next book from Barbara. Ada has to run, or there is no news. [Thaw Ada]"
+    );
+}
+
+#[test]
+fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
+    for (lines, says) in [
+        (
+            "new jimmy:81",
+            "You added Jimmy. Jimmy knows nobody yet. [link jimmy ada]",
+        ),
+        (
+            "kill all",
+            "Gossip needs at least two running nodes. [Restart everyone]",
+        ),
+        (
+            "protocol flooding over swim; set gossip 1s",
+            "[Make the rounds longer]",
+        ),
+    ] {
+        let mut visit = Visit::first_rumor();
+        visit.wait(10);
+
+        let caption = visit.give(lines);
+        assert!(caption.ends_with(says), "{caption}");
+
         visit.accept_offer();
-        let (run, origin) = (&mut visit.run, NodeId(8001));
-        let news = News::newest(run, origin).expect("ada");
-        let began = run.now() + news.wait(run).unwrap_or(Span::ZERO);
-        run.run_until(began + Span::from_secs(10), u64::MAX);
-        let audience = Audience::of(run, news).expect("ada");
-        let took = audience.last_heard_at().since(began);
+        let caption = visit.wait(30);
         assert!(
-            audience.heard == people && took > Span::from_secs(5),
-            "{} of {people} in {took}",
-            audience.heard
+            !caption.ends_with(says) && visit.run.coverage().converged_at().is_some(),
+            "{caption}"
         );
-        visit.look();
     }
+}
+
+#[test]
+fn a_button_that_grows_the_room_knows_a_ttl_that_reaches_everyone() {
+    use super::rehearsal::ttl_after_growing;
+
+    let mut raised = 0;
+    for seed in 1..=8 {
+        let session = Session::scenario(0, Some(crate::base::rng::Seed(seed))).expect("a room");
+        let mut run = session.run().clone();
+        assert_eq!(ttl_after_growing(&run, "new 1"), None);
+
+        for _ in 0..2 {
+            if let Some(ttl) = ttl_after_growing(&run, "new 12") {
+                give(&mut run, &format!("set ttl {ttl}"));
+                raised += 1;
+            }
+            give(&mut run, "new 12");
+            run.run_until(run.now() + Span::from_secs(40), u64::MAX);
+            assert!(run.coverage().converged_at().is_some(), "seed {seed}");
+        }
+
+        give(&mut run, "set ttl 1");
+        assert_eq!(ttl_after_growing(&run, "kill ada"), None);
+        assert_eq!(ttl_after_growing(&run, "new ada"), None, "it is refused");
+    }
+    assert!(raised >= 8, "{raised}");
 }
 
 #[test]

@@ -15,6 +15,14 @@ pub(crate) const FREE_TITLE: &str = "Free writing";
 const FREE_BEGINNING: &str =
     "fn on_start(book) {\n}\n\nfn on_timer() {\n}\n\nfn on_message(m, from) {\n}\n";
 
+/// The ids of the files that d166828 had for the exercise and the challenges, in the order of the menu. Links hold those texts.
+const FORMER_IDS: [&str; 4] = [
+    "eb985cc6e48e98d9",
+    "7126b4096372c378",
+    "0ec7cb1c199b0065",
+    "9a5df24db71b6a0d",
+];
+
 /// What a draft is written for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(from = "Stored", into = "Stored")]
@@ -71,13 +79,17 @@ impl Assignment {
     /// Returns that of an exercise's file, or says which line is wrong.
     pub(super) fn of_file(text: &str) -> Result<Self, String> {
         let title = Exercise::read(text)?.title;
-        let known = Self::menu()
-            .into_iter()
-            .find(|known| known.file().is_some_and(|file| file.trim() == text.trim()));
-        Ok(known.unwrap_or_else(|| Self::File {
+        let file = Self::File {
             title,
             text: text.to_owned(),
-        }))
+        };
+
+        let former = FORMER_IDS.iter().position(|id| *id == file.id());
+        let is_it = |(place, known): &(usize, Self)| {
+            former == Some(*place) || known.file().is_some_and(|file| file.trim() == text.trim())
+        };
+        let known = Self::menu().into_iter().enumerate().find(is_it);
+        Ok(known.map_or(file, |(_, known)| known))
     }
 
     /// Returns the one for a script from elsewhere: this one, unless the script is plainly not written for it.
@@ -159,4 +171,40 @@ pub(super) fn beginning(exercise: &Exercise) -> &str {
         .steps
         .first()
         .map_or(FREE_BEGINNING, |step| &step.begin)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_texts_of_d166828_open_todays_assignments() {
+        let texts = [
+            include_str!("../../../tests/released/d166828/write-it-yourself.txt"),
+            include_str!("../../../tests/released/d166828/counter.txt"),
+            include_str!("../../../tests/released/d166828/broadcast.txt"),
+            include_str!("../../../tests/released/d166828/alive.txt"),
+        ];
+
+        for (text, assignment) in texts.into_iter().zip(Assignment::menu()) {
+            assert_eq!(
+                Assignment::of_file(text).map(|it| it.id()),
+                Ok(assignment.id())
+            );
+
+            let reworded = Assignment::of_file(&text.replacen("# say: ", "# say: Dear class. ", 1));
+            assert!(matches!(reworded, Ok(Assignment::File { .. })));
+        }
+    }
+
+    #[test]
+    fn the_five_fields_of_the_message_are_a_list() {
+        let task = &Assignment::BuiltIn.exercise().steps[0].text;
+
+        assert_eq!(
+            task.lines().filter(|line| line.starts_with("- `")).count(),
+            5,
+            "{task}"
+        );
+    }
 }

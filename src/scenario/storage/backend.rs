@@ -99,7 +99,7 @@ pub(crate) mod tests {
             runs.collect::<Vec<_>>(),
             [
                 "Three in a ring, 3.000 s|They pass a book around.|86f28a3375a5e962",
-                "First rumor, 2.000 s||74f5c1555a161216"
+                "First rumor, 2.0 s||74f5c1555a161216"
             ]
         );
     }

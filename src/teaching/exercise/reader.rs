@@ -325,7 +325,7 @@ impl Reader {
                 // Code directly below the title is starter code too.
                 self.begin_block(CodeBlock::StarterCode);
             }
-            Key::Say => append_words(&mut self.current_step(key)?.text, value),
+            Key::Say => append_to_task(&mut self.current_step(key)?.text, value),
             Key::StarterCode => {
                 self.begin_block(CodeBlock::StarterCode);
                 if looks_like_code(value) {
@@ -651,8 +651,17 @@ fn parse_positive_number(text: &str) -> Option<u64> {
 }
 
 /// Appends words to a text, after a space if that is not empty.
+/// Appends the value of a `say` line. An empty one ends the paragraph, and one with a dash begins an item of a list.
+fn append_to_task(text: &mut String, value: &str) {
+    let is_break = value.is_empty() || value.starts_with("- ");
+    if is_break && !text.is_empty() && !text.ends_with('\n') {
+        text.push('\n');
+    }
+    append_words(text, value);
+}
+
 fn append_words(text: &mut String, words: &str) {
-    if !text.is_empty() {
+    if !text.is_empty() && !text.ends_with('\n') {
         text.push(' ');
     }
     text.push_str(words);

@@ -27,6 +27,25 @@ pub(super) fn text_with_code_spans(text: &str) -> Html {
     html! { <>{ for parts }</> }
 }
 
+/// Each line of a text as a paragraph, and lines that begin with a dash as a list.
+fn paragraphs_and_lists(text: &str) -> Html {
+    const DASH: &str = "- ";
+
+    let lines: Vec<&str> = text.lines().collect();
+    let blocks = lines.chunk_by(|a, b| a.starts_with(DASH) && b.starts_with(DASH));
+    let item = |line: &&str| html! { <li>{ text_with_code_spans(&line[DASH.len()..]) }</li> };
+
+    blocks
+        .map(|block| {
+            if block[0].starts_with(DASH) {
+                html! { <ul>{ for block.iter().map(item) }</ul> }
+            } else {
+                html! { <p>{ text_with_code_spans(block[0]) }</p> }
+            }
+        })
+        .collect()
+}
+
 /// The heading and the text of a step.
 pub(super) fn task_heading_and_text(step_label: &str, title: &str, text: &str) -> Html {
     html! {
@@ -35,7 +54,7 @@ pub(super) fn task_heading_and_text(step_label: &str, title: &str, text: &str) -
                 if !step_label.is_empty() { <small>{ step_label }</small> }
                 { title }
             </h2>
-            <p class="task-text">{ text_with_code_spans(text) }</p>
+            <div class="task-text">{ paragraphs_and_lists(text) }</div>
         </>
     }
 }

@@ -1,0 +1,197 @@
+// The home page's path through the first minute, and the stage of Present.
+
+import assert from "node:assert/strict";
+import { axe, shot, test } from "./harness.mjs";
+import {
+  act,
+  becomes,
+  button,
+  caption,
+  card,
+  cards,
+  choose,
+  echo,
+  go,
+  header,
+  menu,
+  must,
+  open,
+  place,
+  run,
+  scenario,
+  speed,
+} from "./page.mjs";
+
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+
+const title = (page) => page.getByRole("textbox", { name: "Your favourite book" });
+
+for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": PHONE })) {
+  test(`path: one strong button leads from a typed favourite to the crowd, ${size}`, async ({ newPage }) => {
+    const page = await open(newPage, { path: "", ...options });
+    const next = async (label) => {
+      await becomes(() => page.locator("button.primary:visible").allInnerTexts(), [label]);
+      await shot(page, `path ${size} ${label}`);
+      await page.locator("button.primary:visible").click();
+    };
+
+    const bottom = (await page.locator(".transport").boundingBox()).y;
+    for (const part of [page.locator(".headline"), page.locator(".picture-room"), title(page)]) {
+      const { y, height } = await part.boundingBox();
+      assert.ok(y >= 0 && y + height <= bottom, `${part} ends at ${y + height} of ${bottom}`);
+    }
+    assert.deepEqual((await axe(page)).violations, []);
+
+    await speed(page, "4x");
+    await title(page).fill("Kim <b>");
+    await next("Tell Ada");
+    await becomes(() => card(page, "barbara").innerText(), /Kim <b>/);
+    await next("Next: block it");
+
+    for (const name of ["leslie", "edsger"]) {
+      await card(page, name).locator(".card-name").click({ button: "right" });
+      await act(page, "Kill");
+    }
+    await next("Give Ada a new favourite");
+    await next("Next: grow it");
+    await becomes(() => page.locator(".caption-aside").innerText(), /^Repaired with: restart all\. The TTL is raised/);
+    await next("Next: a crowd");
+
+    await page.getByText("Ada tells 3 others about Kim <b>.").waitFor();
+    await becomes(
+      () => page.locator(".crowd-path strong").innerText(),
+      /^9\d,\d{3} of 100,000 have heard of Kim <b>\.$/,
+    );
+    assert.deepEqual((await axe(page)).violations, []);
+
+    await button(page, "Share this").click();
+    assert.match(await page.locator("#share-link").inputValue(), /\/\?crowd$/);
+    assert.doesNotMatch(await page.getByRole("dialog").innerHTML(), /my commands|First rumor|recording/);
+    await page.keyboard.press("Escape");
+    await next("Learn how it works");
+    assert.equal(await place(page), "Learn");
+  });
+}
+
+test("path: it belongs to the bare address, stays closed, and Help brings it back", async ({ newPage, site }) => {
+  const page = await open(newPage);
+  const count = () => page.locator(".headline, .path-steps").count();
+  const arrive = async () => {
+    await page.goto(site.url);
+    await cards(page).first().waitFor();
+  };
+  assert.equal(await count(), 0);
+
+  await arrive();
+  await title(page).fill("Half a ti");
+  await button(page, "Freeze all").click();
+  await button(page, "Begin again").click();
+  assert.equal(await title(page).inputValue(), "Half a ti");
+  await go(page, "Learn");
+  await button(page, "Begin with lesson 1").click();
+  await go(page, "Playground");
+  await becomes(count, 2);
+
+  await button(page, "Close the first minute").click();
+  await becomes(count, 0);
+  await arrive();
+  assert.equal(await count(), 0);
+
+  await scenario(page, "Fifty people");
+  await header(page, "Help");
+  await button(page, "Show the first minute").click();
+  await becomes(count, 2);
+  await becomes(() => cards(page).count(), 5);
+  await arrive();
+  assert.equal(await count(), 2);
+});
+
+test("path: a button that grows the room raises the TTL and says so, and a typed line does not", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  const notes = page.locator(".caption ul");
+
+  await choose(page, "Everyone", "Add twelve nodes");
+  await becomes(() => notes.innerText(), /^A TTL of 4 would not reach everyone, so it is now \d+\.$/);
+  assert.match(await echo(page), /^watercooler new 12: .*; with set ttl \d+$/);
+  await run(page, "until converged");
+  assert.equal(await page.locator("#echo.refused").count(), 0);
+
+  await button(page, "Undo").click();
+  await becomes(() => cards(page).count(), 5);
+  await must(page, "new 12");
+  await run(page, "40s");
+  assert.match(await caption(page), /The TTL ran out after 4 hops/);
+});
+
+test("path: the menu of scenarios and the table of knowledge need no scrolling", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: { width: 1440, height: 900 } });
+  const hidden = (part) => part.evaluate((element) => element.scrollHeight - element.clientHeight);
+
+  const panel = await menu(page, "Run");
+  assert.equal(await panel.getByRole("group").count(), 5);
+  assert.equal(await panel.getByRole("button").last().innerText(), "Open a file…");
+  assert.equal(await hidden(panel), 0);
+  await page.keyboard.press("Escape");
+
+  await button(page, "Knowledge").click();
+  assert.equal(await hidden(page.locator(".matrix-scroll")), 0);
+});
+
+test("stage: it has few controls, whole titles, and the rest behind More", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?present=1" });
+  const controls = () =>
+    page
+      .locator(":is(.header, .room-tools, .dock) :is(a, button:not(.stop), summary):visible")
+      .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText));
+
+  await run(page, "20s");
+  await page.keyboard.press("Escape");
+  await becomes(controls, [
+    "Play",
+    "Add node",
+    "Add a node with a name, a port or a book",
+    "Freeze all",
+    "Split the room",
+    "More",
+    "Leave",
+  ]);
+  const cut = await page
+    .locator(".card tbody :is(th, td, td > *)")
+    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent));
+  assert.deepEqual(cut, []);
+  assert.match(await card(page, "ada").innerText(), /8005\s+The Odyssey/);
+  await shot(page, "stage");
+  assert.deepEqual((await axe(page)).violations, []);
+
+  await button(page, "More").click();
+  for (const name of ["Share", "Knowledge", "Step one event"]) assert.ok((await controls()).includes(name), name);
+  await shot(page, "stage-more");
+});
+
+test("stage: Escape closes what is open, and only then leaves", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?present=1" });
+  await run(page, "9s");
+  await page.keyboard.press("Escape");
+
+  for (const [opens, part] of [
+    [() => button(page, "More").click(), ".header"],
+    [() => page.locator(".name-node > summary").click(), ".popover[open]"],
+    [() => card(page, "ada").locator(".card-name").click({ button: "right" }), ".thing-actions"],
+    [() => page.locator(".picture .node").first().click(), ".thing-actions"],
+    [() => card(page, "ada").locator(".changes").click(), ".favourite-field"],
+    [() => card(page, "ada").locator(".card-log .line").first().click(), "[role=dialog]"],
+    [() => page.keyboard.press("b"), ".qr"],
+    [() => page.keyboard.press("i"), ".inspector"],
+  ]) {
+    await opens();
+    await page.locator(part).waitFor();
+    await page.keyboard.press("Escape");
+    await becomes(() => page.locator(part).count(), 0, part);
+    assert.equal(await page.locator(".on-stage").count(), 1, part);
+  }
+
+  await page.keyboard.press("Escape");
+  await becomes(() => page.locator("html").getAttribute("data-room"), "desk");
+});

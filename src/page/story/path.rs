@@ -1,0 +1,377 @@
+//! The path through a visitor's first minute: spread a favourite, block the next one, grow the room, and go on to the crowd.
+//!
+//! The visitor may do anything in between. So a step is read off the run, and begins by repairing what it needs.
+
+use super::books::of_news;
+use super::dare::Dare;
+use super::rehearsal::Rehearsal;
+use super::{Offer, Situation, Story, favourite};
+use crate::base::english::grouped;
+use crate::base::time::Span;
+use crate::display::news::{Audience, News};
+use crate::message::{BookId, NodeId};
+use crate::page::action::{Action, PathAction, RoomAction};
+use crate::simulation::{Simulation, Status};
+
+/// The title for a visitor who types none.
+pub(crate) const EXAMPLE_TITLE: &str = "Moby Dick";
+
+/// The fewest people among whom news can be blocked, and the number in the grown room.
+const FEW: usize = 5;
+const MANY: usize = 60;
+/// The number of newcomers that the origin gets as peers when the room grows.
+const FRIENDS: usize = 3;
+
+/// The protocol and the settings on which the steps rely.
+const RULES: &str = "protocol flooding over fixed; set rounds staggered; set repick off; set forget off; set cache 1000";
+/// The pace of the first room, and that at which news takes five to ten seconds in the grown one.
+const PACE_OF_FEW: &str = "set gossip 6s; latency uniform 700ms..1.1s";
+const PACE_OF_MANY: &str = "set topology random 1; set gossip 12s; latency uniform 1.4s..1.8s";
+/// A TTL for the grown room, with which the first wave reaches everyone.
+const TTL_OF_MANY: u8 = 12;
+
+/// The time after which news that is still on its way is no longer waited for.
+const PATIENCE: Span = Span::from_secs(25);
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Step {
+    #[default]
+    Spread,
+    Block,
+    Grow,
+    Crowd,
+}
+
+impl Step {
+    pub(crate) const ALL: [Self; 4] = [Self::Spread, Self::Block, Self::Grow, Self::Crowd];
+
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::Spread => "Spread it",
+            Self::Block => "Block it",
+            Self::Grow => "Grow it",
+            Self::Crowd => "A crowd",
+        }
+    }
+
+    /// Returns the action that begins it.
+    pub(crate) fn action(self) -> Action {
+        action(PathAction::Step(self as usize))
+    }
+
+    pub(crate) fn next(self) -> Self {
+        Self::ALL.get(self as usize + 1).copied().unwrap_or(self)
+    }
+
+    fn offer(self) -> Offer {
+        Offer {
+            label: format!("Next: {}", self.label().to_lowercase()),
+            action: self.action(),
+        }
+    }
+}
+
+pub(crate) fn action(action: PathAction) -> Action {
+    Action::Room(RoomAction::Path(action))
+}
+
+/// A visitor's place on the path.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Path {
+    /// The step in the room. The crowd has a page of its own.
+    pub step: Step,
+    /// The number of commands that the run had when the room was ready for the step.
+    since: usize,
+    dare: Option<Dare>,
+    /// The visitor's favourite, once the first step has been left.
+    title: Option<String>,
+    /// What was done to get the room ready.
+    preparation: String,
+}
+
+impl Path {
+    /// Returns the path at its beginning, in a run as it is now.
+    pub(crate) fn new(run: &Simulation) -> Self {
+        Self {
+            since: run.commands().len(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        self.title.as_deref().unwrap_or(EXAMPLE_TITLE)
+    }
+
+    /// Goes on, and returns the commands to give.
+    pub(crate) fn act(&mut self, action: &PathAction, run: &Simulation) -> Vec<String> {
+        if let (Step::Spread, Some(news)) = (self.step, self.news(run))
+            && news.book != BookId::GONE
+        {
+            self.title = Some(run.directory().title(news.book).to_string());
+        }
+
+        let mut rehearsal = Rehearsal::of(run);
+        match action {
+            PathAction::Tell(title) => {
+                let typed = Some(title.trim().to_owned()).filter(|title| !title.is_empty());
+                self.step = Step::Spread;
+                self.preparation.clear();
+                if first_running(run).is_none() {
+                    self.prepare(&mut rehearsal);
+                }
+                self.tell(
+                    &mut rehearsal,
+                    Some(typed.unwrap_or(EXAMPLE_TITLE.to_owned())),
+                );
+            }
+            PathAction::Again if self.step == Step::Block => self.dare_again(&mut rehearsal),
+            PathAction::Again => {
+                self.prepare(&mut rehearsal);
+                self.tell(&mut rehearsal, None);
+            }
+            PathAction::Step(index) => self.begin(Step::ALL.get(*index).copied(), &mut rehearsal),
+            PathAction::Open | PathAction::Close => {}
+        }
+        rehearsal.lines
+    }
+
+    fn begin(&mut self, step: Option<Step>, rehearsal: &mut Rehearsal) {
+        match step {
+            Some(Step::Spread) => {
+                *self = Self {
+                    title: self.title.take(),
+                    ..Self::new(&rehearsal.run)
+                };
+            }
+            Some(Step::Block) => {
+                self.step = Step::Block;
+                self.prepare(rehearsal);
+                self.dare = farthest_dare(rehearsal);
+            }
+            Some(Step::Grow) => {
+                self.step = Step::Grow;
+                self.prepare(rehearsal);
+                self.tell(rehearsal, None);
+            }
+            Some(Step::Crowd) | None => {}
+        }
+    }
+
+    /// Keeps the blocks that the visitor has made, unless one of the two people has left.
+    fn dare_again(&mut self, rehearsal: &mut Rehearsal) {
+        let run = &rehearsal.run;
+        let again = self.dare.and_then(|dare| {
+            run.members().get(dare.outsider)?;
+            let before = News::newest(run, dare.before.origin)?;
+            Some(Dare { before, ..dare })
+        });
+        if again.is_none() {
+            return self.begin(Some(Step::Block), rehearsal);
+        }
+
+        (self.dare, self.since) = (again, run.commands().len());
+        self.preparation.clear();
+    }
+
+    /// Gets the room ready for the step: enough people, and a way from the first to all others.
+    fn prepare(&mut self, rehearsal: &mut Rehearsal) {
+        let is_growing = self.step == Step::Grow;
+        let ttl_before = rehearsal.run.settings().ttl();
+
+        rehearsal.end_faults();
+        rehearsal.set(RULES);
+        let repairs = rehearsal.lines.join("; ");
+
+        rehearsal.set(if is_growing {
+            PACE_OF_MANY
+        } else {
+            PACE_OF_FEW
+        });
+        if is_growing && ttl_before < TTL_OF_MANY {
+            rehearsal.give(&format!("set ttl {TTL_OF_MANY}"));
+        }
+        grow(rehearsal, if is_growing { MANY } else { FEW });
+        if let Some(origin) = first_running(&rehearsal.run) {
+            rehearsal.clear_the_way(origin);
+        }
+        if let Some(ttl) = rehearsal.lacking_ttl() {
+            rehearsal.give(&format!("set ttl {ttl}"));
+        }
+
+        let mut sentences = Vec::new();
+        if !repairs.is_empty() {
+            sentences.push(format!("Repaired with: {repairs}."));
+        }
+        let ttl = rehearsal.run.settings().ttl();
+        if ttl > ttl_before {
+            sentences.push(format!(
+                "The TTL is raised to {ttl}, so that news travels far enough."
+            ));
+        }
+        (self.preparation, self.since) = (sentences.join(" "), rehearsal.run.commands().len());
+    }
+
+    /// Gives the first running node a title, or else the visitor's favourite again.
+    fn tell(&mut self, rehearsal: &mut Rehearsal, title: Option<String>) {
+        self.since = rehearsal.run.commands().len();
+
+        let title = title.unwrap_or_else(|| self.title().to_owned());
+        let line = first_running(&rehearsal.run)
+            .and_then(|origin| favourite::typed_command(&rehearsal.snapshot(), origin, title));
+        // If it is refused, the command bar says why.
+        rehearsal.lines.extend(line);
+    }
+
+    /// Returns the latest favourite that was given in this step.
+    fn news(&self, run: &Simulation) -> Option<News> {
+        let mut given = run.commands().get(self.since..)?.iter().rev();
+        given.find_map(|given| News::changed_by(run, &given.command))
+    }
+
+    /// Returns the story of the step. `of_room` tells what the room would say without the path.
+    pub(super) fn story(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+        let run = situation.run;
+        let situation = Situation {
+            opening: situation.opening.max(self.since),
+            task: None,
+            ..situation
+        };
+
+        let attempt = match self.step {
+            Step::Block => self.of_dare(situation),
+            _ => self.of_spread(situation),
+        };
+        let Some(mut story) = attempt else {
+            return self.invitation(situation, of_room);
+        };
+
+        let last_change = run.commands().last().map(|given| given.moment.at);
+        if story.offer.is_none() && last_change.is_some_and(|at| run.now().since(at) > PATIENCE) {
+            story.offer = Some(self.fresh_start());
+        }
+        Story {
+            aside: if story.aside.is_empty() {
+                self.preparation.clone()
+            } else {
+                story.aside
+            },
+            leads_to_puzzles: false,
+            is_attempt: true,
+            ..story
+        }
+    }
+
+    /// Tells how the visitor's favourite spreads; `None` if there is none yet.
+    fn of_spread(&self, situation: Situation<'_>) -> Option<Story> {
+        let audience = Audience::of(situation.run, self.news(situation.run)?)?;
+        let mut story = of_news(situation, &audience);
+
+        let has_reached_all = situation
+            .stop(&audience)
+            .map_or(audience.is_complete(), |stop| {
+                stop.has_reached_all_running()
+            });
+        if has_reached_all && audience.heard > 1 {
+            story.offer = Some(self.step.next().offer());
+        } else if story.outcome.is_some() {
+            story.offer = Some(self.fresh_start());
+        }
+
+        if self.step == Step::Grow && audience.is_complete() && story.outcome.is_some() {
+            story.lead = format!(
+                "{} people, and each knows only a few others.",
+                grouped(audience.alive as u64)
+            );
+        }
+        Some(story)
+    }
+
+    /// Tells how the attempt to block goes; `None` if the run has left it behind.
+    fn of_dare(&self, situation: Situation<'_>) -> Option<Story> {
+        situation.run.commands().get(self.since..)?;
+        let endings = [again("Try again"), Step::Grow.offer()];
+        self.dare?.story(situation, endings.map(Some))
+    }
+
+    /// Returns the story before an attempt: the room's if the visitor has done something else, with the way back to the path.
+    fn invitation(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+        if self.step != Step::Spread {
+            return Story {
+                offer: Some(self.fresh_start()),
+                ..of_room()
+            };
+        }
+
+        let run = situation.run;
+        let name = first_running(run).or(run.members().ids().first().copied());
+        let name = name.map_or("someone".to_owned(), |id| situation.name(id));
+        let offer = Some(Offer {
+            label: format!("Tell {name}"),
+            action: action(PathAction::Tell(String::new())),
+        });
+
+        if situation.last_command().is_some() {
+            return Story { offer, ..of_room() };
+        }
+        Story {
+            lead: format!("Give {name} your favourite book, and watch it spread."),
+            offer,
+            is_attempt: true,
+            ..Story::default()
+        }
+    }
+
+    /// Offers the step from its beginning, in a repaired room.
+    fn fresh_start(&self) -> Offer {
+        let label = "Repair the room, and try again";
+        if self.step != Step::Block {
+            return again(label);
+        }
+
+        Offer {
+            label: label.to_owned(),
+            action: Step::Block.action(),
+        }
+    }
+}
+
+fn again(label: &str) -> Offer {
+    Offer {
+        label: label.to_owned(),
+        action: action(PathAction::Again),
+    }
+}
+
+fn first_running(run: &Simulation) -> Option<NodeId> {
+    let mut members = run.members().iter();
+    members.find_map(|(id, member)| (member.status == Status::Up).then_some(id))
+}
+
+/// Adds people up to a number, and makes some of them peers of the first node.
+fn grow(rehearsal: &mut Rehearsal, people: usize) {
+    let present = rehearsal.run.members().len();
+    if present >= people {
+        return;
+    }
+    rehearsal.give(&format!("new {}", people - present));
+
+    let nodes = &rehearsal.snapshot().nodes;
+    let apart = (people - present) / FRIENDS;
+    if apart > 1 {
+        for friend in nodes.iter().skip(present).step_by(apart).take(FRIENDS) {
+            rehearsal.give(&format!("link {} {}", nodes[0].name, friend.name));
+        }
+    }
+}
+
+/// Returns the dare to keep the first node's news from the node that is farthest away.
+fn farthest_dare(rehearsal: &Rehearsal) -> Option<Dare> {
+    let (run, origin) = (&rehearsal.run, first_running(&rehearsal.run)?);
+    let others = run.members().ids().iter().zip(rehearsal.hops_from(origin));
+    let (outsider, _) = others.max_by_key(|(_, hops)| *hops)?;
+
+    Some(Dare {
+        before: News::newest(run, origin)?,
+        outsider: *outsider,
+    })
+}

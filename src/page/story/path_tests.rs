@@ -1,0 +1,246 @@
+//! Tests that walk the path through the first minute.
+
+use super::path::{Path, Step, action};
+use super::tests::Visit;
+use crate::base::time::Span;
+use crate::command::{Statement, parse};
+use crate::display::news::{Audience, News};
+use crate::page::action::{Action, PathAction};
+use crate::test_support::cases;
+
+fn arrive() -> Visit {
+    let mut visit = Visit::first_rumor();
+    visit.path = Some(Path::new(&visit.run));
+    visit.teller.interrupt();
+    visit.wait(3);
+    visit
+}
+
+fn step(visit: &Visit) -> Step {
+    visit.path.as_ref().expect("a path").step
+}
+
+fn next_step(visit: &Visit) -> Option<Action> {
+    Some(visit.teller.shown()?.offer.clone()?.action)
+}
+
+#[test]
+fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
+    for means in [
+        "freeze leslie; freeze edsger",
+        "kill leslie; kill edsger",
+        "kill grace; freeze leslie",
+        "cut barbara <-> leslie; cut barbara <-> edsger",
+        "partition ada,grace | edsger,barbara,leslie",
+    ] {
+        let mut visit = arrive();
+        assert_eq!(
+            visit.caption(),
+            "Give Ada your favourite book, and watch it spread. [Tell Ada]"
+        );
+
+        visit.press(action(PathAction::Tell(" It; \"We\" ".to_owned())));
+        let spread = visit.wait(12);
+        assert!(
+            spread.starts_with("Ada now likes It; \"We\". Everyone has heard."),
+            "{spread}"
+        );
+
+        assert!(
+            visit
+                .accept_offer()
+                .starts_with("Keep Ada's next book from Barbara.")
+        );
+        assert!(
+            visit.give(means).ends_with("[Give Ada a new favourite]"),
+            "{means}"
+        );
+        visit.accept_offer();
+        let won = visit.wait(20);
+        assert!(
+            won.starts_with("You kept ") && won.ends_with("[Next: grow it]"),
+            "{won}"
+        );
+
+        visit.accept_offer();
+        let news = News::last_changed(&visit.run).expect("a favourite");
+        let leaves_at = visit.run.now() + news.wait(&visit.run).expect("a round");
+        let grown = visit.wait(28);
+        assert!(
+            grown.starts_with("60 people") && grown.ends_with("[Next: a crowd]"),
+            "{grown}"
+        );
+
+        let audience = Audience::of(&visit.run, news).expect("its origin");
+        let took = audience.last_heard_at().since(leaves_at);
+        assert_eq!(
+            (audience.heard, &*audience.title),
+            (60, "It; \"We\""),
+            "{means}"
+        );
+        assert!(
+            took > Span::from_secs(4) && took < Span::from_secs(12),
+            "{took}"
+        );
+
+        let aside = &visit.teller.shown().expect("a story").aside;
+        assert!(
+            aside.starts_with("Repaired with: ") && aside.contains("TTL is raised to 12"),
+            "{aside}"
+        );
+    }
+}
+
+#[test]
+fn a_foul_or_a_loss_can_be_tried_again() {
+    let mut visit = arrive();
+    visit.press(Step::Block.action());
+
+    assert!(
+        visit
+            .give("kill barbara")
+            .starts_with("Killing Barbara does not count.")
+    );
+    visit.accept_offer();
+    visit.give("freeze leslie");
+    visit.accept_offer();
+    assert!(
+        visit.wait(20).ends_with("[Try again]"),
+        "{}",
+        visit.caption()
+    );
+
+    visit.accept_offer();
+    visit.give("freeze edsger");
+    visit.accept_offer();
+    assert!(
+        visit.wait(20).ends_with("[Next: grow it]"),
+        "{}",
+        visit.caption()
+    );
+}
+
+#[test]
+fn a_favourite_from_a_card_counts_as_the_visitors() {
+    let mut visit = arrive();
+
+    visit.give("book grace Kim");
+    assert!(
+        visit.wait(12).ends_with("[Next: block it]"),
+        "{}",
+        visit.caption()
+    );
+    visit.accept_offer();
+    assert_eq!(visit.path.expect("a path").title(), "Kim");
+}
+
+const MISCHIEF: [&str; 34] = [
+    "kill ada",
+    "kill grace,leslie",
+    "kill all",
+    "freeze ada",
+    "freeze barbara",
+    "freeze",
+    "remove ada",
+    "remove barbara",
+    "remove all",
+    "isolate ada",
+    "cut ada -> grace",
+    "hold ada <-> leslie",
+    "partition ada,grace | edsger,barbara,leslie",
+    "unlink ada grace; unlink ada leslie",
+    "loss 100%",
+    "loss 100% from ada",
+    "latency 90s",
+    "bandwidth 1B/s",
+    "slow grace 60s; slow leslie 60s",
+    "lie grace ttl; lie leslie version",
+    "every 2s for 1s kill ada",
+    "churn 60/min down 9s",
+    "set ttl 1",
+    "set gossip off",
+    "set repick 2s",
+    "protocol averaging",
+    "protocol infect-and-die fanout 1 over swim",
+    "script idle \"fn on_timer() {}\"",
+    "new jimmy:81",
+    "new 12",
+    "book ada Kim",
+    "book edsger We",
+    "delete ada",
+    r#"send barbara {"uuid": "x", "address": "127.0.0.1", "port": "8001", "version": 99, "ttl": 1, "payload": "No"}"#,
+];
+
+/// Gives those of some commands that the room takes.
+fn meddle(visit: &mut Visit, lines: &str) {
+    for piece in crate::command::statements(lines) {
+        let parsed = parse(piece.text).expect(lines).expect(lines);
+        let Statement::Do(command) = parsed.line.statement else {
+            panic!("{lines} has no command");
+        };
+        if visit.run.apply(&command).is_ok() {
+            visit.look();
+        }
+    }
+}
+
+/// Waits as long as a visitor would have to, and returns the next step.
+fn wait_for_next_step(visit: &mut Visit) -> Option<Action> {
+    (0..32).find_map(|_| {
+        visit.wait(1);
+        next_step(visit)
+    })
+}
+
+/// Takes the next steps until the one that leaves this step, and returns it. The visitor knows how to block, and nothing else.
+fn finish_step(visit: &mut Visit, context: &str) -> Action {
+    const PRESSES_MAX: usize = 8;
+
+    let onward = step(visit).next().action();
+    for _ in 0..PRESSES_MAX {
+        let Some(next) = wait_for_next_step(visit) else {
+            panic!("no next step after {context}: {}", visit.caption());
+        };
+        if next == onward {
+            return next;
+        }
+
+        let story = visit.teller.shown().expect("a story");
+        if story.lead.starts_with("Keep ") {
+            let outsider = story.named[0].port().expect("a node");
+            meddle(visit, &format!("isolate {outsider}"));
+        }
+        visit.press(next);
+        visit.wait(13);
+    }
+    panic!(
+        "the next steps do not help after {context}: {}",
+        visit.caption()
+    );
+}
+
+#[test]
+fn after_any_commands_there_is_a_next_step_and_it_helps() {
+    for case in 0..cases(12, 3 * MISCHIEF.len() as u64) {
+        let mut visit = arrive();
+        let mut context = Vec::new();
+
+        for (index, current) in [Step::Spread, Step::Block, Step::Grow]
+            .into_iter()
+            .enumerate()
+        {
+            assert_eq!(step(&visit), current);
+
+            // With all cases, every command meets every step, alone and among others.
+            let (case, count) = (case as usize, MISCHIEF.len());
+            for other in 0..=case / count {
+                let pick = (case * (1 + 4 * other) + 11 * index + 7 * other) % count;
+                context.push((current, MISCHIEF[pick]));
+                meddle(&mut visit, MISCHIEF[pick]);
+            }
+
+            let onward = finish_step(&mut visit, &format!("{context:?}"));
+            visit.press(onward);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! The commands that a button needs, found by giving them to a copy of the run.
+
+use crate::base::time::Span;
+use crate::command::{Command, Statement, parse, statements};
+use crate::display::snapshot::{Snapshot, Snapshotter};
+use crate::message::NodeId;
+use crate::simulation::{Simulation, Status, Tellers, Ways};
+
+/// The hops that a raised TTL has to spare: a copy that took a longer way may arrive first.
+const SPARE_HOPS: u32 = 2;
+
+/// A copy of a run, and the commands that it was given.
+pub(super) struct Rehearsal {
+    pub run: Simulation,
+    pub lines: Vec<String>,
+}
+
+impl Rehearsal {
+    pub(super) fn of(run: &Simulation) -> Self {
+        Self {
+            run: run.clone(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// Gives commands, and leaves out those that are refused.
+    pub(super) fn give(&mut self, lines: &str) {
+        for piece in statements(lines) {
+            if command_of(piece.text).is_some_and(|command| self.run.apply(&command).is_ok()) {
+                self.lines.push(piece.text.trim().to_owned());
+            }
+        }
+    }
+
+    /// Gives those of some commands that change the protocol or a setting.
+    pub(super) fn set(&mut self, lines: &str) {
+        for piece in statements(lines) {
+            let mut tried = Self::of(&self.run);
+            tried.give(piece.text);
+
+            let (before, after) = (self.snapshot(), tried.snapshot());
+            if (&before.settings, before.choice) != (&after.settings, after.choice) {
+                self.give(piece.text);
+            }
+        }
+    }
+
+    pub(super) fn snapshot(&self) -> std::rc::Rc<Snapshot> {
+        Snapshotter::default().snapshot(&self.run, 0)
+    }
+
+    /// Ends all faults of the network and of the nodes.
+    pub(super) fn end_faults(&mut self) {
+        if !self.run.schedules().all().is_empty() {
+            self.give("calm");
+        }
+        if !self.run.network().links.cuts.is_empty() {
+            self.give("heal");
+        }
+        for fault in self.snapshot().faults.iter() {
+            self.give(&fault.undo);
+        }
+
+        for (status, line) in [(Status::Dead, "restart all"), (Status::Frozen, "thaw all")] {
+            if !self.run.ids_where(|node| node.status == status).is_empty() {
+                self.give(line);
+            }
+        }
+
+        let faults: Vec<_> = self
+            .run
+            .members()
+            .values()
+            .map(|node| node.health.by_hand())
+            .collect();
+        if faults.iter().any(|faults| faults.lie.is_some()) {
+            self.give("honest all");
+        }
+        if faults.iter().any(|faults| faults.slow > Span::ZERO) {
+            self.give("slow all off");
+        }
+    }
+
+    /// Returns the fewest hops from a node to each node, in order of creation; `None` if no way leads there.
+    pub(super) fn hops_from(&self, origin: NodeId) -> Vec<Option<u32>> {
+        let origin = Vec::from_iter(self.run.members().place(origin));
+        Ways::to_peers(&self.run).distances(&Tellers::these(&self.run, origin))
+    }
+
+    /// Removes what would keep a node's next favourite from the others in a room without faults.
+    pub(super) fn clear_the_way(&mut self, origin: NodeId) {
+        let name = self.run.directory().label(origin);
+        let mut hops = self.hops_from(origin);
+
+        for (place, node) in self.snapshot().nodes.iter().enumerate() {
+            if self.has_forged_row(node.id, origin) {
+                self.give(&format!("kill {0}; restart {0} blank", node.port));
+                hops = self.hops_from(origin);
+            }
+            if hops[place].is_none() {
+                self.give(&format!("link {name} {}", node.name));
+                hops = self.hops_from(origin);
+            }
+        }
+    }
+
+    /// Returns whether a node has a version that the origin has not reached, and would take the next one for old.
+    fn has_forged_row(&self, holder: NodeId, origin: NodeId) -> bool {
+        let node = |id| self.run.members().get(id).map(|member| &member.node);
+        let known = node(holder).and_then(|node| node.known_version(origin));
+        known > node(origin).map(|node| node.version())
+    }
+
+    /// Returns a TTL that takes a flood to everyone, if the room's does not.
+    pub(super) fn lacking_ttl(&self) -> Option<u8> {
+        if !self.run.choice().about().floods {
+            return None;
+        }
+
+        let newest = self.run.members().len().checked_sub(1)?;
+        let hops = Ways::present(&self.run).diameter(newest);
+        let enough = u8::try_from(hops + SPARE_HOPS).unwrap_or(u8::MAX);
+        let ttl = self.run.settings().ttl();
+        (u32::from(ttl) < hops && ttl < enough).then_some(enough)
+    }
+}
+
+fn command_of(line: &str) -> Option<Command> {
+    let line = parse(line).ok()??.line;
+    match line.statement {
+        Statement::Do(command) if line.at.is_none() => Some(command),
+        _ => None,
+    }
+}
+
+/// Returns the TTL that a room needs after a line that adds nodes; `None` for other lines, and if the room's TTL is enough.
+pub(crate) fn ttl_after_growing(run: &Simulation, line: &str) -> Option<u8> {
+    if !matches!(
+        command_of(line)?,
+        Command::New { .. } | Command::NewMany { .. }
+    ) {
+        return None;
+    }
+
+    let mut rehearsal = Rehearsal::of(run);
+    rehearsal.give(line);
+    rehearsal.lines.first()?;
+    rehearsal.lacking_ttl()
+}
