@@ -4,8 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::caption::{caption_with, offer_button};
-use crate::components::widgets::controls::{button, send_on_click};
-use crate::components::widgets::handlers::{field_value, send_on_submit};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::{field_value, send_on_first_click, send_on_submit};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
@@ -88,7 +88,9 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let next_steps = html! {
         if question.is_none() {
             { for offer.map(|offer| offer_button(dispatch, "primary", offer)) }
-            if !is_done { { button(dispatch, "quiet skip-step", "Skip", onward) } }
+            if !is_done {
+                <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>{ "Skip" }</button>
+            }
         }
     };
 

@@ -67,6 +67,8 @@ pub struct PictureProps {
 const LEGEND_ROW_PX: f64 = 16.0;
 /// The height of the row above the picture if it has the tools too.
 const TOOLS_ROW_PX: f64 = 32.0;
+/// The same with the menu of what is followed, whose border must not touch a name.
+const MENU_ROW_PX: f64 = 38.0;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
 const INSET_PX: (f64, f64) = (320.0, 176.0);
 /// The smallest space that has tools, in CSS pixels.
@@ -104,18 +106,18 @@ fn PictureFrame(
     let (width, height) = use_size(&container);
     let is_only_picture = props.side.is_none();
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
-    let top_row_px = (if has_tools {
-        TOOLS_ROW_PX
-    } else {
-        LEGEND_ROW_PX
-    } * props.text)
-        .ceil();
     let followed_news = room_context.followed_news.as_ref();
     let follows_by_default = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room_context.has_books;
     let exchange = room_context.exchange.as_deref();
     let has_follow_menu = has_tools
         && room_context.is_interactive
         && (followed_news.is_some() || follows_by_default || exchange.is_some());
+    let top_row_px = match (has_tools, has_follow_menu) {
+        (false, _) => LEGEND_ROW_PX,
+        (true, false) => TOOLS_ROW_PX,
+        (true, true) => MENU_ROW_PX,
+    };
+    let top_row_px = (top_row_px * props.text).ceil();
     // The menu takes the legend's place, so the legend moves below the picture.
     let bottom_row_px = if has_follow_menu {
         (LEGEND_ROW_PX * props.text).ceil()

@@ -22,8 +22,8 @@ const MANY: usize = 60;
 /// The number of newcomers that the origin gets as peers when the room grows.
 const FRIENDS: usize = 3;
 
-/// The protocol and the settings on which the steps rely.
-const RULES: &str = "protocol flooding over fixed; set rounds staggered; set repick off; set forget off; set cache 1000";
+/// The settings on which the steps rely.
+const RULES: &str = "set rounds staggered; set repick off; set forget off; set cache 1000";
 /// The pace of the first room, and that at which news takes five to ten seconds in the grown one.
 const PACE_OF_FEW: &str = "set gossip 6s; latency uniform 700ms..1.1s";
 const PACE_OF_MANY: &str = "set topology random 1; set gossip 12s; latency uniform 1.4s..1.8s";
@@ -179,6 +179,7 @@ impl Path {
         let ttl_before = rehearsal.run.settings().ttl();
 
         rehearsal.end_faults();
+        rehearsal.use_first_protocols();
         rehearsal.set(RULES);
         let repairs = rehearsal.lines.join("; ");
 

@@ -51,6 +51,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
                 .accept_offer()
                 .starts_with("Keep Ada's next book from Barbara.")
         );
+        assert_eq!(visit.teller.shown().expect("a story").aside, "", "nothing was broken");
         assert!(
             visit.give(means).ends_with("[Give Ada a new favourite]"),
             "{means}"

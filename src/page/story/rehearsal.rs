@@ -1,9 +1,12 @@
 //! The commands that a button needs, found by giving them to a copy of the run.
 
+use std::rc::Rc;
+
 use crate::base::time::Span;
 use crate::command::{Command, Statement, parse, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
+use crate::protocol::ProtocolConfig;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// The hops that a raised TTL has to spare: a copy that took a longer way may arrive first.
@@ -32,21 +35,30 @@ impl Rehearsal {
         }
     }
 
-    /// Gives those of some commands that change the protocol or a setting.
+    /// Gives those of some commands that change a setting.
     pub(super) fn set(&mut self, lines: &str) {
         for piece in statements(lines) {
             let mut tried = Self::of(&self.run);
             tried.give(piece.text);
 
-            let (before, after) = (self.snapshot(), tried.snapshot());
-            if (&before.settings, before.choice) != (&after.settings, after.choice) {
+            if self.snapshot().settings != tried.snapshot().settings {
                 self.give(piece.text);
             }
         }
     }
 
-    pub(super) fn snapshot(&self) -> std::rc::Rc<Snapshot> {
+    pub(super) fn snapshot(&self) -> Rc<Snapshot> {
         Snapshotter::default().snapshot(&self.run, 0)
+    }
+
+    /// Goes back to the protocols that a room begins with.
+    pub(super) fn use_first_protocols(&mut self) {
+        let names = |config: &ProtocolConfig| (config.about().name, config.about_membership().name);
+        let first @ (news, members) = names(&ProtocolConfig::default());
+
+        if names(self.run.choice()) != first {
+            self.give(&format!("protocol {news} over {members}"));
+        }
     }
 
     /// Ends all faults of the network and of the nodes.
