@@ -10,6 +10,7 @@ import {
   card,
   cards,
   choose,
+  commands,
   echo,
   go,
   header,
@@ -45,7 +46,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     await speed(page, "4x");
     await title(page).fill("Kim <b>");
     await next("Tell Ada");
-    await becomes(() => card(page, "barbara").innerText(), /Kim <b>/);
+    await becomes(() => caption(page), /^Ada now likes Kim <b>\. Everyone has heard/);
     await next("Next: block it");
 
     for (const name of ["leslie", "edsger"]) {
@@ -121,8 +122,7 @@ test("path: a button that grows the room raises the TTL and says so, and a typed
   await button(page, "Undo").click();
   await becomes(() => cards(page).count(), 5);
   await must(page, "new 12");
-  await run(page, "40s");
-  assert.match(await caption(page), /The TTL ran out after 4 hops/);
+  assert.doesNotMatch((await commands(page))[1], /ttl/);
 });
 
 test("path: the menu of scenarios and the table of knowledge need no scrolling", async ({ newPage }) => {

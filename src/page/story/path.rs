@@ -291,7 +291,13 @@ impl Path {
     fn of_dare(&self, situation: Situation<'_>) -> Option<Story> {
         situation.run.commands().get(self.since..)?;
         let endings = [again("Try again"), Step::Grow.offer()];
-        self.dare?.story(situation, endings.map(Some))
+        let mut story = self.dare?.story(situation, endings.map(Some))?;
+
+        // A schedule would undo whatever single remedy the dare offers.
+        if !situation.run.schedules().all().is_empty() && story.outcome.is_none() {
+            story.offer = Some(self.fresh_start());
+        }
+        Some(story)
     }
 
     /// Returns the story before an attempt: the room's if the visitor has done something else, with the way back to the path.

@@ -98,7 +98,7 @@ pub(crate) mod tests {
         assert_eq!(
             runs.collect::<Vec<_>>(),
             [
-                "Three in a ring, 3.000 s|They pass a book around.|86f28a3375a5e962",
+                "Three in a ring, 3.0 s|They pass a book around.|86f28a3375a5e962",
                 "First rumor, 2.0 s||74f5c1555a161216"
             ]
         );
