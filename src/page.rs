@@ -16,6 +16,7 @@ pub mod notices;
 pub(crate) mod place;
 pub(crate) mod room;
 pub(crate) mod route;
+pub(crate) mod scenario_groups;
 pub(crate) mod sliders;
 pub(crate) mod story;
 pub(crate) mod things;

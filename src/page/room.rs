@@ -7,7 +7,6 @@ pub(crate) mod implied_links;
 pub(crate) mod membership;
 pub(crate) mod node_form;
 pub(crate) mod prospect;
-pub(crate) mod scenario_groups;
 pub(crate) mod seat_plan;
 pub(crate) mod shade;
 pub(crate) mod suspicions;

@@ -9,7 +9,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::Action;
-use crate::page::room::scenario_groups::groups;
+use crate::page::scenario_groups::groups;
 use crate::scenario::file::SCENARIOS;
 
 #[derive(PartialEq, Properties)]

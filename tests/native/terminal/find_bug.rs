@@ -60,6 +60,23 @@ fn a_found_scenario_fails_until_the_script_is_mended() {
 }
 
 #[test]
+fn an_expectation_fails_a_run_however_it_is_spelt() {
+    const ROOM: &str = "set ttl 1\nset topology ring\nnew 8\nrun 2s";
+
+    for (comment, status, says) in [
+        ("# Expect: no bug.", 1, "this run shows a bug"),
+        ("# expect: no bugs", 2, "line 5"),
+        ("# expects: no bug", 0, "line 5"),
+    ] {
+        let output = fed(&["run", "-"], &format!("{ROOM}\n{comment}\n"));
+
+        let said = text(&output.stderr);
+        assert_eq!(output.status.code(), Some(status), "{comment}: {said}");
+        assert!(said.contains(says), "{comment}: {said}");
+    }
+}
+
+#[test]
 fn a_script_in_windows_1252_is_searched() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("windows-1252.rhai");
     let code = include_bytes!("../../../protocols/anti-entropy.rhai");
