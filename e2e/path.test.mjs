@@ -55,7 +55,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     }
     await next("Give Ada a new favourite");
     await next("Next: grow it");
-    await becomes(() => page.locator(".caption-aside").innerText(), /^Repaired with: restart all\. The TTL is raised/);
+    await becomes(() => page.locator(".caption-aside").innerText(), /^Repaired with: restart all\. A message may now take 12 hops/);
     await next("Next: a crowd");
 
     await page.getByText("Ada tells 3 others about Kim <b>.").waitFor();
@@ -65,6 +65,8 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     );
     assert.deepEqual((await axe(page)).violations, []);
 
+    const onward = await button(page, "Share this").boundingBox();
+    assert.ok(onward.y + onward.height <= page.viewportSize().height, "the end is in sight");
     await button(page, "Share this").click();
     assert.match(await page.locator("#share-link").inputValue(), /\/\?crowd$/);
     assert.doesNotMatch(await page.getByRole("dialog").innerHTML(), /my commands|First rumor|recording/);
@@ -88,19 +90,23 @@ test("path: it belongs to the bare address, stays closed, and Help brings it bac
   await button(page, "Freeze all").click();
   await button(page, "Begin again").click();
   assert.equal(await title(page).inputValue(), "Half a ti");
+  await button(page, "3 Grow it").click();
+  await becomes(() => caption(page), /^Now there are 60 people/);
+  await button(page, "2 Block it").click();
+  await becomes(() => caption(page), /^Keep Ada's next book from Barbara/);
   await go(page, "Learn");
   await button(page, "Begin with lesson 1").click();
   await go(page, "Playground");
   await becomes(count, 2);
 
-  await button(page, "Close the first minute").click();
+  await button(page, "Close the four steps").click();
   await becomes(count, 0);
   await arrive();
   assert.equal(await count(), 0);
 
   await scenario(page, "Fifty people");
   await header(page, "Help");
-  await button(page, "Show the first minute").click();
+  await button(page, "Bring back the four steps").click();
   await becomes(count, 2);
   await becomes(() => cards(page).count(), 5);
   await arrive();

@@ -17,7 +17,6 @@ use crate::page::action::{
 use crate::page::drawing::halves;
 use crate::page::experiment::ExperimentPage;
 use crate::page::route::Route;
-use crate::page::story::path::Path;
 
 use super::refresh::LOG_ROWS_MAX;
 
@@ -339,8 +338,8 @@ impl App {
         match self.session.scenario {
             Some(scenario) => {
                 let left = self.load(scenario, Some(seed));
-                if left.is_some_and(|left| left.path.is_some()) {
-                    self.story.path = Some(Path::new(self.session.run()));
+                if let Some(path) = left.and_then(|left| left.path) {
+                    self.story.path = Some(path.moved_to(self.session.run()));
                     self.refresh();
                 }
             }

@@ -424,7 +424,7 @@ fn visitors_rumor(
         counted(conditions.fanout.into(), "other"),
     );
     let rounds = format!(
-        " That took {}, and {} among 10 people.",
+        " That took {} of telling. Ten people need {}.",
         counted(largest.last_round() as u64, "round"),
         rooms[0].last_round()
     );
@@ -433,6 +433,9 @@ fn visitors_rumor(
         <div class="crowd-path" role="status">
             if is_over {
                 <p><strong>{ format!("{reached} of 100,000 have heard of ") }{ title }{ "." }</strong>{ rounds }</p>
+                if largest.reached_count() < 100_000 && !largest.spread.goes_on {
+                    <p>{ "Everyone tells it only once here, so some are never told. Protocols that repeat reach them too." }</p>
+                }
                 <p>
                     { "Gossip is good for large groups: it needs no centre, each member does little, and news finds a way around \
                        failures. That is how Cassandra and Consul keep thousands of servers informed." }

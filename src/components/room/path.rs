@@ -52,8 +52,8 @@ pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step) -> Html {
                 <button
                     type="button"
                     class="inline close"
-                    aria-label="Close the first minute"
-                    title="Close. Help brings it back"
+                    aria-label="Close the four steps"
+                    title="Close the four steps. Help brings them back"
                     onclick={send_on_click(dispatch, action(PathAction::Close))}
                 >
                     { icon(lucide::X) }

@@ -32,7 +32,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
             <ol class="first-steps">{ for FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
             <p class="help-links">
                 if !is_in_frame() {
-                    { button(dispatch, "inline", "Show the first minute", path::action(PathAction::Open)) }
+                    { button(dispatch, "inline", "Bring back the four steps", path::action(PathAction::Open)) }
                 }
                 { manual_link("manual-tour.html", "Take the tour") }
                 { manual_link("manual.html", "Manual") }

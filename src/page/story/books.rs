@@ -276,7 +276,7 @@ fn is_deed_later(situation: Situation<'_>, audience: &Audience) -> bool {
 }
 
 /// Returns the size of an audience as the subject of a verb: "41 of 60 have".
-fn count(audience: &Audience, one: &str, many: &str) -> String {
+pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
     let verb = if audience.heard == 1 { one } else { many };
     format!(
         "{} of {} {verb}",

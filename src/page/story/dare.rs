@@ -10,7 +10,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::simulation::Status;
 
-const MEANS: &str = "First freeze or kill the people in between, cut links, or split the room.";
+const MEANS: &str = "First pick the people in between and freeze or kill them, or cut their links.";
 
 /// A dare that the user has accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 //!
 //! The visitor may do anything in between. So a step is read off the run, and begins by repairing what it needs.
 
-use super::books::of_news;
+use super::books::{count, of_news};
 use super::dare::Dare;
 use super::rehearsal::Rehearsal;
 use super::{Offer, Situation, Story, favourite};
@@ -98,6 +98,14 @@ impl Path {
         }
     }
 
+    /// Returns the path at its beginning in another run, with the visitor's favourite.
+    pub(crate) fn moved_to(self, run: &Simulation) -> Self {
+        Self {
+            title: self.title,
+            ..Self::new(run)
+        }
+    }
+
     pub(crate) fn title(&self) -> &str {
         self.title.as_deref().unwrap_or(EXAMPLE_TITLE)
     }
@@ -137,12 +145,7 @@ impl Path {
 
     fn begin(&mut self, step: Option<Step>, rehearsal: &mut Rehearsal) {
         match step {
-            Some(Step::Spread) => {
-                *self = Self {
-                    title: self.title.take(),
-                    ..Self::new(&rehearsal.run)
-                };
-            }
+            Some(Step::Spread) => *self = std::mem::take(self).moved_to(&rehearsal.run),
             Some(Step::Block) => {
                 self.step = Step::Block;
                 self.prepare(rehearsal);
@@ -206,7 +209,7 @@ impl Path {
         let ttl = rehearsal.run.settings().ttl();
         if ttl > ttl_before {
             sentences.push(format!(
-                "The TTL is raised to {ttl}, so that news travels far enough."
+                "A message may now take {ttl} hops: that is its TTL."
             ));
         }
         (self.preparation, self.since) = (sentences.join(" "), rehearsal.run.commands().len());
@@ -272,17 +275,17 @@ impl Path {
             .map_or(audience.is_complete(), |stop| {
                 stop.has_reached_all_running()
             });
-        if has_reached_all && audience.heard > 1 {
-            story.offer = Some(self.step.next().offer());
-        } else if story.outcome.is_some() {
-            story.offer = Some(self.fresh_start());
-        }
+        story.offer = if has_reached_all && audience.heard > 1 {
+            Some(self.step.next().offer())
+        } else {
+            story.outcome.is_some().then(|| self.fresh_start())
+        };
 
-        if self.step == Step::Grow && audience.is_complete() && story.outcome.is_some() {
-            story.lead = format!(
-                "{} people, and each knows only a few others.",
-                grouped(audience.alive as u64)
-            );
+        let is_undisturbed = situation.run.commands().len() == self.since + 1 && story.left_out.is_empty();
+        if self.step == Step::Grow && is_undisturbed {
+            let people = grouped(audience.alive as u64);
+            story.lead = format!("Now there are {people} people, and each knows only a few others.");
+            story.progress = format!("{} heard of {}.", count(&audience, "has", "have"), audience.title);
         }
         Some(story)
     }
@@ -302,6 +305,16 @@ impl Path {
 
     /// Returns the story before an attempt: the room's if the visitor has done something else, with the way back to the path.
     fn invitation(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+        let run = situation.run;
+        if self.step != Step::Spread && run.commands().len() < self.since {
+            return Story {
+                offer: Some(Offer {
+                    label: "Begin it again".to_owned(),
+                    action: self.step.action(),
+                }),
+                ..Story::plain("You have gone back to before this step.".to_owned())
+            };
+        }
         if self.step != Step::Spread {
             return Story {
                 offer: Some(self.fresh_start()),
@@ -309,7 +322,6 @@ impl Path {
             };
         }
 
-        let run = situation.run;
         let name = first_running(run).or(run.members().ids().first().copied());
         let name = name.map_or("someone".to_owned(), |id| situation.name(id));
         let offer = Some(Offer {

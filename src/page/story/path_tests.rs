@@ -68,7 +68,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
         let leaves_at = visit.run.now() + news.wait(&visit.run).expect("a round");
         let grown = visit.wait(28);
         assert!(
-            grown.starts_with("60 people") && grown.ends_with("[Next: a crowd]"),
+            grown.starts_with("Now there are 60 people") && grown.ends_with("[Next: a crowd]"),
             "{grown}"
         );
 
@@ -86,7 +86,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
 
         let aside = &visit.teller.shown().expect("a story").aside;
         assert!(
-            aside.starts_with("Repaired with: ") && aside.contains("TTL is raised to 12"),
+            aside.starts_with("Repaired with: ") && aside.contains("12 hops: that is its TTL"),
             "{aside}"
         );
     }
@@ -119,6 +119,20 @@ fn a_foul_or_a_loss_can_be_tried_again() {
         "{}",
         visit.caption()
     );
+}
+
+#[test]
+fn a_step_that_was_undone_says_so_and_begins_again() {
+    let mut visit = arrive();
+    let before = visit.run.clone();
+
+    let growing = visit.press(Step::Grow.action());
+    assert!(growing.ends_with("1 of 60 has heard of Moby Dick."), "{growing}");
+
+    visit.run = before;
+    visit.teller.jump();
+    assert_eq!(visit.wait(1), "You have gone back to before this step. [Begin it again]");
+    assert_eq!(visit.accept_offer(), growing);
 }
 
 #[test]

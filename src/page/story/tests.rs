@@ -235,8 +235,8 @@ fn a_dare_is_lost_or_won() {
     );
     assert_eq!(
         visit.accept_offer(),
-        "Keep Ada's next book from Barbara. First freeze or kill the people in between, cut links, or split the \
-        room. [Give Ada a new favourite]"
+        "Keep Ada's next book from Barbara. First pick the people in between and freeze or kill them, or cut their \
+        links. [Give Ada a new favourite]"
     );
     assert_eq!(
         visit.give("freeze leslie"),
