@@ -119,9 +119,12 @@ impl SweepTask {
                 ),
             );
         }
+        let notes = effects.notes(&self.grid);
+        // If nothing had any effect, more seeds or other measures do not help.
         let why = account.contrast.why_none(self.grid.sweep());
+        let why = why.filter(|_| notes.len() < self.grid.sweep().axes.len());
         if is_read {
-            for note in why.into_iter().chain(effects.notes(&self.grid)) {
+            for note in why.into_iter().chain(notes) {
                 say(self.program, &note);
             }
         }

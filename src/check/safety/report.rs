@@ -16,6 +16,8 @@ use crate::check::words::{limit, number, time};
 /// The seconds from which noticing a crash, and healing a split, get a caution.
 const SLOW_DETECTION: f64 = 900.0;
 const SLOW_HEALING: f64 = 3_600.0;
+/// The same for an update that has to reach all nodes.
+const SLOW_UPDATE: f64 = 15.0;
 
 const DEFAULTS: &str = "These are the defaults: none of the simulated timers is set. ";
 
@@ -88,7 +90,30 @@ impl Tried<'_> {
         let crash = self.figures.middle(Figure::FirstDetection);
         let crash = caution("a crash is noticed only after", crash, SLOW_DETECTION);
         let split = caution("a split can stay for", self.healing(), SLOW_HEALING);
-        crash.into_iter().chain(split)
+        crash.into_iter().chain(split).chain(self.slow_updates())
+    }
+
+    /// Returns a caution if most updates take long to reach everyone, or never do.
+    fn slow_updates(self) -> Option<Warning> {
+        self.figures.most_updated?;
+        let median = self.figures.middle(Figure::UpdateReachedAll);
+        let slowness = match median {
+            Some(seconds) if seconds <= SLOW_UPDATE => return None,
+            Some(seconds) => format!("an update reaches everyone only after {}", time(seconds)),
+            None => "most updates never reach everyone".to_owned(),
+        };
+
+        let effect = match &self.setup.model {
+            Model::Deadline(deadline) if median.is_none_or(|seconds| seconds > deadline.grace) => {
+                "; heartbeats travel so too, and a node that misses several takes a healthy one for unhealthy"
+            }
+            _ => "",
+        };
+        let sentence = format!(
+            "{slowness}, which the verdict does not judge{effect}; check the interval, the fanout and the retransmissions of the gossip"
+        );
+        let source = String::new();
+        Some(Warning { sentence, source })
     }
 
     /// Returns a figure in words, if it is known.

@@ -1,6 +1,7 @@
 //! gossipsub in Go, Rust and JavaScript, and as Ethereum and Lotus set it. Its nodes only spread news.
 
 use super::prelude::*;
+use crate::check::words::time;
 
 const GO: &[Row] = keys! {
     Modelled "D, GossipSubD" = "6", "D";
@@ -102,6 +103,8 @@ const LOTUS: &[Row] = keys! {
 
 /// The peers of a node in the topic. With links to all, a publisher that floods would reach everyone without a mesh.
 const PEERS: u32 = 20;
+/// The longest heartbeat that gets no note.
+const SLOW_HEARTBEAT_MS: f64 = 10e3;
 
 const IN_GO: Release = Release {
     program: "go-libp2p-pubsub since 0.14.3",
@@ -206,6 +209,19 @@ impl Vendor for Gossipsub {
         } else {
             "links between all nodes".to_owned()
         });
+
+        let mesh = values.number("D");
+        if mesh > f64::from(PEERS) && values.given.nodes - 1 > PEERS {
+            setup = setup.noting(format!(
+                "A mesh of {mesh} was not simulated: with {PEERS} peers it has at most those. Yours sends more repeats than these figures say."
+            ));
+        }
+        if round > SLOW_HEARTBEAT_MS {
+            setup = setup.noting(format!(
+                "Meshes are repaired and missed messages announced only every {}, so a message that the mesh misses waits that long.",
+                time(round / 1e3)
+            ));
+        }
         Ok(setup)
     }
 

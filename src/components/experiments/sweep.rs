@@ -133,6 +133,7 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
     };
     let axes = &sweep_job.grid.sweep().axes;
     let notes = sweep_job.without_effect();
+    let has_any_effect = notes.len() < axes.len();
     let notes: String = notes
         .iter()
         .map(|note| format!(" {}.", capital(note)))
@@ -158,7 +159,7 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
             if let Some((first_value, second_value)) = sweep_job.limit() {
                 { limit_note(dispatch, sweep_job, first_value, second_value) }
             }
-            if let Some(reason) = sweep_job.why_no_contrast().filter(|_| gauge == Gauge::Share) {
+            if let Some(reason) = sweep_job.why_no_contrast().filter(|_| gauge == Gauge::Share && has_any_effect) {
                 <p class="contrast">{ format!("{}.", capital(&reason)) }</p>
             }
             if sweep_job.refused() > 0 {

@@ -96,9 +96,14 @@ impl Contrast {
                 ));
             }
         };
+        let but = if self.agreed == 0 {
+            ", but not the rates: they depend on when a run was given up"
+        } else {
+            ""
+        };
         Some(format!(
             "{how_many} converged, with any value of {names}, so convergence does not separate these settings: \
-             it only tells whether all nodes know all books; compare the other measures"
+             it only tells whether all nodes know all books; compare the other measures{but}"
         ))
     }
 }
