@@ -243,3 +243,11 @@ test("card tools: letters go into the bar, which takes what it understands", asy
   assert.equal(await isPlaying(page), false);
   assert.equal((await commands(page))[0], "restart all");
 });
+
+test("card tools: the form behind the pencil takes the first letter", async ({ newPage }) => {
+  const page = await open(newPage);
+
+  await page.locator(".name-node > summary").press("Enter");
+  await page.keyboard.type("jimmy\t81\tGatsby\n");
+  await becomes(() => echo(page), /^watercooler new jimmy:81 book "Gatsby" join ada:/);
+});

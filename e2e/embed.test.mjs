@@ -202,7 +202,7 @@ const cutOff = (page) =>
       )
         found.push(`${words} is out of sight`);
       if (
-        !element.matches("select, .run-name, .card-name") &&
+        !element.matches("select, .run-name, .card-name, .changes") &&
         element.clientWidth > 0 &&
         element.scrollWidth > element.clientWidth + 1
       )

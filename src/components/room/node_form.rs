@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::components::widgets::floating::focus_first;
@@ -26,9 +27,10 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     let introducer = view.as_ref().and_then(|view| view.introducer.clone());
     let select = use_select_synced_to(introducer.as_deref().unwrap_or_default().to_owned(), true);
     use_effect_with((root.clone(), props.takes_focus), |(root, takes_focus)| {
-        if *takes_focus {
-            focus_first(root, "input");
-        }
+        // The menu around the form opens only after its click has ended.
+        let root = root.clone();
+        let timer = takes_focus.then(|| Timeout::new(0, move || focus_first(&root, "input")));
+        move || drop(timer)
     });
     let Some(view) = view else {
         return Html::default();
