@@ -49,11 +49,16 @@ const faults = (page) =>
       // Beside the cards, the inspector has the place of the picture.
       const main = document.querySelector(".inspector-in-room") ? ".cards-room" : ".main";
       const parts = shown(`.header, .room-tools, ${main}, .inspector, .transport, .command`);
+      // The pane of cards has a padding for their shadows, which reaches into the gaps around it.
+      const area = (part) => {
+        const [{ x, y, width, height }, by] = [box(part), part.matches(".cards-room") ? 3 : 0];
+        return new DOMRect(x + by, y + by, width - 2 * by, height - 2 * by);
+      };
       for (const [at, part] of parts.entries()) {
         if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight }))
           found.push(`${part.className} leaves the window`);
         for (const other of parts.slice(at + 1))
-          if (overlap(box(part), box(other))) found.push(`${part.className} and ${other.className} overlap`);
+          if (overlap(area(part), area(other))) found.push(`${part.className} and ${other.className} overlap`);
       }
     }
     // The items of each row.

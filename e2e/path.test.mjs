@@ -55,7 +55,10 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     }
     await next("Give Ada a new favourite");
     await next("Next: grow it");
-    await becomes(() => page.locator(".caption-aside").innerText(), /^Repaired with: restart all\. A message may now take 12 hops/);
+    await becomes(
+      () => page.locator(".caption-aside").innerText(),
+      /^Repaired with: restart all\. A message may now take 12 hops/,
+    );
     await next("Next: a crowd");
 
     await page.getByText("Ada tells 3 others about Kim <b>.").waitFor();

@@ -14,7 +14,9 @@ const wrong = (page) =>
     const pressed = controls.filter(
       (one) =>
         isShown(one) &&
-        !one.matches(".card-name, .why, .chip, .lane-name, .matrix *, .row *, [data-point], td button, th button"),
+        !one.matches(
+          ".card-name, .line, .why, .chip, .lane-name, .matrix *, .row *, [data-point], td button, th button",
+        ),
     );
     const around = [
       ...document.querySelectorAll(

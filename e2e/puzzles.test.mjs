@@ -85,7 +85,7 @@ test("puzzles: moves outlast a reload and a visit to the list, and watched ones 
   await becomes(() => button(page, "Undo").isDisabled(), true);
 
   const watcher = await puzzle(newPage, "?lesson=narrow&moves=1.8006_1.8007");
-  await button(watcher, "Play to the end").click();
+  await button(watcher, "Play on").click();
   await watcher.locator(".puzzle-caption.won").waitFor();
   await go(watcher, "Learn");
   assert.equal(await watcher.locator(".gallery .done").count(), 0);
@@ -204,5 +204,5 @@ test("puzzles: the playground's dare leads to the first, lost or won", async ({ 
   await button(page, "Try the puzzles").waitFor();
   await shot(page, "puzzle-dare");
   await offer("Try the puzzles");
-  await becomes(() => new URL(page.url()).search, "?lesson=bridge");
+  await becomes(() => new URL(page.url()).searchParams.get("lesson"), "bridge");
 });

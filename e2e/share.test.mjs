@@ -55,6 +55,7 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   const otherwise = await fingerprint(page);
   await seek(page, 200);
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "6.000 s"]);
+  await card(page, "grace").locator(".card-name").click();
   await button(page, "Freeze grace").click();
   await becomes(() => runName(page), "run B");
   await becomes(() => page.locator(".card.frozen").count(), 1);
@@ -151,7 +152,7 @@ function countWrites() {
   window.writes = [];
   const write = history.replaceState;
   history.replaceState = function (...all) {
-    window.writes.push(String(all[2]));
+    if (all[2] !== undefined) window.writes.push(String(all[2]));
     return write.apply(this, all);
   };
 }
@@ -430,7 +431,7 @@ test("share: a damaged stored run is reported and deleted", async ({ newPage, si
   );
   assert.ok((await echo(page)).length < 300, await echo(page));
   assert.equal(await kept(page), null);
-  assert.match(await caption(page), /^First rumor\. /);
+  assert.match(await caption(page), /^Give Ada your favourite book/);
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
   await run(page, "3s");
   assert.equal(await page.evaluate(() => window.pwned), undefined);

@@ -129,10 +129,10 @@ test("timetable: Undo restores the previous run, also after a reload", async ({ 
     await becomes(() => linesOf(page.url())[2], /^9s/, "a reload now would open it");
   }
   await scenario(page, "Lossy room");
-  await becomes(() => linesOf(page.url())[0], /^lossy-room /);
+  await becomes(() => new URL(page.url()).searchParams.get("scenario"), "lossy-room");
   await page.reload();
   await page.locator("#app > .app").waitFor();
-  await becomes(() => echo(page), "opened the link: Lossy room");
+  await becomes(() => page.locator(".run-title").innerText(), "Lossy room");
   await button(page, "Undo").click();
   await becomes(() => clock(page), "9.000 s");
   assert.equal(await fingerprint(page), print);

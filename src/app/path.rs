@@ -61,7 +61,11 @@ impl App {
 
     fn walk_path(&mut self, action: &PathAction) {
         // The first steps need the small room again. Undo brings the grown one back.
-        let is_grown = self.story.path.as_ref().is_some_and(|path| path.step == Step::Grow);
+        let is_grown = self
+            .story
+            .path
+            .as_ref()
+            .is_some_and(|path| path.step == Step::Grow);
         if is_grown && matches!(action, PathAction::Step(index) if *index < Step::Grow as usize) {
             self.reseed(self.session.seed());
             self.play();

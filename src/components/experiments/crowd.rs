@@ -434,7 +434,9 @@ fn visitors_rumor(
             if is_over {
                 <p><strong>{ format!("{reached} of 100,000 have heard of ") }{ title }{ "." }</strong>{ rounds }</p>
                 if largest.reached_count() < 100_000 && !largest.spread.goes_on {
-                    <p>{ "Everyone tells it only once here, so some are never told. Protocols that repeat reach them too." }</p>
+                    <p>
+                        { "Everyone tells it only once here, so some are never told. Protocols that repeat reach them too." }
+                    </p>
                 }
                 <p>
                     { "Gossip is good for large groups: it needs no centre, each member does little, and news finds a way around \

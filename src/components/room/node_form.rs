@@ -29,7 +29,8 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     use_effect_with((root.clone(), props.takes_focus), |(root, takes_focus)| {
         // The menu around the form opens only after its click has ended.
         let root = root.clone();
-        let timer = takes_focus.then(|| Timeout::new(0, move || focus_first(&root, "input")));
+        let timer =
+            takes_focus.then(|| Timeout::new(0, move || focus_first(&root, "input").unwrap_or(())));
         move || drop(timer)
     });
     let Some(view) = view else {

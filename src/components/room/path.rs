@@ -89,7 +89,9 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         if question.is_none() {
             { for offer.map(|offer| offer_button(dispatch, "primary", offer)) }
             if !is_done {
-                <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>{ "Skip" }</button>
+                <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>
+                    { "Skip" }
+                </button>
             }
         }
     };

@@ -281,11 +281,17 @@ impl Path {
             story.outcome.is_some().then(|| self.fresh_start())
         };
 
-        let is_undisturbed = situation.run.commands().len() == self.since + 1 && story.left_out.is_empty();
+        let is_undisturbed =
+            situation.run.commands().len() == self.since + 1 && story.left_out.is_empty();
         if self.step == Step::Grow && is_undisturbed {
             let people = grouped(audience.alive as u64);
-            story.lead = format!("Now there are {people} people, and each knows only a few others.");
-            story.progress = format!("{} heard of {}.", count(&audience, "has", "have"), audience.title);
+            story.lead =
+                format!("Now there are {people} people, and each knows only a few others.");
+            story.progress = format!(
+                "{} heard of {}.",
+                count(&audience, "has", "have"),
+                audience.title
+            );
         }
         Some(story)
     }

@@ -51,7 +51,11 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
                 .accept_offer()
                 .starts_with("Keep Ada's next book from Barbara.")
         );
-        assert_eq!(visit.teller.shown().expect("a story").aside, "", "nothing was broken");
+        assert_eq!(
+            visit.teller.shown().expect("a story").aside,
+            "",
+            "nothing was broken"
+        );
         assert!(
             visit.give(means).ends_with("[Give Ada a new favourite]"),
             "{means}"
@@ -127,11 +131,17 @@ fn a_step_that_was_undone_says_so_and_begins_again() {
     let before = visit.run.clone();
 
     let growing = visit.press(Step::Grow.action());
-    assert!(growing.ends_with("1 of 60 has heard of Moby Dick."), "{growing}");
+    assert!(
+        growing.ends_with("1 of 60 has heard of Moby Dick."),
+        "{growing}"
+    );
 
     visit.run = before;
     visit.teller.jump();
-    assert_eq!(visit.wait(1), "You have gone back to before this step. [Begin it again]");
+    assert_eq!(
+        visit.wait(1),
+        "You have gone back to before this step. [Begin it again]"
+    );
     assert_eq!(visit.accept_offer(), growing);
 }
 

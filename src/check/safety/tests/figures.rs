@@ -98,16 +98,34 @@ fn what_a_verdict_leaves_out_is_said_beside_it() {
         memberlist.pull_push_interval: 10m";
 
     for (text, system, says) in [
-        (SLOW_RING, "Loki, Mimir, Tempo", "takes a healthy one for unhealthy"),
-        ("config.GossipNodes = 0\nconfig.RetransmitMult = 1", "memberlist", "which the verdict does not judge"),
-        ("D = 30\nDlo = 25\nDhi = 40", "gossipsub (Go)", "A mesh of 30 was not simulated"),
-        ("HeartbeatInterval = 1m", "gossipsub (Go)", "waits that long"),
+        (
+            SLOW_RING,
+            "Loki, Mimir, Tempo",
+            "takes a healthy one for unhealthy",
+        ),
+        (
+            "config.GossipNodes = 0\nconfig.RetransmitMult = 1",
+            "memberlist",
+            "which the verdict does not judge",
+        ),
+        (
+            "D = 30\nDlo = 25\nDhi = 40",
+            "gossipsub (Go)",
+            "A mesh of 30 was not simulated",
+        ),
+        (
+            "HeartbeatInterval = 1m",
+            "gossipsub (Go)",
+            "waits that long",
+        ),
     ] {
         let said = |text| {
             let answer = begun(asked(text, system, among(22, 2.0))).report();
             let cautions = answer.cautions.iter().map(|it| &it.sentence);
             let notes = answer.pools.iter().flat_map(|pool| &pool.notes);
-            cautions.chain(notes).any(|sentence| sentence.contains(says))
+            cautions
+                .chain(notes)
+                .any(|sentence| sentence.contains(says))
         };
         assert_eq!((said(text), said("")), (true, false), "{text}");
     }

@@ -69,8 +69,10 @@ impl InteractivePicture {
         }
     }
 
-    /// The names below the discs, on a layer of their own, so that no disc covers one.
+    /// The names below the discs, on a layer of their own, so that no disc covers one. At the lower edge a name is above its disc.
     pub(super) fn name_layer(&self, props: &PictureProps, size: Size) -> Html {
+        const LINE_HEIGHT_PX: f64 = 14.0;
+
         let offset_y = self.screen_seating.disc() * RIM + NAME_BELOW;
         let nodes = props
             .snapshot
@@ -81,14 +83,16 @@ impl InteractivePicture {
         let names = nodes
             .filter(|(_, placement)| **placement != NamePlacement::Hidden)
             .map(|((node, seat), _)| {
+                let is_at_edge = seat.place.y <= size.1
+                    && seat.place.y + offset_y + LINE_HEIGHT_PX * props.text > size.1;
+                let (y, dy) = if is_at_edge {
+                    (seat.place.y - offset_y, "-0.15em")
+                } else {
+                    (seat.place.y + offset_y, "0.85em")
+                };
+
                 html! {
-                    <text
-                        key={node.id.0}
-                        class="name below"
-                        x={px(seat.place.x)}
-                        y={px(seat.place.y + offset_y)}
-                        dy="0.85em"
-                    >
+                    <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(y)} {dy}>
                         { short_name(node) }
                     </text>
                 }
