@@ -12,7 +12,9 @@ async function reach(page, role, name, key = "Tab") {
   const isInGroup = () =>
     is(
       (one) =>
-        one !== document.activeElement && (document.activeElement.closest("[role=toolbar]")?.contains(one) ?? false),
+        one !== document.activeElement &&
+        !one.closest(".popover-panel") &&
+        (document.activeElement.closest("[role=toolbar]")?.contains(one) ?? false),
     );
   for (let step = 0; step < 60; step += 1) {
     if (await has()) return;

@@ -213,7 +213,7 @@ impl Vendor for Gossipsub {
         let mesh = values.number("D");
         if mesh > f64::from(PEERS) && values.given.nodes - 1 > PEERS {
             setup = setup.noting(format!(
-                "A mesh of {mesh} was not simulated: with {PEERS} peers it has at most those. Yours sends more repeats than these figures say."
+                "A mesh of {mesh} was not simulated, because a node has {PEERS} peers here. Yours sends more repeats."
             ));
         }
         if round > SLOW_HEARTBEAT_MS {
