@@ -1221,7 +1221,7 @@ async fn the_log_is_a_table_that_is_not_announced() {
     let rows = bench.texts(".log tbody tr");
     assert_eq!(rows.last().map(String::as_str), Some("0.000 sadacreated"));
     bench.click(".log tbody tr:last-child").await;
-    assert_eq!(bench.sent(), [Action::Select(Some(NodeId(8001)))]);
+    assert_eq!(bench.sent(), [], "a line without a message opens nothing");
 }
 
 #[wasm_bindgen_test]
