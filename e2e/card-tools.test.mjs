@@ -248,6 +248,10 @@ test("card tools: the form behind the pencil takes the first letter", async ({ n
   const page = await open(newPage);
 
   await page.locator(".name-node > summary").press("Enter");
-  await page.keyboard.type("jimmy\t81\tGatsby\n");
+  for (const text of ["jimmy", "81"]) {
+    await page.keyboard.type(text);
+    await page.keyboard.press("Tab");
+  }
+  await page.keyboard.type("Gatsby\n");
   await becomes(() => echo(page), /^watercooler new jimmy:81 book "Gatsby" join ada:/);
 });

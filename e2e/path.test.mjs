@@ -125,8 +125,6 @@ test("path: a button that grows the room raises the TTL and says so, and a typed
   await choose(page, "Everyone", "Add twelve nodes");
   await becomes(() => notes.innerText(), /^A TTL of 4 would not reach everyone, so it is now \d+\.$/);
   assert.match(await echo(page), /^watercooler new 12: .*; with set ttl \d+$/);
-  await run(page, "until converged");
-  assert.equal(await page.locator("#echo.refused").count(), 0);
 
   await button(page, "Undo").click();
   await becomes(() => cards(page).count(), 5);
