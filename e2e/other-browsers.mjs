@@ -99,6 +99,7 @@ async function walk(browser, site) {
   assert.equal(await fingerprint(other), print);
 
   // In Safari a click in a menu does not focus its button.
+  await other.press("Close the inspector");
   await other.press("Picture");
   await other.press("Paint sides");
   await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.tool-sides").length), 1);

@@ -55,10 +55,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     }
     await next("Give Ada a new favourite");
     await next("Next: grow it");
-    await becomes(
-      () => page.locator(".caption-aside").innerText(),
-      /^Repaired with: restart all\. A message may now take 12 hops/,
-    );
+    await becomes(() => page.locator(".caption-aside").innerText(), /by “restart all”\. .* may now take 12 hops/);
     await next("Next: a crowd");
 
     await page.getByText("Ada tells 3 others about Kim <b>.").waitFor();
@@ -97,6 +94,7 @@ test("path: it belongs to the bare address, stays closed, and Help brings it bac
   await becomes(() => caption(page), /^Now there are 60 people/);
   await button(page, "2 Block it").click();
   await becomes(() => caption(page), /^Keep Ada's next book from Barbara/);
+  assert.match(await page.locator(".caption ul").innerText(), /Undo brings the large one back/);
   await go(page, "Learn");
   await button(page, "Begin with lesson 1").click();
   await go(page, "Playground");

@@ -60,13 +60,15 @@ impl App {
     }
 
     fn walk_path(&mut self, action: &PathAction) {
-        // The first steps need the small room again. Undo brings the grown one back.
+        // The first steps need the small room again.
         let is_grown = self
             .story
             .path
             .as_ref()
             .is_some_and(|path| path.step == Step::Grow);
-        if is_grown && matches!(action, PathAction::Step(index) if *index < Step::Grow as usize) {
+        let shrinks =
+            is_grown && matches!(action, PathAction::Step(index) if *index < Step::Grow as usize);
+        if shrinks {
             self.reseed(self.session.seed());
             self.play();
         }
@@ -83,6 +85,7 @@ impl App {
         }
 
         self.show_room();
+        self.select(None);
         self.story.teller.tracker.stop();
         let before = self.session.run().commands().len();
         if !lines.is_empty() {
@@ -90,6 +93,12 @@ impl App {
         }
         if self.bar.echo.refused().is_none() && lines.contains("; ") {
             self.bar.echo = Echo::Done(format!("watercooler {lines}").into());
+        }
+
+        if shrinks {
+            self.voice
+                .notes
+                .push("this is the small room again; Undo brings the large one back".to_owned());
         }
 
         // The picture shows who has heard the visitor's favourite.

@@ -10,7 +10,8 @@ use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::simulation::Status;
 
-const MEANS: &str = "First pick the people in between and freeze or kill them, or cut their links.";
+const MEANS: &str =
+    "First click the people in between and freeze or kill them, or cut their links.";
 
 /// A dare that the user has accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,6 +138,11 @@ impl Dare {
                 situation.name(self.outsider)
             ),
             left_out,
+            // It takes over from the means.
+            aside: situation
+                .last_command()
+                .map(|_| self.hint(situation))
+                .unwrap_or_default(),
             offer,
             named: vec![self.outsider, origin],
             is_attempt: true,

@@ -204,12 +204,12 @@ impl Path {
 
         let mut sentences = Vec::new();
         if !repairs.is_empty() {
-            sentences.push(format!("Repaired with: {repairs}."));
+            sentences.push(format!("Your changes were undone first, by “{repairs}”."));
         }
         let ttl = rehearsal.run.settings().ttl();
         if ttl > ttl_before {
             sentences.push(format!(
-                "A message may now take {ttl} hops: that is its TTL."
+                "So that it reaches everyone, news may now take {ttl} hops: that is its TTL."
             ));
         }
         (self.preparation, self.since) = (sentences.join(" "), rehearsal.run.commands().len());

@@ -90,7 +90,8 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
 
         let aside = &visit.teller.shown().expect("a story").aside;
         assert!(
-            aside.starts_with("Repaired with: ") && aside.contains("12 hops: that is its TTL"),
+            aside.starts_with("Your changes were undone first, by “")
+                && aside.contains("12 hops: that is its TTL"),
             "{aside}"
         );
     }

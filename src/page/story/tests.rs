@@ -235,7 +235,7 @@ fn a_dare_is_lost_or_won() {
     );
     assert_eq!(
         visit.accept_offer(),
-        "Keep Ada's next book from Barbara. First pick the people in between and freeze or kill them, or cut their \
+        "Keep Ada's next book from Barbara. First click the people in between and freeze or kill them, or cut their \
         links. [Give Ada a new favourite]"
     );
     assert_eq!(
