@@ -173,6 +173,13 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
   await button(page, "More").click();
   for (const name of ["Share", "Knowledge", "Step one event"]) assert.ok((await controls()).includes(name), name);
   await shot(page, "stage-more");
+
+  await button(page, "Less").click();
+  for (const width of [1024, 1280, 1440, 1920]) {
+    await page.setViewportSize({ width, height: 900 });
+    const [time, tools] = await Promise.all([".time", ".stage-tools"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(time.x + time.width <= tools.x, `the buttons cover the time at ${width}`);
+  }
 });
 
 test("stage: Escape closes what is open, and only then leaves", async ({ newPage }) => {
