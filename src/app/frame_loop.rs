@@ -183,6 +183,7 @@ impl App {
     /// Starts a seek to a condition, and completes it at once if it is short.
     pub(super) fn seek_until(&mut self, until: &Until) -> Result<(), String> {
         self.session.begin_seek(until)?;
+        self.session.stop_seek_at_mistake();
         // Short seeks end before anything is drawn.
         let outcome = self.advance_at_once();
         self.refresh();
