@@ -19,18 +19,20 @@ use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
 use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
-pub(crate) use engine::{
-    BUILT_IN_FIELDS, Binding, CallTrace, ConditionResult, Construct, Token, Tokens, TraceEvent,
-    Write,
-};
+pub(crate) use engine::{Binding, CallTrace, ConditionResult, Construct, TraceEvent, Write};
 pub use engine::{
-    CODE_BYTES_MAX, Call, CallState, HOOKS, Mistake, Program, STEPS_MAX, UncheckedMessage,
+    CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage,
     UnmetExpectation,
 };
-use engine::{IdSource, ON_REQUEST, TimerRequest};
+use engine::{IdSource, TimerRequest};
 pub(crate) use findings::{EventReport, Finding};
+pub(crate) use language::BUILT_IN_FIELDS;
+use language::ON_REQUEST;
+pub use language::{HOOKS, STEPS_MAX};
 use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
+pub use mistake::Mistake;
+pub(crate) use tokens::{Token, Tokens};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod answers;
@@ -39,8 +41,12 @@ mod budget;
 mod engine;
 mod findings;
 mod json;
+mod language;
 mod memory;
 mod messages;
+mod mistake;
+mod tokens;
+mod tutor;
 pub mod values;
 
 /// The purpose of the random draws that choose peers for a rumor, as in the built-in protocols.

@@ -1,6 +1,7 @@
 //! The limits that the nodes of a room share. A script that exceeds one is stopped at all nodes, until the next `script` command.
 
-use super::engine::{HOOKS, ON_REQUEST, STEP_WORK};
+use super::engine::STEP_WORK;
+use super::language::{HOOKS, ON_REQUEST};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
 

@@ -1,4 +1,4 @@
-//! Compiled scripts: the functions that they define, their limits, and their mistakes in plain words.
+//! The sandbox: compiled scripts, the functions that they define, and their limits. Every recording depends on it.
 
 use std::borrow::Cow;
 use std::cell::{Cell, OnceCell, RefCell};
@@ -11,6 +11,10 @@ use rhai::{
 };
 
 use super::books::PendingBookWrites;
+use super::language::{HOOKS, SOURCE_BYTES_MAX};
+use super::mistake::{Mistake, SCRIPT_START, to_place};
+use super::tokens::{Tokens, normalize_invisible_chars};
+use super::tutor::{self, explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Place};
@@ -18,7 +22,6 @@ use crate::protocol::context::Draws;
 use crate::protocol::{Dissemination, DrawKey};
 use functions::new_engine;
 use meter::{Meter, MeterReading};
-use mistakes::{explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use probes::events::{Purpose, Recorder};
 use probes::{EntryPoint, PROBE_PREFIX, ProbeEnvironment, ProbedScript};
 use trace::{SavedField, TracedCopy};
@@ -26,46 +29,24 @@ use variables::ConstantsAndCaptures;
 
 pub(super) use functions::invalid_receiver_mistake;
 pub(crate) use probes::events::{Binding, ConditionResult, Construct, TraceEvent};
-pub(super) use question::{AnswerCall, ON_REQUEST};
-pub(crate) use tokens::{Token, Tokens};
+pub(super) use question::AnswerCall;
 pub(crate) use trace::{CallTrace, Write};
 
 mod bounded;
-mod foreign_idioms;
 mod functions;
-mod lost_changes;
 mod meter;
-mod mistakes;
 mod probes;
 mod question;
 mod reference_protocol;
-mod tokens;
 mod trace;
 mod variables;
-mod warnings;
-
-/// The fields of `this` that the simulator sets at every node.
-pub(crate) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 
 type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
-/// The functions that the simulator calls for the events of any script, with their parameters.
-pub const HOOKS: [(&str, &[&str]); 6] = [
-    ("on_start", &["book"]),
-    ("on_message", &["m", "from"]),
-    ("on_timer", &[]),
-    ("on_news", &[]),
-    ("on_wake", &["what"]),
-    ("on_peer", &["peer", "is_peer"]),
-];
 /// The function that says whether a node's state is right.
 const INVARIANT_FUNCTION: &str = "invariant";
 /// The constant with which a script claims the rules of flooding.
 const FLOODS_CONSTANT: &str = "FLOODS";
-/// The beginning of the names of closures.
-const CLOSURE_PREFIX: &str = "anon$";
-/// The most steps of one call.
-pub const STEPS_MAX: u64 = 50_000;
 /// The work of a step; see [`meter`].
 pub(super) const STEP_WORK: u64 = 25;
 /// The work of starting a call.
@@ -78,10 +59,6 @@ const OTHER_ERROR_WORK: u64 = 100_000;
 const CACHED_EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
 pub const CODE_BYTES_MAX: usize = 16_000;
-/// The most bytes of a script with its comments and spaces.
-const SOURCE_BYTES_MAX: usize = 64_000;
-/// How deep functions may call each other.
-const CALL_DEPTH_MAX: usize = 32;
 /// How deep expressions may be nested.
 const NESTING_MAX: usize = 64;
 /// The most items in one list.
@@ -92,38 +69,6 @@ const TEXT_BYTES_MAX: usize = 100_000;
 const INTERNED_TEXTS_MAX: usize = 2_048;
 /// The most messages of one call. Its printed lines and its timers have the same limit.
 const OUTPUTS_MAX: usize = 1_000;
-
-/// The place of a mistake that concerns the whole script.
-const SCRIPT_START: Place = Place { line: 1, column: 1 };
-
-/// A mistake in a script: what is wrong, in one sentence without a full stop, and where.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
-    /// The place in the script.
-    pub place: Place,
-    /// The sentence.
-    pub sentence: String,
-}
-
-impl Mistake {
-    /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.
-    pub(crate) fn text_with_script_place(&self) -> String {
-        let Place { line, column } = self.place;
-        format!(
-            "{} (line {line}, column {column} of the script)",
-            self.sentence
-        )
-    }
-}
-
-impl std::error::Error for Mistake {}
-
-impl fmt::Display for Mistake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place { line, column } = self.place;
-        write!(f, "{} (line {line}, column {column})", self.sentence)
-    }
-}
 
 /// A message that a script has sent, before it is checked.
 #[derive(Clone, Debug)]
@@ -305,7 +250,7 @@ impl Program {
         if text.is_ascii() || text.len() > 2 * SOURCE_BYTES_MAX {
             Cow::Borrowed(text)
         } else {
-            Cow::Owned(tokens::normalize_invisible_chars(text))
+            Cow::Owned(normalize_invisible_chars(text))
         }
     }
 
@@ -347,9 +292,9 @@ impl Program {
         let MeterReading {
             work, mut warnings, ..
         } = run_top_level(&engine, &ast, &tokens, &meter, &variables)?;
-        warnings.extend(warnings::static_warnings(&tokens));
+        warnings.extend(tutor::static_warnings(&tokens));
         let function_names = functions::function_names(&engine);
-        warnings.extend(mistakes::unknown_functions(&tokens, &function_names));
+        warnings.extend(tutor::unknown_functions(&tokens, &function_names));
         // What the top level has sent or printed belongs to no call.
         call_state.take();
         let reference_protocol_index =
@@ -797,14 +742,6 @@ fn defined_hooks(
 fn function_place(function_places: &[(String, Place)], function: &str) -> Place {
     let found = function_places.iter().find(|(name, _)| name == function);
     found.map_or(SCRIPT_START, |(_, place)| *place)
-}
-
-/// Converts a position of Rhai. An unknown position becomes the start of the script.
-fn to_place(position: Position) -> Place {
-    Place {
-        line: position.line().unwrap_or(1),
-        column: position.position().unwrap_or(1),
-    }
 }
 
 #[cfg(test)]

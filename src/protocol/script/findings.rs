@@ -1,6 +1,6 @@
 //! What a script reports to its run outside the log, so that it has no effect on the fingerprint.
 
-use super::engine::Mistake;
+use super::mistake::Mistake;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::KnownBook;

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use rhai::Dynamic;
 
-use super::engine::{BUILT_IN_FIELDS, Mistake, Program};
+use super::engine::Program;
+use super::language::BUILT_IN_FIELDS;
+use super::mistake::Mistake;
 use super::values::heap_bytes;
 use crate::base::time::{SimTime, Span};
 use crate::protocol::Context;

@@ -3,8 +3,9 @@
 
 use rhai::{Dynamic, Map};
 
-use super::engine::{Mistake, Program, UncheckedMessage, invalid_receiver_mistake};
+use super::engine::{Program, UncheckedMessage, invalid_receiver_mistake};
 use super::json::AsJson;
+use super::mistake::Mistake;
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;

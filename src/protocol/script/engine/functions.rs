@@ -12,7 +12,7 @@ use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 use super::meter::Meter;
 use super::variables::ConstantsAndCaptures;
 use super::{
-    CALL_DEPTH_MAX, CallState, IdSource, Mistake, NESTING_MAX, OUTPUTS_MAX, RhaiResult, STEPS_MAX,
+    CallState, IdSource, Mistake, NESTING_MAX, OUTPUTS_MAX, RhaiResult,
     TimerRequest, UncheckedMessage, UnmetExpectation, bounded, to_place,
 };
 use crate::base::rng::Seed;
@@ -20,6 +20,7 @@ use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
+use crate::protocol::script::language::{CALL_DEPTH_MAX, STEPS_MAX};
 use crate::protocol::script::values::{describe_for_error, json_text, map_of, port_of, port_text};
 use crate::protocol::{DrawKey, identity};
 

@@ -10,7 +10,7 @@
 //! | `f(1)`, `a[i + 1]`, `[a, b]` | `{ let probe = f(1); loop { probe } }`: the probe looks at the result, and ends the loop with it |
 //! | `fn f() { … }` | `fn f() { probe }`: the probe runs a copy of the body with probes, since Rhai's own cannot be edited |
 //!
-//! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](super::STEPS_MAX). Probes also warn of an operand
+//! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](crate::protocol::script::STEPS_MAX). Probes also warn of an operand
 //! that is `()`, notice changes of `this.books`, and give functions and closures their [`ConstantsAndCaptures`].
 //!
 //! The traced copy of a script has further probes, which record its [`events`].
@@ -25,10 +25,10 @@ use rhai::{
 
 use super::functions::contains_text;
 use super::meter::Meter;
-use super::tokens::Tokens;
 use super::variables::ConstantsAndCaptures;
-use super::warnings::MissingValue;
 use super::{Mistake, RhaiResult, to_place};
+use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::tutor::MissingValue;
 use events::{Recorder, TraceProbe};
 use path::{Path, PathEnd};
 

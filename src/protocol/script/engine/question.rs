@@ -4,19 +4,18 @@ use std::rc::Rc;
 
 use rhai::Dynamic;
 
-use super::tokens::Tokens;
 use super::variables::ConstantsAndCaptures;
-use super::warnings::closest_spelling;
 use super::{CallState, Hook, Mistake, Program, ReturnValue, SCRIPT_START, Signature};
 use crate::base::text::{nearest, quoted};
 use crate::base::time::SimTime;
+use crate::protocol::script::language::ON_REQUEST;
+use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::tutor::closest_spelling;
 use crate::protocol::script::values::{describe_for_error, port_of, to_json};
 use crate::protocol::{Answer, Question};
 
 const QUESTION_CONSTANT: &str = "QUESTION";
 pub(super) const ANSWER_FUNCTION: &str = "answer";
-/// The hook that gets a request.
-pub(in crate::protocol::script) const ON_REQUEST: &str = "on_request";
 /// The values of the constant, for a warning.
 const QUESTION_CHOICES_TEXT: &str = "\"members\", \"set\", \"sum\" or \"same\"";
 

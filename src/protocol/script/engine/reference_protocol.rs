@@ -1,11 +1,10 @@
 //! The reference protocol of a script: the built-in protocol whose random draws and way of learning peers it shares, so that their runs can
 //! be compared.
 
-use super::tokens::Tokens;
 use super::variables::ConstantsAndCaptures;
 use super::{Mistake, SCRIPT_START};
-
 use crate::protocol::Dissemination;
+use crate::protocol::script::tokens::Tokens;
 
 /// The constant that names the reference protocol.
 const SAME_AS_CONSTANT: &str = "SAME_AS";

@@ -341,7 +341,7 @@ fn an_empty_block_is_blamed_only_for_the_value_that_it_sets() {
         let program = Program::compile("mine", source).expect(source);
         let mut state = Dynamic::from(Map::new());
         let (_, result) = program.call("on_timer", Vec::new(), &mut state, CallState::default());
-        result.expect_err(source).sentence == warnings::EMPTY_BLOCK_SENTENCE
+        result.expect_err(source).sentence == "a map begins with #{: write #{} instead of {}"
     };
     for (source, is_blamed) in [
         ("fn on_timer() { let m = {}; m.len(); }", true),

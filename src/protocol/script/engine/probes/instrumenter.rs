@@ -17,9 +17,10 @@ use super::{
 };
 use crate::base::sort;
 use crate::protocol::script::engine::meter::Meter;
-use crate::protocol::script::engine::tokens::Tokens;
-use crate::protocol::script::engine::warnings::MissingValue;
-use crate::protocol::script::engine::{CLOSURE_PREFIX, Mistake, to_place};
+use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::tutor::MissingValue;
+use crate::protocol::script::language::CLOSURE_PREFIX;
+use crate::protocol::script::mistake::{Mistake, to_place};
 
 mod tracing;
 

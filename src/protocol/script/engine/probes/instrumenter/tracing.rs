@@ -14,7 +14,7 @@ use crate::protocol::script::engine::probes::events::{
     Binding, ConditionResult, Construct, Report, TraceProbe, TracedFunction,
 };
 use crate::protocol::script::engine::probes::path::{ChainLink, Path, split_chain};
-use crate::protocol::script::engine::to_place;
+use crate::protocol::script::mistake::to_place;
 
 /// Returns the variable that a statement declares, assigns to, or calls a method of.
 fn variable_set_by(statement: &mut Stmt) -> Option<(ImmutableString, Binding)> {

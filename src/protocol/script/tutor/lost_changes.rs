@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::tokens::Tokens;
+use crate::protocol::script::tokens::Tokens;
 
 /// The methods that add or remove items, in Rhai, Python and JavaScript.
 const CHANGING_METHODS: [&str; 21] = [

@@ -9,9 +9,10 @@ use super::conditions::{begins_line, line_start};
 use super::matcher::Match;
 use super::replacement::Purpose;
 use super::table::{ROWS, Row};
-use crate::protocol::script::engine::lost_changes::{declares, is_field, sets_field};
-use crate::protocol::script::engine::tokens::Tokens;
-use crate::protocol::script::engine::{Mistake, SOURCE_BYTES_MAX};
+use crate::protocol::script::tutor::lost_changes::{declares, is_field, sets_field};
+use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::language::SOURCE_BYTES_MAX;
+use crate::protocol::script::mistake::Mistake;
 
 /// The most places that are examined for one *Apply*.
 const PLACES_MAX: usize = 200;

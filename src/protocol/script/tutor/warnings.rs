@@ -2,8 +2,10 @@
 //! errors use too.
 
 use super::lost_changes::{gets_other_items, lost_change_warning};
-use super::tokens::{Token, Tokens};
-use super::{HOOKS, Mistake, SCRIPT_START, foreign_idioms};
+use super::foreign_idioms;
+use crate::protocol::script::language::{HOOKS, ON_REQUEST};
+use crate::protocol::script::mistake::{Mistake, SCRIPT_START};
+use crate::protocol::script::tokens::{Token, Tokens};
 
 /// The fields of `this`, of a message and of a row of `this.books`.
 const WELL_KNOWN_FIELD_NAMES: [&str; 11] = [
@@ -18,7 +20,7 @@ const LIKELY_PORT_MIN: u16 = 80;
 const NEARBY_TOKENS_MAX: usize = 200;
 
 /// Returns the warnings that are found in the text of a script, without running it.
-pub(super) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
+pub(in crate::protocol::script) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
     if tokens.all.is_empty() {
         let sentence = "the script is empty; begin with a function, like fn on_timer() { … }";
         return vec![Mistake::new(SCRIPT_START, sentence)];
@@ -71,7 +73,7 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
 fn misspelt_hook_warning(tokens: &Tokens<'_>, function: &str) -> Option<String> {
     let hooks = HOOKS.iter().map(|(hook, _)| *hook).chain(["invariant"]);
     let has_question = tokens.find_all(&["const", "QUESTION"]).next().is_some();
-    let hooks = hooks.chain(has_question.then_some(super::ON_REQUEST));
+    let hooks = hooks.chain(has_question.then_some(ON_REQUEST));
     let normalized_name = normalized(function);
     let is_near =
         |hook: &&str| strsim::damerau_levenshtein(&normalized_name, &normalized(hook)) <= 1;
@@ -138,7 +140,7 @@ pub(super) const EMPTY_BLOCK_SENTENCE: &str = "a map begins with #{: write #{} i
 
 /// How to name a value that is `()` in a sentence.
 #[derive(Clone, Debug)]
-pub(super) enum MissingValue {
+pub(in crate::protocol::script) enum MissingValue {
     Field(String),
     Variable(String),
     /// An item of a list or a map, or the result of a call.
@@ -147,7 +149,7 @@ pub(super) enum MissingValue {
 
 impl MissingValue {
     /// Returns the field that was probably meant, if this is a misspelt one.
-    pub(super) fn suggested_replacement<'a>(&self, tokens: &Tokens<'a>) -> Option<&'a str> {
+    pub(in crate::protocol::script) fn suggested_replacement<'a>(&self, tokens: &Tokens<'a>) -> Option<&'a str> {
         let Self::Field(name) = self else { return None };
         let is_assigned = |index: &usize| match tokens.text(index + 1) {
             "=" => tokens.text_before(*index) == ".",
@@ -167,7 +169,7 @@ impl MissingValue {
     }
 
     /// Returns the sentence that an operation needs this value, with advice.
-    pub(super) fn sentence(&self, operation: &str, tokens: &Tokens<'_>) -> String {
+    pub(in crate::protocol::script) fn sentence(&self, operation: &str, tokens: &Tokens<'_>) -> String {
         let subject = match self {
             Self::Field(name) => format!("the field {name} is missing"),
             Self::Variable(name) => format!("the variable {name} is nothing"),
@@ -183,7 +185,7 @@ impl MissingValue {
 }
 
 /// Returns the candidate that is closest to a misspelt name, if any is close.
-pub(super) fn closest_spelling<'a>(
+pub(in crate::protocol::script) fn closest_spelling<'a>(
     name: &str,
     candidates: impl Iterator<Item = &'a str>,
 ) -> Option<&'a str> {

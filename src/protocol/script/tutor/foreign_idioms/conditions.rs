@@ -1,9 +1,9 @@
 //! The conditions in patterns, like `%statement`: what has to hold around an idiom. The script need not be valid Rhai.
 
-use crate::protocol::script::engine::lost_changes::{
+use crate::protocol::script::tutor::lost_changes::{
     enclosing_bracket, is_changed, is_field, later_mentions, sets_field,
 };
-use crate::protocol::script::engine::tokens::{Token, Tokens};
+use crate::protocol::script::tokens::{Token, Tokens};
 
 const NODE_FUNCTIONS: [&str; 7] = [
     "send",

@@ -5,8 +5,8 @@
 
 use std::sync::LazyLock;
 
-use super::Mistake;
-use super::tokens::Tokens;
+use crate::protocol::script::mistake::Mistake;
+use crate::protocol::script::tokens::Tokens;
 use matcher::Match;
 
 mod advice;

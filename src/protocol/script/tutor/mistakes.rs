@@ -6,16 +6,13 @@ use std::collections::BTreeSet;
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::lost_changes::{is_changed, is_field, sets_field};
-use super::tokens::Tokens;
 use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, STATIC_WARNINGS_MAX, closest_spelling};
-use super::{
-    BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, Mistake, STEPS_MAX, foreign_idioms, to_place,
-};
-use crate::base::text::printable;
+use super::foreign_idioms;
 use crate::message::Place;
+use crate::protocol::script::language::{BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, STEPS_MAX};
+use crate::protocol::script::mistake::{Mistake, to_place};
+use crate::protocol::script::tokens::Tokens;
 
-/// The most characters of a mistake. A script can throw a text of any length.
-const SENTENCE_CHARS_MAX: usize = 300;
 /// Rhai's name for each type, and the words for it in our sentences.
 const TYPE_WORDS: [(&str, &str); 13] = [
     ("()", "nothing"),
@@ -63,7 +60,7 @@ const NUMBER_AS_KEY_SENTENCE: &str =
     "ports and other keys of a map are texts: write \"8001\", or `${number}`";
 
 /// Returns a warning for the first call of each function that does not exist.
-pub(super) fn unknown_functions(
+pub(in crate::protocol::script) fn unknown_functions(
     tokens: &Tokens<'_>,
     built_in_function_names: &BTreeSet<String>,
 ) -> Vec<Mistake> {
@@ -111,24 +108,6 @@ fn type_in_words(name: &str) -> &str {
     entry.map_or(name, |(_, words)| words)
 }
 
-impl Mistake {
-    /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything. Only a bare `throw` has an empty
-    /// sentence.
-    pub(in crate::protocol::script) fn new(place: Place, sentence: &str) -> Self {
-        let shortened: String = sentence.chars().take(SENTENCE_CHARS_MAX).collect();
-        let sentence = printable(&shortened)
-            .trim()
-            .trim_end_matches('.')
-            .to_owned();
-        let sentence = if sentence.is_empty() {
-            "the script stopped with throw".to_owned()
-        } else {
-            sentence
-        };
-        Self { place, sentence }
-    }
-}
-
 /// The place of an error among the tokens of a script.
 struct ErrorSite<'a> {
     tokens: &'a Tokens<'a>,
@@ -161,7 +140,7 @@ struct CallSite<'a> {
 }
 
 /// Returns the mistake for the error of a call. `fallback_place` is used if the error has none, and `warnings` are those of the call.
-pub(super) fn explain_runtime_error(
+pub(in crate::protocol::script) fn explain_runtime_error(
     error: &EvalAltResult,
     fallback_place: Place,
     tokens: &Tokens<'_>,
@@ -633,7 +612,7 @@ impl<'a> ErrorSite<'a> {
 }
 
 /// Returns the mistake of a variable outside all functions.
-pub(super) fn top_level_variable_mistake(name: &str, place: Place) -> Mistake {
+pub(in crate::protocol::script) fn top_level_variable_mistake(name: &str, place: Place) -> Mistake {
     let advice = format!("set this.{name} in on_start instead, or write const if it never changes");
     Mistake::new(place, &format!("functions cannot see {name}; {advice}"))
 }
@@ -694,7 +673,7 @@ fn lowercase_first(text: &str) -> String {
 }
 
 /// Returns the mistake for an error of the parser.
-pub(super) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
+pub(in crate::protocol::script) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
     let mut site = ErrorSite::new(tokens, to_place(error.position()));
     let missing_token = match error.err_type() {
         ParseErrorType::MissingToken(token, _) => token.as_str(),

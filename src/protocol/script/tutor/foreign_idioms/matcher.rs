@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::conditions::{self, begins_line};
 use super::table::{self, Row};
-use crate::protocol::script::engine::tokens::{Token, Tokens};
+use crate::protocol::script::tokens::{Token, Tokens};
 
 /// The most tokens by which an idiom may begin before the mistake.
 const TOKENS_BEFORE_MISTAKE_MAX: usize = 60;

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::conditions::holds;
 use super::matcher::Match;
-use crate::protocol::script::engine::Mistake;
-use crate::protocol::script::engine::lost_changes::{copied_path, is_changed, later_mentions};
+use crate::protocol::script::mistake::Mistake;
+use crate::protocol::script::tutor::lost_changes::{copied_path, is_changed, later_mentions};
 
 /// The most characters of a piece of the script that is repeated in a sentence.
 const CAPTURE_CHARS_MAX: usize = 70;

@@ -1,0 +1,25 @@
+//! The names and limits of the script language that both the engine and the tutor need.
+
+/// The fields of `this` that the simulator sets at every node.
+pub(crate) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
+
+/// The functions that the simulator calls for the events of any script, with their parameters.
+pub const HOOKS: [(&str, &[&str]); 6] = [
+    ("on_start", &["book"]),
+    ("on_message", &["m", "from"]),
+    ("on_timer", &[]),
+    ("on_news", &[]),
+    ("on_wake", &["what"]),
+    ("on_peer", &["peer", "is_peer"]),
+];
+/// The hook that gets a request.
+pub(super) const ON_REQUEST: &str = "on_request";
+/// The beginning of the names of closures.
+pub(super) const CLOSURE_PREFIX: &str = "anon$";
+
+/// The most steps of one call.
+pub const STEPS_MAX: u64 = 50_000;
+/// The most bytes of a script with its comments and spaces.
+pub(super) const SOURCE_BYTES_MAX: usize = 64_000;
+/// How deep functions may call each other.
+pub(super) const CALL_DEPTH_MAX: usize = 32;
