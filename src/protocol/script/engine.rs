@@ -511,7 +511,7 @@ impl Program {
         let mistake = explain_runtime_error(
             error,
             end,
-            &Tokens::new(&self.source),
+            &self.source,
             built_in_function_names,
             warnings,
         );
@@ -682,7 +682,7 @@ fn run_top_level(
         return Err(explain_runtime_error(
             &error,
             place,
-            tokens,
+            tokens.source(),
             built_in_function_names,
             &reading.warnings,
         ));

@@ -1,4 +1,7 @@
 //! A lexer for the text of a script, which need not be valid Rhai.
+//!
+//! The code inside `${ }` has tokens like any other: `` `a ${x} b` `` is `` `a $``, `{`, `x`, `}` and `` b` ``. The first and the last part
+//! of such a text count as brackets, so that the whole is one value.
 
 use std::ops::Range;
 
@@ -18,7 +21,15 @@ const KEYWORDS: [&str; 16] = [
     "continue", "switch", "try", "throw",
 ];
 
-/// A word, a number, a text in quotes or a sign.
+/// The place of a token among the parts of a text in backquotes that has code inside.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum TextPart {
+    First,
+    Middle,
+    Last,
+}
+
+/// A word, a number, a text in quotes or a part of one, or a sign.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Token<'a> {
     pub(crate) text: &'a str,
@@ -27,21 +38,23 @@ pub(crate) struct Token<'a> {
     pub(crate) place: Place,
     /// The number of brackets around it.
     pub(crate) depth: usize,
+    part: Option<TextPart>,
 }
 
 impl Token<'_> {
     /// Returns whether it can name a variable, a field or a function.
     pub(crate) fn is_name(&self) -> bool {
-        self.text.starts_with(is_word_char) && !self.is_number() && !KEYWORDS.contains(&self.text)
+        self.part.is_none() && self.text.starts_with(is_word_char) && !self.is_number() && !KEYWORDS.contains(&self.text)
     }
 
     pub(crate) fn is_number(&self) -> bool {
-        self.text.starts_with(|c: char| c.is_ascii_digit())
+        self.part.is_none() && self.text.starts_with(|c: char| c.is_ascii_digit())
     }
 
-    /// Returns whether it is a text in quotes.
+    /// Returns whether it is a whole text in quotes.
     pub(crate) fn is_quoted(&self) -> bool {
-        self.text.len() > 1
+        self.part.is_none()
+            && self.text.len() > 1
             && self
                 .text
                 .trim_start_matches('#')
@@ -53,11 +66,11 @@ impl Token<'_> {
     }
 
     pub(crate) fn is_opening_bracket(&self) -> bool {
-        matches!(self.text, "(" | "[" | "{" | "#{")
+        matches!(self.text, "(" | "[" | "{" | "#{") || self.part == Some(TextPart::First)
     }
 
     pub(crate) fn is_closing_bracket(&self) -> bool {
-        matches!(self.text, ")" | "]" | "}")
+        matches!(self.text, ")" | "]" | "}") || self.part == Some(TextPart::Last)
     }
 }
 
@@ -78,20 +91,22 @@ impl<'a> Tokens<'a> {
     pub(crate) fn new(source: &'a str) -> Self {
         let mut all = Vec::new();
         let (mut offset, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
-        while offset < source.len() {
-            let text = &source[offset..offset + token_length(&source[offset..])];
+        for (text, part) in pieces(source) {
             let mut token = Token {
                 text,
                 offset,
                 place,
                 depth,
+                part,
             };
             depth = (depth + usize::from(token.is_opening_bracket()))
                 .saturating_sub(token.is_closing_bracket().into());
             // A closing bracket is outside the brackets, like the opening one.
             token.depth = token.depth.min(depth);
             let is_comment = text.starts_with("//") || text.starts_with("/*");
-            if !is_comment && !text.starts_with(char::is_whitespace) {
+            if part.is_none() && is_python_comment(text) {
+                all.push(Token { text: &text[..1], ..token });
+            } else if part.is_some() || !is_comment && !text.starts_with(char::is_whitespace) {
                 all.push(token);
             }
             for c in text.chars() {
@@ -101,6 +116,44 @@ impl<'a> Tokens<'a> {
             offset += text.len();
         }
         Self { source, all }
+    }
+
+    /// Returns the tokens by which an error of a call is explained, given its place and those of the calls that have led there.
+    ///
+    /// Unless one of these is inside `${ }`, a text in backquotes is one token: its code must not change the words that a run logs.
+    pub(super) fn around(source: &'a str, places: &[Place]) -> Self {
+        let tokens = Self::new(source);
+        let (mut all, mut index) = (Vec::new(), 0);
+        while let Some(&token) = tokens.all.get(index) {
+            let end = tokens.index_after_group(index).filter(|_| token.part == Some(TextPart::First));
+            let end = end.unwrap_or(index + 1);
+            if places.iter().any(|place| (index + 1..end).contains(&tokens.index_at(*place))) {
+                return tokens;
+            }
+            all.push(Token { text: tokens.source_text(index..end), part: None, ..token });
+            index = end;
+        }
+        Self { source, all }
+    }
+
+    pub(super) fn source(&self) -> &'a str {
+        self.source
+    }
+
+    /// Returns what follows a token in its line, with comments.
+    pub(super) fn rest_of_line(&self, index: usize) -> &'a str {
+        let token = self.all[index];
+        self.source[token.offset + token.text.len()..].lines().next().unwrap_or_default()
+    }
+
+    /// Returns whether a token is one of the braces of a `${ }`.
+    pub(super) fn is_brace_in_text(&self, index: usize) -> bool {
+        let part = |index: usize| self.all.get(index).and_then(|token| token.part);
+        match self.text(index) {
+            "{" => matches!(part(index.wrapping_sub(1)), Some(TextPart::First | TextPart::Middle)),
+            "}" => matches!(part(index + 1), Some(TextPart::Middle | TextPart::Last)),
+            _ => false,
+        }
     }
 
     /// Returns the bytes of all tokens together.
@@ -184,18 +237,71 @@ impl<'a> Tokens<'a> {
 }
 
 /// Replaces Unicode spaces in code by ordinary ones, and removes invisible characters. Comments and texts in quotes stay as they are.
-pub(super) fn normalize_invisible_chars(mut code: &str) -> String {
+pub(super) fn normalize_invisible_chars(code: &str) -> String {
     let mut plain = String::with_capacity(code.len());
-    while let Some(first) = code.chars().next() {
-        let (piece, rest) = code.split_at(token_length(code));
-        if first.is_ascii() || !is_blank(first) && !is_joiner(first) {
+    for (piece, part) in pieces(code) {
+        let first = piece.chars().next().unwrap_or_default();
+        if part.is_some() || first.is_ascii() || !is_blank(first) && !is_joiner(first) {
             plain.push_str(piece);
         } else if first.is_whitespace() {
             plain.push(' ');
         }
-        code = rest;
     }
     plain
+}
+
+/// Splits a text into its tokens, comments and spaces.
+fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
+    // For each open brace, whether it is that of a `${`.
+    let mut braces: Vec<bool> = Vec::new();
+    let (mut offset, mut previous_part, mut resumes_text) = (0, None, false);
+    std::iter::from_fn(move || {
+        let rest = Some(&source[offset..]).filter(|rest| !rest.is_empty())?;
+        let (length, part) = if resumes_text {
+            let (length, has_code) = text_part_length(rest);
+            (length, Some(if has_code { TextPart::Middle } else { TextPart::Last }))
+        } else if let Some(text) = rest.strip_prefix('`') {
+            let (length, has_code) = text_part_length(text);
+            (1 + length, has_code.then_some(TextPart::First))
+        } else if opens_docstring(rest, &source[..offset])
+            && let Some(length) = rest[3..].find(&rest[..3])
+        {
+            (length + 6, None)
+        } else {
+            (token_length(rest), None)
+        };
+
+        let piece = &rest[..length];
+        if part.is_none() && matches!(piece, "{" | "#{") {
+            braces.push(matches!(previous_part, Some(TextPart::First | TextPart::Middle)));
+        }
+        resumes_text = part.is_none() && piece == "}" && braces.pop() == Some(true);
+        (offset, previous_part) = (offset + length, part);
+        Some((piece, part))
+    })
+}
+
+/// Returns the length of a text in backquotes up to its end or to the `{` of a `${`, and whether it is the latter.
+fn text_part_length(text: &str) -> (usize, bool) {
+    for (offset, c) in text.char_indices() {
+        let opens_code = text[offset..].starts_with("${") && !text[..offset].ends_with('\\');
+        if c == '`' || opens_code {
+            return (offset + 1, opens_code);
+        }
+    }
+    (text.len(), false)
+}
+
+/// Returns whether a line begins with the three quotes of Python's documentation.
+fn opens_docstring(rest: &str, before: &str) -> bool {
+    (rest.starts_with("\"\"\"") || rest.starts_with("'''"))
+        && before.rsplit('\n').next().is_some_and(|line| line.trim().is_empty())
+}
+
+/// Returns whether a comment of Python begins here. Its `#` is a token, and the rest of its line is not.
+fn is_python_comment(rest: &str) -> bool {
+    let after = rest.strip_prefix('#').map(|it| it.trim_start_matches([' ', '\t']));
+    after.is_some_and(|it| !it.starts_with('{')) && raw_text_length(rest).is_none()
 }
 
 /// Returns the length in bytes of the token, comment or space at the beginning of a text that is not empty.
@@ -206,7 +312,7 @@ fn token_length(rest: &str) -> usize {
     match first {
         '/' if rest.starts_with("//") => line_length(),
         '/' if rest.starts_with("/*") => comment_length(rest),
-        '`' => template_length(rest),
+        '#' if is_python_comment(rest) => line_length(),
         '#' if let Some(length) = raw_text_length(rest) => length,
         '"' | '\'' => {
             let mut is_escaped = false;
@@ -247,25 +353,6 @@ fn comment_length(rest: &str) -> usize {
         };
     }
     length
-}
-
-/// Returns the length of a text in backquotes, which may contain others inside `${ }`.
-fn template_length(rest: &str) -> usize {
-    let mut open = Vec::new();
-    for (offset, c) in rest.char_indices() {
-        match (open.last(), c) {
-            (Some('`'), '`') | (Some('{'), '}') | (Some('"'), '"') => {
-                open.pop();
-            }
-            (Some('`'), '{') if rest[..offset].ends_with('$') => open.push(c),
-            (None | Some('{'), '`' | '{' | '"') => open.push(c),
-            _ => {}
-        }
-        if open.is_empty() {
-            return offset + 1;
-        }
-    }
-    rest[1..].find('`').map_or(rest.len(), |offset| offset + 2)
 }
 
 /// Returns the length of a text like `#"a "b" c"#`, if one begins here.

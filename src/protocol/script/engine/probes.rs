@@ -408,7 +408,7 @@ impl WatchedOperand {
     #[cold]
     fn add_warning(&self, environment: &ProbeEnvironment) {
         let warning = self.warning.get_or_init(|| {
-            let tokens = Tokens::new(&environment.source);
+            let tokens = Tokens::around(&environment.source, &[to_place(self.description.position)]);
             let misspelt_initializer = self
                 .initializer
                 .as_ref()

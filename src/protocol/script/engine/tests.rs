@@ -7,6 +7,7 @@ use rhai::{Map, OptimizationLevel};
 
 use super::*;
 use crate::base::rng::mix;
+use crate::protocol::script::language::{CALL_DEPTH_MAX, CLOSURE_PREFIX};
 
 /// Statements that declare `s`, a text of 100,000 bytes, and `a`, a list of 900 small maps. They replace the word `LARGE_S_AND_A` in a
 /// case.

@@ -245,14 +245,6 @@ fn block_after(tokens: &Tokens<'_>, keyword_index: usize) -> Option<Range<usize>
     Some(opening..tokens.index_after_group(opening)?)
 }
 
-/// Returns whether a token names a variable, also inside a text.
-fn mentions(tokens: &Tokens<'_>, index: usize, name: &str) -> bool {
-    let text = tokens.text(index);
-    let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_');
-    text == name && !is_field(tokens, index)
-        || text.starts_with('`') && words.any(|word| word == name)
-}
-
 /// Returns the field in `row.field` or `row["field"]`.
 fn first_field<'a>(tokens: &Tokens<'a>, index: usize) -> Option<&'a str> {
     match [1, 2, 3].map(|distance| tokens.text(index + distance)) {
@@ -266,7 +258,7 @@ fn first_field<'a>(tokens: &Tokens<'a>, index: usize) -> Option<&'a str> {
 fn earlier_in_statement(tokens: &Tokens<'_>, index: usize) -> impl Iterator<Item = usize> {
     (0..index)
         .rev()
-        .take_while(|it| !matches!(tokens.text(*it), ";" | "{" | "}"))
+        .take_while(|it| !matches!(tokens.text(*it), ";" | "{" | "}") || tokens.is_brace_in_text(*it))
 }
 
 /// Returns whether a mention of a variable only decides an `if` statement, without being passed to a function.
@@ -312,7 +304,8 @@ fn may_be_used(tokens: &Tokens<'_>, start: usize, Declaration { scope, .. }: &De
             earlier_in_statement(tokens, index)
                 .any(|it| matches!(tokens.text(it), "print" | "debug"))
         };
-        mentions(tokens, index, name)
+        tokens.text(index) == name
+            && !is_field(tokens, index)
             && !is_write(tokens, index)
             && !is_other_field()
             && !is_printed()

@@ -143,7 +143,7 @@ struct CallSite<'a> {
 pub(in crate::protocol::script) fn explain_runtime_error(
     error: &EvalAltResult,
     fallback_place: Place,
-    tokens: &Tokens<'_>,
+    source: &str,
     built_in_function_names: &BTreeSet<String>,
     warnings: &[Mistake],
 ) -> Mistake {
@@ -164,7 +164,9 @@ pub(in crate::protocol::script) fn explain_runtime_error(
         });
         error = inner;
     }
-    let site = ErrorSite::new(tokens, error_place);
+    let places = Vec::from_iter(calls.iter().map(|call| call.place).chain([error_place]));
+    let tokens = Tokens::around(source, &places);
+    let site = ErrorSite::new(&tokens, error_place);
     // Rhai gives the names of types and fields only as parts of its messages.
     let explanation = match error {
         Error::ErrorUnboundThis(_) => Some(site.explain_unbound_this(&calls)),

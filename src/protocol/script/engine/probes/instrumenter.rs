@@ -818,7 +818,7 @@ impl Instrumenter<'_> {
     ) {
         let outer_receiver_count = self.method_receivers.len();
         self.method_receivers.extend(receiver);
-        let closures_get_this = self.closure_needs_this(&call.name, position);
+        let closures_get_this = self.closure_needs_this(call, position);
         let outer_closures_get_this = replace(&mut self.closures_get_this, closures_get_this);
         self.visit_nested(0, call.args.iter_mut());
         self.closures_get_this = outer_closures_get_this;
@@ -826,16 +826,35 @@ impl Instrumenter<'_> {
     }
 
     /// Returns whether a call is like `filter(|p| p != this.port)`. In `for_each`, and without parameters, `this` is the item.
-    fn closure_needs_this(&self, method: &str, position: Position) -> bool {
-        let (tokens, paren_index) = (self.tokens, self.tokens.index_at(to_place(position)) + 1);
-        let arguments = || {
-            tokens
-                .source_text(paren_index..tokens.index_after_group(paren_index).unwrap_or_default())
+    ///
+    /// A `this` in a further argument counts too, because recordings depend on the work of the copy.
+    fn closure_needs_this(&self, call: &FnCallExpr, position: Position) -> bool {
+        let first_argument = self.tokens.index_at(to_place(position)) + 2;
+        self.tokens.text(first_argument) == "|"
+            && call.name != "for_each"
+            && !self.is_unambiguous_script_function(&call.name)
+            && call.args.iter().any(|argument| self.uses_this(argument.into()))
+    }
+
+    /// Returns whether a part of the tree has `this`, itself or in its closures.
+    fn uses_this(&self, root: ASTNode<'_>) -> bool {
+        let mut goes_on = |path: &[ASTNode<'_>]| match path.last() {
+            Some(ASTNode::Expr(Expr::ThisPtr(_))) => false,
+            Some(ASTNode::Expr(Expr::DynamicConstant(value, _))) => {
+                let pointer = value.read_lock::<FnPtr>();
+                let closure = pointer.and_then(|pointer| self.closures.get(pointer.fn_name()));
+                let body = closure.map_or(StmtBlock::NONE, |closure| body_of(&Rc::new(closure.clone())));
+                !body.iter().any(|statement| self.uses_this(statement.into()))
+            }
+            // Rhai's walk leaves this value out.
+            Some(ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..))) => !self.uses_this((&**value).into()),
+            _ => true,
         };
-        tokens.text(paren_index + 1) == "|"
-            && method != "for_each"
-            && !self.is_unambiguous_script_function(method)
-            && arguments().contains("this")
+        match root {
+            ASTNode::Expr(expr) => !expr.walk(&mut Vec::new(), &mut goes_on),
+            ASTNode::Stmt(statement) => !statement.walk(&mut Vec::new(), &mut goes_on),
+            _ => false,
+        }
     }
 }
 

@@ -105,6 +105,7 @@ fn every_construct_reports_its_whole_condition() {
     assert_eq!(
         Vec::from_iter(conditions),
         [
+            ("if n == 0", true),
             ("if n > 0", false),
             ("if (n + 1) * 2 == 2", true),
             ("while n < 2", true),
@@ -199,10 +200,6 @@ fn rewritten(code: &str, seed: u64) -> String {
             .all
             .windows(2)
             .any(|it| matches!(it[0].text, "let" | "for") && it[1].text == name)
-            && !tokens
-                .all
-                .iter()
-                .any(|it| it.text.starts_with('`') && it.text.contains(name))
     };
 
     let mut text = String::new();
@@ -214,7 +211,8 @@ fn rewritten(code: &str, seed: u64) -> String {
             text += "_if";
         }
         // Rhai takes `!in` and `()` for one token each.
-        if token.text != "!" && (token.text, tokens.text(index + 1)) != ("(", ")") {
+        let is_at_text = tokens.is_brace_in_text(index + usize::from(token.text != "}")) && (token.text == "}" || token.text.ends_with('$'));
+        if !is_at_text && token.text != "!" && (token.text, tokens.text(index + 1)) != ("(", ")") {
             text += GAPS[(mix(mix(seed) ^ index as u64) % GAPS.len() as u64) as usize];
         }
     }

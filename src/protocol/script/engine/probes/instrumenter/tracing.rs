@@ -102,12 +102,11 @@ impl Instrumenter<'_> {
                 .contains(&inside)
                 .then(|| self.condition(Construct::Closure, bar..end))
         };
-        let is_condition = self.is_in_closure && !tokens.text(inside).starts_with('`');
         let traced = TracedFunction {
             code,
             line: self.line_of(inside),
             name: (!self.is_in_closure).then(|| function.name.clone()),
-            condition: is_condition
+            condition: self.is_in_closure
                 .then(|| (0..inside).rev().find_map(closure_at))
                 .flatten(),
         };
@@ -154,7 +153,7 @@ impl Instrumenter<'_> {
         }
     }
 
-    /// Traces the decisions of a statement. One inside a text in backquotes has no tokens to be quoted by, and is left out.
+    /// Traces the decisions of a statement.
     fn trace_branching(&mut self, statement: &mut Stmt) {
         let position = statement.position();
         let keyword = self.token_at(position);
