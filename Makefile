@@ -8,7 +8,7 @@ WASM := --target wasm32-unknown-unknown
 BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites that "make test" leaves out. Each part is a job on GitHub.
 PARTS ?= core page packages
-SUITES_core := fmt lint tools test-native test-comparisons
+SUITES_core := fmt lint tools test-native test-idioms test-comparisons
 SUITES_page := test-browser test-wasm doc dist e2e e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := test-npm deny lint-benches packages
 FEW_CASES := , and most cases of the slowest property tests
@@ -25,7 +25,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-all test-rest test-native test-comparisons test-npm packages dev-site e2e e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
+.PHONY: test-all test-rest test-native test-idioms test-comparisons test-npm packages dev-site e2e e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
@@ -87,6 +87,9 @@ test-native: ## test the library and the terminal command from outside: property
 	@$(WITH) -- cargo build --profile test --examples --test '*'
 	@cargo test --test '*'
 	@cargo test --doc
+
+test-idioms: ## compare what Apply makes of Python and JavaScript with the results of those languages
+	@$(WITH) python node -- cargo test --lib --quiet -- --ignored proofs_tests
 
 test-comparisons: ## compare our protocols with chitchat, crdts, foca and iroh-gossip
 	@$(WITH) -- cargo test --locked --manifest-path tests/comparisons/Cargo.toml --target-dir target/benches

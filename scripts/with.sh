@@ -98,6 +98,9 @@ get_cargo_deny() {
 use_node() { case $(version_of node --version) in [2-9][0-9].*) have npm ;; *) false ;; esac; }
 get_node() { fail "Node.js 20 or newer with npm is needed: install it with your system's packages (Debian: nodejs npm)."; }
 
+use_python() { python3 -c 'import sys; sys.exit(sys.version_info < (3, 8))' 2>/dev/null; }
+get_python() { { have apt-get && apt_install python3; } || fail "Python 3.8 or newer is needed: install it with your system's packages."; }
+
 use_wasm_opt() { [ "$(version_of wasm-opt --version)" = "$wasm_opt" ] || from_cache "binaryen-$wasm_opt" node_modules/.bin/wasm-opt; }
 get_wasm_opt() {
   ensure node

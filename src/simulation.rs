@@ -15,12 +15,12 @@ use crate::command::{Command, Moment, NodeRef, Setting};
 use crate::directory::Directory;
 use crate::invariants::{FloodWatch, Invariants};
 use crate::journal::{Entry, EventKind, Journal};
-use crate::message::{BookId, NodeId, Place};
+use crate::message::{BookId, NodeId};
 use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness};
 use crate::network::{Flight, Network};
 use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::{Budget, Finding, Program, ProtocolStatus};
+use crate::protocol::script::{Budget, Diagnostic, Finding, Program, ProtocolStatus};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
@@ -189,7 +189,7 @@ pub struct Simulation {
     /// The number of mistakes that nodes made whose protocol is a script.
     mistakes: u64,
     /// The latest of them. The log may have dropped it.
-    latest_mistake: Option<(Place, Rc<str>)>,
+    latest_mistake: Option<Rc<Diagnostic>>,
     script_warnings: Vec<Finding>,
     broken_invariant: Option<Box<Finding>>,
     /// Whether coverage is to be recomputed when the current command completes.

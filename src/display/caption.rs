@@ -101,14 +101,20 @@ pub const YOU: &str = "You";
 /// Returns the mistake of a script that has just stopped time, if one has.
 #[must_use]
 pub fn mistake(run: &Simulation) -> Option<String> {
-    latest_mistake(run).map(|entry| Narrator::of(run).timed(entry))
+    latest_mistake(run).map(|entry| Narrator::of(run).timed(&entry))
 }
 
-fn latest_mistake(run: &Simulation) -> Option<&Entry> {
+/// Returns its entry, with the sentence that is shown in place of the one that is logged.
+fn latest_mistake(run: &Simulation) -> Option<Entry> {
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());
     let is_mistake = |entry: &&Entry| matches!(entry.what, EventKind::Noted { place: Some(_), .. });
-    of_now.find(is_mistake)
+    let (mut entry, error) = (of_now.find(is_mistake)?.clone(), run.latest_error()?);
+    entry.what = EventKind::Noted {
+        text: error.sentence.as_str().into(),
+        place: Some(error.place),
+    };
+    Some(entry)
 }
 
 /// Returns the time since which everyone knows everything, the number of frozen nodes, and the outcomes of all messages.
@@ -207,7 +213,7 @@ impl Captioner<'_> {
     fn incident(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
         let mistake = || {
             latest_mistake(self.run)
-                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).wording(entry).sentence))
+                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).wording(&entry).sentence))
         };
         self.last_command(opening, giver)
             .or_else(mistake)

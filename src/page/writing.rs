@@ -8,7 +8,7 @@ use crate::base::english::capital;
 use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
-use crate::protocol::script::{EXAMPLES, Mistake, Program};
+use crate::protocol::script::{Diagnostic, EXAMPLES, Mistake, Program};
 use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, ExerciseStep};
 use crate::teaching::trace::Trace;
@@ -19,7 +19,7 @@ pub(crate) mod assignment;
 pub(crate) mod bug_hunt;
 pub(crate) mod drafts;
 pub(crate) mod memory;
-mod messages;
+pub(crate) mod messages;
 pub(crate) mod protocol_script;
 pub(crate) mod report;
 
@@ -52,9 +52,9 @@ pub struct Writing {
     is_trying: bool,
     messages: Messages,
     /// The warnings in the room on the page.
-    room_warnings: Vec<Mistake>,
+    room_warnings: Vec<Diagnostic>,
     /// The latest mistake in the room on the page.
-    room_mistake: Option<Mistake>,
+    room_mistake: Option<Diagnostic>,
     /// The name of a node, and what ran there for the event that the user has selected.
     trace: Option<(Rc<str>, Trace)>,
 }
@@ -283,6 +283,18 @@ impl Writing {
             .filter(|_| self.grading.reason_nothing_runs().is_none())
     }
 
+    /// Returns why the code cannot run in a room of the step, if it compiles but lacks the exercise's question.
+    pub(crate) fn why_no_room(&self) -> Option<String> {
+        let question = self
+            .exercise
+            .question
+            .filter(|_| self.compiles() && self.grading.reason_nothing_runs().is_some())?;
+        Some(format!(
+            "the rooms of this step need const QUESTION = \"{}\"; and fn answer()",
+            question.name()
+        ))
+    }
+
     /// Returns whether the code compiles.
     pub(crate) fn compiles(&self) -> bool {
         self.grading.compile_error().is_none()
@@ -319,12 +331,17 @@ impl Writing {
 
     /// Takes a mistake that a node on the page made.
     pub fn note_mistake(&mut self, mistake: Mistake) {
+        self.note_error(mistake.into());
+    }
+
+    /// The same with all that is known of it.
+    pub(crate) fn note_error(&mut self, mistake: Diagnostic) {
         self.reveal(mistake.place.line, mistake.place.line);
         self.room_mistake = Some(mistake);
     }
 
     /// Takes the warnings that the nodes on the page got.
-    pub(crate) fn note_warnings(&mut self, warnings: Vec<Mistake>) {
+    pub(crate) fn note_warnings(&mut self, warnings: Vec<Diagnostic>) {
         self.room_warnings = warnings;
     }
 
@@ -369,18 +386,22 @@ impl Writing {
 
     /// Returns the editor's marks: the mistake, the warnings and the lines that ran.
     fn marks(&self) -> Value {
-        let mark = |kind, mistake| self.messages.mark(kind, mistake, &self.code);
-        let mistake = self.mistake().map(|mistake| mark("error", mistake));
-        let warnings = self.warnings().map(|warning| mark("warning", warning));
+        let error = self.mistake().map(|it| ("error", it));
+        let problems = error
+            .into_iter()
+            .chain(self.warnings().map(|it| ("warning", it)));
+        let problems = problems
+            .enumerate()
+            .map(|(index, (kind, it))| self.messages.mark(kind, it, index == 0, &self.code));
         let ran = self
             .traced_lines()
             .iter()
             .map(|line| json!({ "line": line, "kind": "ran" }));
-        mistake.into_iter().chain(warnings).chain(ran).collect()
+        problems.chain(ran).collect()
     }
 
     /// Returns the mistake to mark: that of the room, or one of the grader that is not among its warnings.
-    fn mistake(&self) -> Option<&Mistake> {
+    fn mistake(&self) -> Option<&Diagnostic> {
         let faults = self.grading.items().iter();
         let faults = faults.filter_map(|item| item.failure_report()?.mistake.as_ref());
         let mut graded = self.grading.compile_error().into_iter().chain(faults);
@@ -389,9 +410,10 @@ impl Writing {
     }
 
     /// Returns the warnings of the checks and of the room, each place once.
-    fn warnings(&self) -> impl Iterator<Item = &Mistake> {
+    fn warnings(&self) -> impl Iterator<Item = &Diagnostic> {
         let checked = self.grading.warnings();
-        let is_new = |warning: &&Mistake| checked.iter().all(|other| other.place != warning.place);
+        let is_new =
+            |warning: &&Diagnostic| checked.iter().all(|other| other.place != warning.place);
         checked
             .iter()
             .chain(self.room_warnings.iter().filter(is_new))

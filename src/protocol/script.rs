@@ -20,10 +20,7 @@ use books::{PendingBookWrites, new_row, read_row};
 use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
 pub(crate) use engine::{Binding, CallTrace, ConditionResult, Construct, TraceEvent, Write};
-pub use engine::{
-    CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage,
-    UnmetExpectation,
-};
+pub use engine::{CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage, UnmetExpectation};
 use engine::{IdSource, TimerRequest};
 pub(crate) use findings::{EventReport, Finding};
 pub(crate) use language::BUILT_IN_FIELDS;
@@ -31,8 +28,10 @@ use language::ON_REQUEST;
 pub use language::{HOOKS, STEPS_MAX};
 use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
+pub(crate) use mistake::Diagnostic;
 pub use mistake::Mistake;
 pub(crate) use tokens::{Token, Tokens};
+pub(crate) use tutor::{Change, all_safe_changes, has_safe_advice};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod answers;
@@ -305,7 +304,7 @@ impl Script {
         let call_state = self.next_call_state(peers_draw_key, cx);
         let (mut call_state, result) =
             self.program
-                .call(hook, arguments, &mut self.state, call_state);
+                .call_diagnosed(hook, arguments, &mut self.state, call_state);
         self.apply_unbudgeted_effects(&mut call_state, cx);
         cx.out.budget.begin_call(hook);
         let mut mistakes = Vec::new();
@@ -316,17 +315,18 @@ impl Script {
             let blamed_hook = cx.out.budget.overworked_hook().unwrap_or(hook);
             let place = place.filter(|_| blamed_hook == hook);
             let place = place.unwrap_or_else(|| self.program.function_place(blamed_hook));
-            mistakes.push(Mistake::new(
+            mistakes.push(Diagnostic::new(
                 place,
                 &format!("the script was stopped at all nodes: {reason}"),
             ));
             Vec::new()
         });
-        for Mistake { place, sentence } in mistakes {
+        for mistake in mistakes {
             cx.report(Report::Noted {
-                text: sentence.into(),
-                place: Some(place),
+                text: mistake.logged_sentence().into(),
+                place: Some(mistake.place),
             });
+            cx.out.event_report().latest_error = Some(mistake);
         }
         to_send
     }
@@ -390,7 +390,7 @@ impl Script {
     fn apply_budgeted_effects(
         &mut self,
         call_state: &mut CallState,
-        mistakes: &mut Vec<Mistake>,
+        mistakes: &mut Vec<Diagnostic>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
         let last_timer_place = call_state.timers.last().map(|timer| timer.place);
@@ -442,7 +442,7 @@ impl Script {
     fn prepare_and_charge_messages(
         &self,
         outgoing_messages: &[UncheckedMessage],
-        mistakes: &mut Vec<Mistake>,
+        mistakes: &mut Vec<Diagnostic>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
         let (mut prepared, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
@@ -516,7 +516,7 @@ impl Script {
             && let Some(reason) =
                 books::update_believed_table(&self.state, &writes, self.latest_arrival, cx)
         {
-            add_warnings(vec![Mistake::new(writes.place, &reason)], cx);
+            add_warnings(vec![Diagnostic::new(writes.place, &reason)], cx);
         }
         let status = &cx.out.protocol_status;
         if self.program.has_invariant()
@@ -570,6 +570,7 @@ impl Script {
             && cx.meet(rumor.origin);
         let rumor_map = rumor_to_map(&rumor, cx.around.directory, &self.program);
         let to_send = self.run_hook("on_message", vec![rumor_map, sender], None, cx);
+        self.name_introducer_in_error(&rumor, cx);
         let forwarding = forwarding_of(&rumor, &to_send, is_first_copy && !is_about_itself);
         let mut rows = self.take_unstored_rows(Some(rumor.origin), cx);
         let origin_row_index = rows.iter().position(|(origin, _)| *origin == rumor.origin);
@@ -604,6 +605,27 @@ impl Script {
         self.write_own_row(cx);
         node.has_news |= matches!(verdict_about_itself, Some(Verdict::Forged { .. }));
         send_all(to_send, Some(rumor), node);
+    }
+
+    /// Adds to the error of this event, if there is one, that the rumor is one of the books with which an introducer welcomes a node.
+    fn name_introducer_in_error(&self, rumor: &Message, cx: &mut Context<'_>) {
+        let sender = cx.arrival.and_then(|arrival| arrival.from);
+        let introducer = cx
+            .me
+            .introducer()
+            .filter(|it| rumor.ttl == 1 && Some(*it) == sender);
+        if let Some(introducer) = introducer
+            && let Some(error) = cx
+                .out
+                .event_report
+                .as_mut()
+                .and_then(|it| it.latest_error.as_mut())
+            && let Some(clause) = self
+                .program
+                .introducer_clause(&cx.around.directory.label(introducer))
+        {
+            error.add(&clause);
+        }
     }
 
     /// Returns the rows of `this.books` that differ from the stored table after a message. After a rumor only the row of `rumor_origin` is
@@ -653,7 +675,7 @@ fn forwarding_of(
 }
 
 /// Adds warnings to the report of the current event.
-fn add_warnings(warnings: Vec<Mistake>, cx: &mut Context<'_>) {
+fn add_warnings(warnings: Vec<Diagnostic>, cx: &mut Context<'_>) {
     if !warnings.is_empty() {
         cx.out.event_report().warnings.extend(warnings);
     }

@@ -113,7 +113,8 @@ impl Simulation {
 
     fn run_script(&self, name: &str, text: &str) -> Checked {
         let program = Rc::new(
-            Program::compile(name, text).map_err(|mistake| mistake.text_with_script_place())?,
+            Program::compile_diagnosed(name, text)
+                .map_err(|mistake| mistake.text_with_script_place())?,
         );
         let nodes = self.members.len();
         if nodes > SCRIPT_NODES_MAX {

@@ -58,6 +58,9 @@ impl Simulation {
         if let (Some(broken), None) = (event_report.invariant_violation, &self.broken_invariant) {
             self.broken_invariant = Some(Box::new(finding(broken)));
         }
+        if let Some(error) = event_report.latest_error {
+            self.latest_mistake = Some(error.into());
+        }
         if let Some(value) = event_report.request_value {
             self.count_request(node, value);
         }

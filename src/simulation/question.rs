@@ -4,7 +4,7 @@
 
 use super::{NodeEntry, Simulation, Status};
 use crate::message::{Liveness, NodeId};
-use crate::protocol::script::Mistake;
+use crate::protocol::script::Diagnostic;
 use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reason};
 
 pub(crate) use history::AnswerHistory;
@@ -23,7 +23,7 @@ pub(crate) struct Reply {
     /// `None` if the answer is a table of the node, or if it has none yet.
     pub answer: Option<Answer>,
     /// The mistake that its script has made instead of answering.
-    pub mistake: Option<Mistake>,
+    pub mistake: Option<Diagnostic>,
     pub is_right: bool,
 }
 

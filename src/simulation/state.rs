@@ -14,7 +14,7 @@ use crate::metrics::{Coverage, Series, Traffic, Usefulness};
 use crate::network::Network;
 use crate::node::{KnownBook, Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::{Mistake, Program};
+use crate::protocol::script::{Diagnostic, Mistake, Program};
 use crate::protocol::{Circumstances, ProtocolConfig};
 use crate::recording::{Recording, TimedCommand};
 use crate::settings::{Rounds, Settings};
@@ -261,11 +261,12 @@ impl Simulation {
     /// Returns the latest of these mistakes.
     #[must_use]
     pub fn latest_mistake(&self) -> Option<Mistake> {
-        let (place, sentence) = self.latest_mistake.as_ref()?;
-        Some(Mistake {
-            place: *place,
-            sentence: sentence.to_string(),
-        })
+        self.latest_error().cloned().map(Mistake::from)
+    }
+
+    /// Returns the same with all that is known of it.
+    pub(crate) fn latest_error(&self) -> Option<&Diagnostic> {
+        self.latest_mistake.as_deref()
     }
 
     /// Returns how often a node declared one dead that was not running, on its own evidence. Suspicions do not count.

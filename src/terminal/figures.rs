@@ -13,7 +13,7 @@ use crate::base::time::SimTime;
 use crate::command::{Command, Scope};
 use crate::display::question::script::describe;
 use crate::display::snapshot::{Amount, TrafficView, bytes};
-use crate::protocol::script::{Finding, Mistake};
+use crate::protocol::script::{Diagnostic, Finding};
 use crate::simulation::{Simulation, Summary};
 
 /// Returns the summary, the share of nodes that answer the room's question rightly, and the commands
@@ -47,7 +47,9 @@ pub(super) fn json(ended: &FinishedRun) -> String {
 
 /// Returns the latest mistake, the warnings, the broken invariant and the findings about the answers of a run's script.
 fn script(run: &Simulation) -> Value {
-    let placed = |Mistake { place, sentence }: &Mistake| json!({ "sentence": sentence, "line": place.line, "column": place.column });
+    let placed = |Diagnostic {
+                      place, sentence, ..
+                  }: &Diagnostic| json!({ "sentence": sentence, "line": place.line, "column": place.column });
     let found = |Finding { node, at, mistake }: &Finding| {
         let mut object = placed(mistake);
         object["node"] = run.directory().label(*node).to_string().into();
@@ -55,7 +57,7 @@ fn script(run: &Simulation) -> Value {
         object
     };
     json!({
-        "mistake": run.latest_mistake().as_ref().map(placed),
+        "mistake": run.latest_error().map(placed),
         "warnings": run.script_warnings().iter().map(found).collect::<Value>(),
         "broken_invariant": run.broken_invariant().map(found),
         "answer_mistake": run.answer_mistake().map(found),

@@ -13,7 +13,7 @@ use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::display::question::script::describe;
 use crate::page::notices::of_late_answers;
-use crate::protocol::script::{Finding, Mistake};
+use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::loader::{Content, LoadedRun};
@@ -146,14 +146,14 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
 /// Returns the sentence for the latest mistake of a run's script.
 pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
     let (mistake, at) = (
-        run.latest_mistake()?.text_with_script_place(),
+        run.latest_error()?.text_with_script_place(),
         seconds(run.now()),
     );
     Some(format!("the script has a mistake at {at}: {mistake}"))
 }
 
 /// Returns the sentence for a warning about a script.
-pub(super) fn about_warning(warning: &Mistake) -> String {
+pub(super) fn about_warning(warning: &Diagnostic) -> String {
     format!("warning: {}", warning.text_with_script_place())
 }
 

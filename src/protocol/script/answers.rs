@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 
 use super::engine::AnswerCall;
-use super::{Mistake, Script};
+use super::{Diagnostic, Script};
 use crate::base::time::SimTime;
 use crate::protocol::{Answer, Context, Question};
 
@@ -28,7 +28,7 @@ impl Script {
     }
 
     /// Returns the node's answer; `None` if the script has no question.
-    pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Mistake>> {
+    pub(crate) fn answer(&self, now: SimTime) -> Option<Result<Answer, Diagnostic>> {
         let AnswerState {
             port,
             latest_call,

@@ -12,7 +12,7 @@ use rhai::{
 
 use super::books::PendingBookWrites;
 use super::language::{HOOKS, SOURCE_BYTES_MAX};
-use super::mistake::{Mistake, SCRIPT_START, to_place};
+use super::mistake::{Diagnostic, Mistake, SCRIPT_START, to_place};
 use super::tokens::{Tokens, normalize_invisible_chars};
 use super::tutor::{self, explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use crate::base::rng::Seed;
@@ -122,7 +122,7 @@ pub struct CallState {
     /// The timers that it set.
     pub(super) timers: Vec<TimerRequest>,
     /// The warnings, one for each place.
-    pub(crate) warnings: Vec<Mistake>,
+    pub(crate) warnings: Vec<Diagnostic>,
     /// Its writes to `this.books`.
     pub(super) pending_book_writes: Option<PendingBookWrites>,
     /// The most bytes by which it can have made `this` grow.
@@ -156,12 +156,12 @@ pub struct Program {
     has_invariant: bool,
     question: question::Declaration,
     /// The warnings that are found without running it.
-    warnings: Vec<Mistake>,
+    warnings: Vec<Diagnostic>,
     /// The places of its functions.
     function_places: Vec<(String, Place)>,
     variables: Rc<ConstantsAndCaptures>,
     /// The latest errors and their explanations. A script makes the same error at every node, and explaining one takes long.
-    explanation_cache: RefCell<Vec<(ExplanationKey, Mistake)>>,
+    explanation_cache: RefCell<Vec<(ExplanationKey, Diagnostic)>>,
     /// The index of its [reference protocol](reference_protocol) in [`Dissemination::ALL`].
     reference_protocol_index: Option<u8>,
     /// The current call. The engine's functions share it.
@@ -188,7 +188,7 @@ struct ExplanationKey {
     error: String,
     /// The place at which the call has ended.
     end: Place,
-    warnings: Vec<Mistake>,
+    warnings: Vec<Diagnostic>,
 }
 
 /// The result of a function, and the place at which it returned.
@@ -227,6 +227,11 @@ impl Program {
     /// # Errors
     /// Returns the first mistake.
     pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
+        Ok(Self::compile_diagnosed(name, source)?)
+    }
+
+    /// Like [`compile`](Self::compile), with all that is known of the mistake.
+    pub(crate) fn compile_diagnosed(name: &str, source: &str) -> Result<Self, Diagnostic> {
         let source = &*Self::normalized_source(source);
         if source.len() > SOURCE_BYTES_MAX
             || source.len() > CODE_BYTES_MAX && Tokens::new(source).total_bytes() > CODE_BYTES_MAX
@@ -235,12 +240,12 @@ impl Program {
             let sentence = format!(
                 "a script has at most {code_kb} kB, and {source_kb} kB with comments and spaces"
             );
-            return Err(Mistake::new(SCRIPT_START, &sentence));
+            return Err(Diagnostic::new(SCRIPT_START, &sentence));
         }
         if let Some(offset) = source.find(PROBE_PREFIX) {
             let sentence =
                 format!("the word {PROBE_PREFIX} belongs to the language; choose another name");
-            return Err(Mistake::new(Place::of(source, offset), &sentence));
+            return Err(Diagnostic::new(Place::of(source, offset), &sentence));
         }
         Self::compile_without_prechecks(name, source, None)
     }
@@ -259,7 +264,7 @@ impl Program {
         name: &str,
         source: &str,
         recorder: Option<Rc<RefCell<Recorder>>>,
-    ) -> Result<Self, Mistake> {
+    ) -> Result<Self, Diagnostic> {
         let tokens = Tokens::new(source);
         let call_state = Rc::new(RefCell::new(CallState::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
@@ -376,6 +381,18 @@ impl Program {
         state: &mut Dynamic,
         call_state: CallState,
     ) -> (CallState, Result<(), Mistake>) {
+        let (call_state, result) = self.call_diagnosed(function, arguments, state, call_state);
+        (call_state, result.map_err(Mistake::from))
+    }
+
+    /// Like [`call`](Self::call), with all that is known of the mistake.
+    pub(crate) fn call_diagnosed(
+        &self,
+        function: &str,
+        arguments: Vec<Dynamic>,
+        state: &mut Dynamic,
+        call_state: CallState,
+    ) -> (CallState, Result<(), Diagnostic>) {
         if let Some(recorded_calls) = &mut *self.recorded_calls.borrow_mut() {
             recorded_calls.push(Call {
                 function: function.to_owned(),
@@ -389,7 +406,7 @@ impl Program {
         {
             let (call_state, result) = traced
                 .prepared_to(Purpose::Reverse(condition))
-                .call(function, arguments, state, call_state);
+                .call_diagnosed(function, arguments, state, call_state);
             self.unreported_steps
                 .set(self.unreported_steps.get() + call_state.work / STEP_WORK);
             return (call_state, result);
@@ -415,7 +432,7 @@ impl Program {
         arguments: Vec<Dynamic>,
         state: &mut Dynamic,
         call_state: CallState,
-    ) -> (CallState, Result<ReturnValue, Mistake>) {
+    ) -> (CallState, Result<ReturnValue, Diagnostic>) {
         self.call_state.replace(call_state);
         let result = self.call_entry_point(function, arguments, state);
         let MeterReading {
@@ -497,7 +514,12 @@ impl Program {
     }
 
     /// Returns the mistake for the error of a call that has ended at `end`, from the cache if possible.
-    fn explain_error(&self, error: &EvalAltResult, end: Place, warnings: &[Mistake]) -> Mistake {
+    fn explain_error(
+        &self,
+        error: &EvalAltResult,
+        end: Place,
+        warnings: &[Diagnostic],
+    ) -> Diagnostic {
         let mut explanation_cache = self.explanation_cache.borrow_mut();
         let key = ExplanationKey {
             error: error.to_string(),
@@ -508,13 +530,8 @@ impl Program {
             return mistake.clone();
         }
         let built_in_function_names = self.meter.built_in_function_names.get_or_init(Rc::default);
-        let mistake = explain_runtime_error(
-            error,
-            end,
-            &self.source,
-            built_in_function_names,
-            warnings,
-        );
+        let mistake =
+            explain_runtime_error(error, end, &self.source, built_in_function_names, warnings);
         if explanation_cache.len() == CACHED_EXPLANATIONS_MAX {
             explanation_cache.remove(0);
         }
@@ -523,7 +540,7 @@ impl Program {
     }
 
     /// Returns the warnings that are found without running it.
-    pub(crate) fn warnings(&self) -> &[Mistake] {
+    pub(crate) fn warnings(&self) -> &[Diagnostic] {
         &self.warnings
     }
 
@@ -537,7 +554,7 @@ impl Program {
         &self,
         state: Dynamic,
         call_state: CallState,
-    ) -> (CallState, Option<Mistake>) {
+    ) -> (CallState, Option<Diagnostic>) {
         let (call_state, result) = self.call_metered(
             INVARIANT_FUNCTION,
             Vec::new(),
@@ -547,11 +564,13 @@ impl Program {
         let violation = match result {
             Ok(ReturnValue { value, .. }) if value.is_unit() || value.as_bool() == Ok(true) => None,
             Ok(ReturnValue { value, place }) => Some(match value.into_immutable_string() {
-                Ok(text) if !text.trim().is_empty() => Mistake::new(place, &text),
-                Ok(_) | Err("bool") => Mistake::new(place, "the invariant is false"),
-                Err(_) => Mistake::new(place, "an invariant returns true, false or a text"),
+                Ok(text) if !text.trim().is_empty() => Diagnostic::new(place, &text),
+                Ok(_) | Err("bool") => Diagnostic::new(place, "the invariant is false"),
+                Err(_) => Diagnostic::new(place, "an invariant returns true, false or a text"),
             }),
-            Err(Mistake { place, sentence }) => Some(Mistake::new(
+            Err(Diagnostic {
+                place, sentence, ..
+            }) => Some(Diagnostic::new(
                 place,
                 &format!("the invariant has a mistake: {sentence}"),
             )),
@@ -560,14 +579,19 @@ impl Program {
     }
 
     /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
-    pub(super) fn helper_invariant_warning(&self) -> Option<Mistake> {
+    pub(super) fn helper_invariant_warning(&self) -> Option<Diagnostic> {
         let tokens = Tokens::new(&self.source);
         let is_called = tokens
             .find_all(&[INVARIANT_FUNCTION, "(", ")"])
             .any(|index| tokens.text_before(index) != "fn");
         let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
             if it is a helper, give it another name";
-        is_called.then(|| Mistake::new(self.function_place(INVARIANT_FUNCTION), sentence))
+        is_called.then(|| Diagnostic::new(self.function_place(INVARIANT_FUNCTION), sentence))
+    }
+
+    /// Returns what to add to an error about a book from the introducer, if the script shows no sign of expecting that format.
+    pub(super) fn introducer_clause(&self, introducer: &str) -> Option<String> {
+        tutor::introducer_clause(&Tokens::new(&self.source), introducer)
     }
 
     /// Returns the place that seems to add to a field of `this`, or else the first that names it.
@@ -644,7 +668,7 @@ fn may_have_constants(source: &str) -> bool {
 }
 
 /// Parses a script. Its functions may name the constants at its top.
-fn parse(engine: &Engine, source: &str, tokens: &Tokens<'_>) -> Result<AST, Mistake> {
+fn parse(engine: &Engine, source: &str, tokens: &Tokens<'_>) -> Result<AST, Diagnostic> {
     let mut constants = Scope::new();
     for name in tokens.top_level_names("const") {
         constants.push_constant(name.text, ());
@@ -669,7 +693,7 @@ fn run_top_level(
     tokens: &Tokens<'_>,
     meter: &Meter,
     variables: &ConstantsAndCaptures,
-) -> Result<MeterReading, Mistake> {
+) -> Result<MeterReading, Diagnostic> {
     let result = engine.run_ast_with_scope(&mut Scope::new(), ast);
     let reading = meter.finish();
     variables.end_call();
@@ -721,16 +745,16 @@ fn defined_hooks(
     hooks: &[Hook],
     signatures: &[Signature],
     function_places: &[(String, Place)],
-) -> Result<Vec<&'static str>, Mistake> {
+) -> Result<Vec<&'static str>, Diagnostic> {
     let mut defined = Vec::new();
     for &(name, parameters) in hooks {
         for function in signatures.iter().filter(|function| function.name == name) {
             if function.parameter_count != parameters.len() {
                 let sentence = format!("write it as fn {name}({})", parameters.join(", "));
-                return Err(Mistake {
-                    place: function_place(function_places, name),
-                    sentence,
-                });
+                return Err(Diagnostic::new(
+                    function_place(function_places, name),
+                    &sentence,
+                ));
             }
             defined.push(name);
         }

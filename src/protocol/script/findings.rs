@@ -1,6 +1,6 @@
 //! What a script reports to its run outside the log, so that it has no effect on the fingerprint.
 
-use super::mistake::Mistake;
+use super::mistake::Diagnostic;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::KnownBook;
@@ -10,15 +10,17 @@ use crate::protocol::KnownBook;
 pub(crate) struct Finding {
     pub(crate) node: NodeId,
     pub(crate) at: SimTime,
-    pub(crate) mistake: Mistake,
+    pub(crate) mistake: Diagnostic,
 }
 
 /// Everything that a script reports outside the log during one event at a node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventReport {
-    pub(crate) warnings: Vec<Mistake>,
+    pub(crate) warnings: Vec<Diagnostic>,
+    /// The last error that it has logged, as it is shown.
+    pub(crate) latest_error: Option<Diagnostic>,
     /// Why the script's invariant does not hold.
-    pub(crate) invariant_violation: Option<Mistake>,
+    pub(crate) invariant_violation: Option<Diagnostic>,
     /// The value of the request that `on_request` has taken.
     pub(crate) request_value: Option<u32>,
     /// The work of the invariant, which is no part of the room's budget.

@@ -6,7 +6,7 @@ use rhai::Dynamic;
 
 use super::engine::Program;
 use super::language::BUILT_IN_FIELDS;
-use super::mistake::Mistake;
+use super::mistake::Diagnostic;
 use super::values::heap_bytes;
 use crate::base::time::{SimTime, Span};
 use crate::protocol::Context;
@@ -152,7 +152,7 @@ impl GrowthWatch {
         state: &Dynamic,
         program: &Program,
         now: SimTime,
-    ) -> Option<Mistake> {
+    ) -> Option<Diagnostic> {
         if now.since(self.measured_at) < GROWTH_PERIOD {
             return None;
         }
@@ -184,7 +184,7 @@ impl GrowthWatch {
             "the memory of this node keeps growing: this.{name:.40} has {} kB by now; forget old things, or a long run will be stopped",
             growth.bytes / 1_000
         );
-        Some(Mistake::new(
+        Some(Diagnostic::new(
             program.place_that_grows_field(name),
             &sentence,
         ))

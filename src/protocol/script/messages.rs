@@ -5,7 +5,7 @@ use rhai::{Dynamic, Map};
 
 use super::engine::{Program, UncheckedMessage, invalid_receiver_mistake};
 use super::json::AsJson;
-use super::mistake::Mistake;
+use super::mistake::{Diagnostic, Mistake};
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
@@ -53,11 +53,13 @@ pub(super) fn prepare_message<'a>(
     conversion_cache: &mut Option<(&'a Dynamic, Message)>,
     program: &Program,
     cx: &Context<'_>,
-) -> Result<(NodeId, MessageContent), Mistake> {
+) -> Result<(NodeId, MessageContent), Diagnostic> {
     let UncheckedMessage { to, message, place } = unchecked;
-    let mistake_here = |sentence: String| Mistake {
-        place: *place,
-        sentence,
+    let mistake_here = |sentence: String| {
+        Diagnostic::from(Mistake {
+            place: *place,
+            sentence,
+        })
     };
     let Some(port) = port_of(to) else {
         return Err(invalid_receiver_mistake(unchecked));
@@ -102,7 +104,7 @@ pub(super) fn prepare_message<'a>(
 /// Returns a warning if a rumor has an extra field, which is not sent.
 pub(super) fn extra_field_warning(
     UncheckedMessage { message, place, .. }: &UncheckedMessage,
-) -> Option<Mistake> {
+) -> Option<Diagnostic> {
     let map = message.as_map_ref().ok()?;
     let field = map
         .keys()
@@ -111,7 +113,7 @@ pub(super) fn extra_field_warning(
         "the field {field:.40} is not sent, because a message with a payload has only the fields of the exercise; \
          rename payload to send others"
     );
-    Some(Mistake::new(*place, &sentence))
+    Some(Diagnostic::new(*place, &sentence))
 }
 
 /// Reads the rumor in a value that a script has sent; `None` if the value has another shape, which a protocol may invent.

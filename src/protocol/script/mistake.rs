@@ -1,14 +1,17 @@
-//! A mistake in a script: a place and a sentence.
+//! An error or a warning in a script: as the crate passes it on, and as its API returns it.
 
 use std::fmt;
 
 use rhai::Position;
 
+use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::message::Place;
 
 /// The most characters of a mistake. A script can throw a text of any length.
 const SENTENCE_CHARS_MAX: usize = 300;
+/// The same for a clause that is added to it.
+const CLAUSE_CHARS_MAX: usize = 500;
 /// The place of a mistake that concerns the whole script.
 pub(super) const SCRIPT_START: Place = Place { line: 1, column: 1 };
 
@@ -21,21 +24,55 @@ pub struct Mistake {
     pub sentence: String,
 }
 
-impl Mistake {
-    /// Returns a mistake with a short sentence in one line: texts of scripts may contain anything. Only a bare `throw` has an empty
-    /// sentence.
+impl std::error::Error for Mistake {}
+
+impl fmt::Display for Mistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Place { line, column } = self.place;
+        write!(f, "{} (line {line}, column {column})", self.sentence)
+    }
+}
+
+/// A [`Mistake`] with what the tutor has found out about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Diagnostic {
+    pub(crate) place: Place,
+    /// The sentence that is shown.
+    pub(crate) sentence: String,
+    /// The sentence that a run logs, if something was added to it.
+    logged_sentence: Option<String>,
+    pub(super) idiom: Option<Idiom>,
+}
+
+/// An idiom of another language in a script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Idiom {
+    /// The index of its row in the tutor's table.
+    pub(super) row_index: usize,
+    /// The place of its first token.
+    pub(super) start: Place,
+}
+
+impl Diagnostic {
+    /// Returns one with a short sentence in one line: texts of scripts may contain anything. Only a bare `throw` has an empty sentence.
     pub(super) fn new(place: Place, sentence: &str) -> Self {
-        let shortened: String = sentence.chars().take(SENTENCE_CHARS_MAX).collect();
-        let sentence = printable(&shortened)
-            .trim()
-            .trim_end_matches('.')
-            .to_owned();
-        let sentence = if sentence.is_empty() {
-            "the script stopped with throw".to_owned()
-        } else {
-            sentence
+        let sentence = match one_line(sentence, SENTENCE_CHARS_MAX) {
+            line if line.is_empty() => "the script stopped with throw".to_owned(),
+            line => line,
         };
-        Self { place, sentence }
+        Mistake { place, sentence }.into()
+    }
+
+    /// Adds a clause that is shown, and stays out of the log and the fingerprint.
+    pub(super) fn add(&mut self, clause: &str) {
+        self.logged_sentence
+            .get_or_insert_with(|| self.sentence.clone());
+        self.sentence += &continuation(&self.sentence, &one_line(clause, CLAUSE_CHARS_MAX));
+    }
+
+    /// Returns the sentence that a run logs.
+    pub(super) fn logged_sentence(&self) -> &str {
+        self.logged_sentence.as_ref().unwrap_or(&self.sentence)
     }
 
     /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.
@@ -48,12 +85,47 @@ impl Mistake {
     }
 }
 
-impl std::error::Error for Mistake {}
-
-impl fmt::Display for Mistake {
+impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place { line, column } = self.place;
-        write!(f, "{} (line {line}, column {column})", self.sentence)
+        Mistake::from(self.clone()).fmt(f)
+    }
+}
+
+impl From<Mistake> for Diagnostic {
+    fn from(Mistake { place, sentence }: Mistake) -> Self {
+        Self {
+            place,
+            sentence,
+            logged_sentence: None,
+            idiom: None,
+        }
+    }
+}
+
+impl From<Diagnostic> for Mistake {
+    fn from(
+        Diagnostic {
+            place, sentence, ..
+        }: Diagnostic,
+    ) -> Self {
+        Self { place, sentence }
+    }
+}
+
+fn one_line(text: &str, chars_max: usize) -> String {
+    let shortened: String = text.chars().take(chars_max).collect();
+    printable(&shortened)
+        .trim()
+        .trim_end_matches('.')
+        .to_owned()
+}
+
+/// Returns a clause as it follows a sentence.
+pub(super) fn continuation(sentence: &str, clause: &str) -> String {
+    if sentence.ends_with('?') {
+        format!(" {}", capital(clause))
+    } else {
+        format!("; {clause}")
     }
 }
 

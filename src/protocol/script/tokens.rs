@@ -44,7 +44,10 @@ pub(crate) struct Token<'a> {
 impl Token<'_> {
     /// Returns whether it can name a variable, a field or a function.
     pub(crate) fn is_name(&self) -> bool {
-        self.part.is_none() && self.text.starts_with(is_word_char) && !self.is_number() && !KEYWORDS.contains(&self.text)
+        self.part.is_none()
+            && self.text.starts_with(is_word_char)
+            && !self.is_number()
+            && !KEYWORDS.contains(&self.text)
     }
 
     pub(crate) fn is_number(&self) -> bool {
@@ -105,7 +108,10 @@ impl<'a> Tokens<'a> {
             token.depth = token.depth.min(depth);
             let is_comment = text.starts_with("//") || text.starts_with("/*");
             if part.is_none() && is_python_comment(text) {
-                all.push(Token { text: &text[..1], ..token });
+                all.push(Token {
+                    text: &text[..1],
+                    ..token
+                });
             } else if part.is_some() || !is_comment && !text.starts_with(char::is_whitespace) {
                 all.push(token);
             }
@@ -125,12 +131,21 @@ impl<'a> Tokens<'a> {
         let tokens = Self::new(source);
         let (mut all, mut index) = (Vec::new(), 0);
         while let Some(&token) = tokens.all.get(index) {
-            let end = tokens.index_after_group(index).filter(|_| token.part == Some(TextPart::First));
+            let end = tokens
+                .index_after_group(index)
+                .filter(|_| token.part == Some(TextPart::First));
             let end = end.unwrap_or(index + 1);
-            if places.iter().any(|place| (index + 1..end).contains(&tokens.index_at(*place))) {
+            if places
+                .iter()
+                .any(|place| (index + 1..end).contains(&tokens.index_at(*place)))
+            {
                 return tokens;
             }
-            all.push(Token { text: tokens.source_text(index..end), part: None, ..token });
+            all.push(Token {
+                text: tokens.source_text(index..end),
+                part: None,
+                ..token
+            });
             index = end;
         }
         Self { source, all }
@@ -143,14 +158,20 @@ impl<'a> Tokens<'a> {
     /// Returns what follows a token in its line, with comments.
     pub(super) fn rest_of_line(&self, index: usize) -> &'a str {
         let token = self.all[index];
-        self.source[token.offset + token.text.len()..].lines().next().unwrap_or_default()
+        self.source[token.offset + token.text.len()..]
+            .lines()
+            .next()
+            .unwrap_or_default()
     }
 
     /// Returns whether a token is one of the braces of a `${ }`.
     pub(super) fn is_brace_in_text(&self, index: usize) -> bool {
         let part = |index: usize| self.all.get(index).and_then(|token| token.part);
         match self.text(index) {
-            "{" => matches!(part(index.wrapping_sub(1)), Some(TextPart::First | TextPart::Middle)),
+            "{" => matches!(
+                part(index.wrapping_sub(1)),
+                Some(TextPart::First | TextPart::Middle)
+            ),
             "}" => matches!(part(index + 1), Some(TextPart::Middle | TextPart::Last)),
             _ => false,
         }
@@ -259,7 +280,14 @@ fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
         let rest = Some(&source[offset..]).filter(|rest| !rest.is_empty())?;
         let (length, part) = if resumes_text {
             let (length, has_code) = text_part_length(rest);
-            (length, Some(if has_code { TextPart::Middle } else { TextPart::Last }))
+            (
+                length,
+                Some(if has_code {
+                    TextPart::Middle
+                } else {
+                    TextPart::Last
+                }),
+            )
         } else if let Some(text) = rest.strip_prefix('`') {
             let (length, has_code) = text_part_length(text);
             (1 + length, has_code.then_some(TextPart::First))
@@ -273,7 +301,10 @@ fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
 
         let piece = &rest[..length];
         if part.is_none() && matches!(piece, "{" | "#{") {
-            braces.push(matches!(previous_part, Some(TextPart::First | TextPart::Middle)));
+            braces.push(matches!(
+                previous_part,
+                Some(TextPart::First | TextPart::Middle)
+            ));
         }
         resumes_text = part.is_none() && piece == "}" && braces.pop() == Some(true);
         (offset, previous_part) = (offset + length, part);
@@ -295,12 +326,17 @@ fn text_part_length(text: &str) -> (usize, bool) {
 /// Returns whether a line begins with the three quotes of Python's documentation.
 fn opens_docstring(rest: &str, before: &str) -> bool {
     (rest.starts_with("\"\"\"") || rest.starts_with("'''"))
-        && before.rsplit('\n').next().is_some_and(|line| line.trim().is_empty())
+        && before
+            .rsplit('\n')
+            .next()
+            .is_some_and(|line| line.trim().is_empty())
 }
 
 /// Returns whether a comment of Python begins here. Its `#` is a token, and the rest of its line is not.
 fn is_python_comment(rest: &str) -> bool {
-    let after = rest.strip_prefix('#').map(|it| it.trim_start_matches([' ', '\t']));
+    let after = rest
+        .strip_prefix('#')
+        .map(|it| it.trim_start_matches([' ', '\t']));
     after.is_some_and(|it| !it.starts_with('{')) && raw_text_length(rest).is_none()
 }
 
@@ -332,7 +368,11 @@ fn token_length(rest: &str) -> usize {
             integer_length + fraction.map_or(0, |digits| 1 + word_length(digits))
         }
         _ if is_word_char(first) => word_length(rest),
-        _ if first.is_whitespace() => first.len_utf8(),
+        _ if first.is_whitespace()
+            || matches!(first, '(' | ')' | '[' | ']' | '{' | '}' | ',' | ';') =>
+        {
+            first.len_utf8()
+        }
         _ => {
             let operator = MULTI_CHAR_OPERATORS
                 .iter()

@@ -32,6 +32,12 @@ impl Explainer<'_> {
         let Some(EventKind::Noted { text, place }) = entry.map(|entry| &entry.what) else {
             return format!("{lead_up_clause}, the script fails.");
         };
+        let error = self
+            .replay
+            .room
+            .latest_error()
+            .filter(|it| Some(it.place) == *place);
+        let text = error.map_or(&**text, |it| &it.sentence);
         let citation = self.blame_line(place.map(|place| place.line), " at");
         whole(&format!(
             "{lead_up_clause}, the script fails{citation}: {text}"

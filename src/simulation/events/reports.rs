@@ -123,10 +123,7 @@ impl Simulation {
             Report::Asked { introducer } => EventKind::Asked { introducer },
             Report::Picked { book, version } => EventKind::Picked { book, version },
             Report::Noted { ref text, place } => {
-                if let Some(place) = place {
-                    self.mistakes += 1;
-                    self.latest_mistake = Some((place, Rc::clone(text)));
-                }
+                self.mistakes += u64::from(place.is_some());
                 EventKind::Noted {
                     text: Rc::clone(text),
                     place,

@@ -4,7 +4,7 @@ use rhai::{Dynamic, Map};
 
 use super::{Check, Failure, PROTOCOL_NAME};
 use crate::base::english::whole;
-use crate::protocol::script::{CallState, Mistake, Program, UnmetExpectation};
+use crate::protocol::script::{CallState, Diagnostic, Program, UnmetExpectation};
 
 /// The most operations of the interpreter for all checks of a step. The page waits for them after each keystroke.
 const ALL_CHECKS_OPERATIONS_MAX: u64 = 20_000_000;
@@ -21,9 +21,11 @@ const FINISHED_FIELD: &str = "__finished";
 #[derive(Debug, Default)]
 pub(super) struct CheckResult {
     pub(super) failure: Option<Failure>,
+    /// The error that has ended it, with all that is known of it.
+    pub(super) error: Option<Diagnostic>,
     pub(super) printed_lines: Vec<String>,
     /// The warnings about the learner's lines.
-    pub(super) warnings: Vec<Mistake>,
+    pub(super) warnings: Vec<Diagnostic>,
 }
 
 /// Runs the checks of a step one by one, for code that compiles, and yields their results.
@@ -37,7 +39,7 @@ pub(super) fn run_all<'a>(
     // The learner's lines come first and keep their numbers.
     let learner_line_count = code.lines().count();
     let compile = move |functions: &str| {
-        Program::compile(PROTOCOL_NAME, &format!("{code}\n{helpers}\n{functions}"))
+        Program::compile_diagnosed(PROTOCOL_NAME, &format!("{code}\n{helpers}\n{functions}"))
     };
     // One program serves all checks, unless it is too long or one of them has a mistake.
     let all_functions: String = checks.iter().enumerate().map(check_as_source).collect();
@@ -84,12 +86,14 @@ fn check_as_source((index, check): (usize, &Check)) -> String {
 fn run_check(program: &Program, index: usize, learner_line_count: usize) -> CheckResult {
     let mut state = Dynamic::from(Map::new());
     let name = format!("__check{index}");
-    let (call_state, result) = program.call(&name, Vec::new(), &mut state, CallState::default());
+    let (call_state, result) =
+        program.call_diagnosed(&name, Vec::new(), &mut state, CallState::default());
     let is_finished = state
         .as_map_ref()
         .is_ok_and(|state| state.contains_key(FINISHED_FIELD));
     let mut warnings = call_state.warnings;
     warnings.retain(|warning| warning.place.line <= learner_line_count);
+    let error = result.clone().err();
     let failure = match (call_state.unmet, result) {
         (Some(UnmetExpectation { values, hint }), _) => {
             // "Expected true, got false" would add nothing to the hint.
@@ -102,7 +106,7 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
         (None, Err(mistake)) if mistake.place.line > learner_line_count => {
             Some(failure_with_hint(whole(&mistake.sentence)))
         }
-        (None, Err(mistake)) => Some(Failure::Mistake(mistake)),
+        (None, Err(mistake)) => Some(Failure::Mistake(mistake.into())),
         (None, Ok(())) if is_finished => None,
         (None, Ok(())) => Some(failure_with_hint(
             "The script ended the check with exit. Use return instead.".to_owned(),
@@ -110,13 +114,14 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
     };
     CheckResult {
         failure,
+        error,
         printed_lines: call_state.printed,
         warnings,
     }
 }
 
 /// Returns the failure of a check that does not compile together with code that compiles alone.
-fn compile_failure(mistake: &Mistake, learner_line_count: usize) -> Failure {
+fn compile_failure(mistake: &Diagnostic, learner_line_count: usize) -> Failure {
     let sentence = &mistake.sentence;
     failure_with_hint(whole(&if mistake.place.line > learner_line_count {
         format!("The exercise has a mistake in this check: {sentence}")

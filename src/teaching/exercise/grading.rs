@@ -9,7 +9,7 @@ use crate::base::english::whole;
 use crate::base::sort;
 use crate::command::Moment;
 use crate::message::NodeId;
-use crate::protocol::script::{Mistake, Program};
+use crate::protocol::script::{Diagnostic, Program};
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::link::{Extent, Link};
@@ -69,7 +69,7 @@ pub(crate) struct FailureReport {
     /// What comes after it where there is space: the room's general advice, or the story of a bug, one sentence each.
     pub(crate) more: Vec<String>,
     /// The mistake or the warning that is the cause, if there is one.
-    pub(crate) mistake: Option<Mistake>,
+    pub(crate) mistake: Option<Diagnostic>,
     /// The run of a room; `None` for a check, and if the room could not start.
     pub(crate) run: Option<FailedRun>,
 }
@@ -92,9 +92,9 @@ pub(crate) struct Grading {
     exercise: Exercise,
     code: String,
     items: Vec<GradedItem>,
-    warnings: Vec<Mistake>,
+    warnings: Vec<Diagnostic>,
     /// Why the code does not compile, if it does not.
-    compile_error: Option<Mistake>,
+    compile_error: Option<Diagnostic>,
     /// Why nothing can run: the code does not compile, or declares another question. Every check and room fails with it.
     reason_nothing_runs: Option<FailureReport>,
     /// The rooms that are not over. The last is the next.
@@ -155,7 +155,7 @@ impl Scope {
 impl Grading {
     /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless nothing can run.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
-        let program = Program::compile(PROTOCOL_NAME, code);
+        let program = Program::compile_diagnosed(PROTOCOL_NAME, code);
         let static_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
         let reason_nothing_runs = match &program {
             Ok(program) => exercise
@@ -220,7 +220,7 @@ impl Grading {
     }
 
     /// Adds the checks of a step, with their results. `static_warnings` are those that the code gets without running.
-    fn run_checks(&mut self, step_index: usize, checks: &[Check], static_warnings: &[Mistake]) {
+    fn run_checks(&mut self, step_index: usize, checks: &[Check], static_warnings: &[Diagnostic]) {
         let mut results = self
             .reason_nothing_runs
             .is_none()
@@ -229,9 +229,12 @@ impl Grading {
             let mut item = self.new_item(step_index, &check.title);
             if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
                 result.warnings.extend_from_slice(static_warnings);
-                let report = result
-                    .failure
-                    .map(|failure| FailureReport::from_check_failure(failure, &result.warnings));
+                let report = result.failure.map(|failure| match (failure, result.error) {
+                    (Failure::Mistake(_), Some(error)) => FailureReport::from_mistake(error),
+                    (failure, _) => {
+                        FailureReport::from_description(failure.to_string(), &result.warnings)
+                    }
+                });
                 item.outcome = report.map_or(Outcome::Passed, Outcome::Failed);
                 item.printed_lines = result.printed_lines;
                 self.add_warnings(result.warnings);
@@ -382,7 +385,7 @@ impl Grading {
     }
 
     /// Returns why the code does not compile, if it does not.
-    pub(crate) fn compile_error(&self) -> Option<&Mistake> {
+    pub(crate) fn compile_error(&self) -> Option<&Diagnostic> {
         self.compile_error.as_ref()
     }
 
@@ -419,11 +422,11 @@ impl Grading {
     }
 
     /// Returns the warnings about the script so far, one for each place. They fail nothing by themselves.
-    pub(crate) fn warnings(&self) -> &[Mistake] {
+    pub(crate) fn warnings(&self) -> &[Diagnostic] {
         &self.warnings
     }
 
-    fn add_warnings(&mut self, warnings: Vec<Mistake>) {
+    fn add_warnings(&mut self, warnings: Vec<Diagnostic>) {
         for warning in warnings {
             if self
                 .warnings
@@ -502,7 +505,7 @@ impl FailureReport {
     }
 
     /// Returns a report that says what went wrong. A warning from the same run is the likely cause, and comes first.
-    fn from_description(description: String, warnings: &[Mistake]) -> Self {
+    fn from_description(description: String, warnings: &[Diagnostic]) -> Self {
         let mistake = warnings.first().cloned();
         Self {
             explanation: match &mistake {
@@ -515,7 +518,7 @@ impl FailureReport {
         }
     }
 
-    fn from_mistake(mistake: Mistake) -> Self {
+    fn from_mistake(mistake: Diagnostic) -> Self {
         Self {
             explanation: whole(&mistake.to_string()),
             more: Vec::new(),
@@ -524,15 +527,8 @@ impl FailureReport {
         }
     }
 
-    fn from_check_failure(failure: Failure, warnings: &[Mistake]) -> Self {
-        match failure {
-            Failure::Mistake(mistake) => Self::from_mistake(mistake),
-            Failure::Unmet { .. } => Self::from_description(failure.to_string(), warnings),
-        }
-    }
-
     /// Returns the report of a room with stock hints. The room's own hint is not about this solution, so it comes last.
-    fn from_room_failure(failure: RoomFailure, room: &TestRoom, warnings: &[Mistake]) -> Self {
+    fn from_room_failure(failure: RoomFailure, room: &TestRoom, warnings: &[Diagnostic]) -> Self {
         let description = failure.description();
         let cause = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::from_mistake(mistake),

@@ -11,7 +11,7 @@ use crate::command::Moment;
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::protocol::Question;
-use crate::protocol::script::Mistake;
+use crate::protocol::script::Diagnostic;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScheduledRun;
@@ -68,7 +68,7 @@ pub(super) struct RoomFailure {
 #[derive(Debug)]
 pub(super) enum FailureKind {
     /// The script made a mistake.
-    Mistake(Mistake),
+    Mistake(Diagnostic),
     /// A rule or a limit was broken; the sentence says which.
     BrokenRule,
     /// A node has given an answer that it may never give.
@@ -163,7 +163,7 @@ impl RoomAttempt {
     }
 
     /// Returns the warnings about the script so far.
-    pub(super) fn warnings(&self) -> Vec<Mistake> {
+    pub(super) fn warnings(&self) -> Vec<Diagnostic> {
         let findings = self.scheduled_run.simulation.script_warnings().iter();
         findings.map(|finding| finding.mistake.clone()).collect()
     }
@@ -204,7 +204,7 @@ impl RoomAttempt {
     /// Fails if the script has made a mistake at any node.
     fn check_mistakes(&self) -> Result<(), RoomFailure> {
         let run = &self.scheduled_run.simulation;
-        let Some(mistake) = run.latest_mistake() else {
+        let Some(mistake) = run.latest_error().cloned() else {
             return Ok(());
         };
         // A note with a place is a mistake; one without is a printed text.
@@ -330,7 +330,7 @@ impl RoomFailure {
     }
 
     /// Returns the failure of a mistake in the script.
-    fn from_mistake(mistake: Mistake, node: Option<NodeId>) -> Self {
+    fn from_mistake(mistake: Diagnostic, node: Option<NodeId>) -> Self {
         Self {
             sentence: mistake.to_string(),
             kind: FailureKind::Mistake(mistake),

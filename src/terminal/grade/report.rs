@@ -11,7 +11,7 @@ use crate::base::csv;
 use crate::base::english::{capital, whole};
 use crate::base::text::printable;
 use crate::message::NodeId;
-use crate::protocol::script::Mistake;
+use crate::protocol::script::Diagnostic;
 use crate::teaching::exercise::Exercise;
 use crate::teaching::exercise::grading::{FailedRun, FailureReport, GradedItem, Grading, Scope};
 use crate::teaching::homework::marks;
@@ -84,7 +84,7 @@ pub(super) fn is_grades(text: &str) -> bool {
 }
 
 /// Returns the sentence about code that does not compile.
-fn does_not_compile(mistake: &Mistake) -> String {
+fn does_not_compile(mistake: &Diagnostic) -> String {
     format!("Does not compile: {mistake}.")
 }
 

@@ -12,8 +12,8 @@ use rhai::{Array, Dynamic, Engine, ImmutableString, Module, NativeCallContext};
 use super::meter::Meter;
 use super::variables::ConstantsAndCaptures;
 use super::{
-    CallState, IdSource, Mistake, NESTING_MAX, OUTPUTS_MAX, RhaiResult,
-    TimerRequest, UncheckedMessage, UnmetExpectation, bounded, to_place,
+    CallState, Diagnostic, IdSource, NESTING_MAX, OUTPUTS_MAX, RhaiResult, TimerRequest,
+    UncheckedMessage, UnmetExpectation, bounded, to_place,
 };
 use crate::base::rng::Seed;
 use crate::base::text::quoted;
@@ -21,6 +21,7 @@ use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
 use crate::protocol::script::language::{CALL_DEPTH_MAX, STEPS_MAX};
+use crate::protocol::script::mistake::Mistake;
 use crate::protocol::script::values::{describe_for_error, json_text, map_of, port_of, port_text};
 use crate::protocol::{DrawKey, identity};
 
@@ -150,7 +151,7 @@ fn register_send(
         let place = to_place(context.call_position());
         if message.is_unit() {
             let sentence = "this message is (), which is nothing; is a field missing, or does a function return no value?";
-            meter.warn(Mistake::new(place, sentence));
+            meter.warn(Diagnostic::new(place, sentence));
         }
 
         let sent = &mut call_state.borrow_mut().sent;
@@ -368,7 +369,7 @@ impl CallState {
 /// Returns the mistake of a call of `send` whose first argument is no port.
 pub(in crate::protocol::script) fn invalid_receiver_mistake(
     UncheckedMessage { to, message, place }: &UncheckedMessage,
-) -> Mistake {
+) -> Diagnostic {
     let sentence = if port_of(message).is_some() {
         "the arguments of send are swapped; the peer comes first and the message second, like send(peer, m)".to_owned()
     } else {
@@ -379,4 +380,5 @@ pub(in crate::protocol::script) fn invalid_receiver_mistake(
         place: *place,
         sentence,
     }
+    .into()
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
 
-use super::{LIST_ITEMS_MAX, Mistake, RhaiResult, STEP_WORK, TEXT_BYTES_MAX, to_place};
+use super::{Diagnostic, LIST_ITEMS_MAX, RhaiResult, STEP_WORK, TEXT_BYTES_MAX, to_place};
 use crate::base::english::grouped;
 use crate::protocol::script::books::PendingBookWrites;
 
@@ -137,12 +137,12 @@ pub(super) struct MeterReading {
     /// The most bytes by which it can have made `this` grow.
     pub(super) growth_bytes: u64,
     /// The limit that it has exceeded.
-    pub(super) limit_mistake: Option<Mistake>,
+    pub(super) limit_mistake: Option<Diagnostic>,
     /// The position at which it has ended.
     pub(super) end_position: Position,
     pub(super) pending_book_writes: Option<PendingBookWrites>,
     /// The warnings, one for each place.
-    pub(super) warnings: Vec<Mistake>,
+    pub(super) warnings: Vec<Diagnostic>,
 }
 
 /// Counts what the current call uses, and collects its warnings and its writes to `this.books`. Once the call has exceeded a limit, each
@@ -170,7 +170,7 @@ pub(super) struct Meter {
     pub(super) stop_position: Cell<Option<Position>>,
     pending_book_writes: RefCell<Option<PendingBookWrites>>,
     /// The warnings, one for each place.
-    pub(super) warnings: RefCell<Vec<Mistake>>,
+    pub(super) warnings: RefCell<Vec<Diagnostic>>,
     /// The names of the engine's functions.
     pub(super) built_in_function_names: OnceCell<Rc<BTreeSet<String>>>,
 }
@@ -182,7 +182,7 @@ impl Meter {
         self.callback_bytes.take();
         self.callback_work.take();
         let to_mistake =
-            |(limit, position): (Limit, _)| Mistake::new(to_place(position), &limit.sentence());
+            |(limit, position): (Limit, _)| Diagnostic::new(to_place(position), &limit.sentence());
         MeterReading {
             work: self.work.take().min(CALL_WORK_MAX),
             growth_bytes: self
@@ -197,7 +197,7 @@ impl Meter {
     }
 
     /// Adds a warning, unless its place has one.
-    pub(super) fn warn(&self, warning: Mistake) {
+    pub(super) fn warn(&self, warning: Diagnostic) {
         let mut warnings = self.warnings.borrow_mut();
         if warnings
             .iter()

@@ -10,8 +10,9 @@
 //! | `f(1)`, `a[i + 1]`, `[a, b]` | `{ let probe = f(1); loop { probe } }`: the probe looks at the result, and ends the loop with it |
 //! | `fn f() { … }` | `fn f() { probe }`: the probe runs a copy of the body with probes, since Rhai's own cannot be edited |
 //!
-//! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](crate::protocol::script::STEPS_MAX). Probes also warn of an operand
-//! that is `()`, notice changes of `this.books`, and give functions and closures their [`ConstantsAndCaptures`].
+//! A probe subtracts its own steps, so that they do not count towards [`STEPS_MAX`](crate::protocol::script::STEPS_MAX).
+//! Probes also warn of an operand that is `()`, notice changes of `this.books`, and give functions and closures their
+//! [`ConstantsAndCaptures`].
 //!
 //! The traced copy of a script has further probes, which record its [`events`].
 
@@ -26,7 +27,7 @@ use rhai::{
 use super::functions::contains_text;
 use super::meter::Meter;
 use super::variables::ConstantsAndCaptures;
-use super::{Mistake, RhaiResult, to_place};
+use super::{Diagnostic, RhaiResult, to_place};
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::MissingValue;
 use events::{Recorder, TraceProbe};
@@ -130,7 +131,7 @@ struct WatchedOperand {
     initializer: Option<OperandDescription>,
     operator: ImmutableString,
     /// The warning, once it is needed.
-    warning: OnceCell<Mistake>,
+    warning: OnceCell<Diagnostic>,
 }
 
 /// What the probes of a script share.
@@ -165,7 +166,7 @@ pub(super) fn install(
     tokens: &Tokens<'_>,
     engine: &mut Engine,
     environment: ProbeEnvironment,
-) -> Result<ProbedScript, Mistake> {
+) -> Result<ProbedScript, Diagnostic> {
     let (probed, probes) = instrumenter::instrument(code, tokens, &environment)?;
     #[expect(deprecated, reason = "Rhai marks functions that may change this way")]
     engine.on_var(move |name, index, mut context| {
@@ -408,14 +409,15 @@ impl WatchedOperand {
     #[cold]
     fn add_warning(&self, environment: &ProbeEnvironment) {
         let warning = self.warning.get_or_init(|| {
-            let tokens = Tokens::around(&environment.source, &[to_place(self.description.position)]);
+            let tokens =
+                Tokens::around(&environment.source, &[to_place(self.description.position)]);
             let misspelt_initializer = self
                 .initializer
                 .as_ref()
                 .filter(|initializer| initializer.missing.suggested_replacement(&tokens).is_some());
             let OperandDescription { missing, position } =
                 misspelt_initializer.unwrap_or(&self.description);
-            Mistake::new(
+            Diagnostic::new(
                 to_place(*position),
                 &missing.sentence(&self.operator, &tokens),
             )

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use rhai::Dynamic;
 
 use super::variables::ConstantsAndCaptures;
-use super::{CallState, Hook, Mistake, Program, ReturnValue, SCRIPT_START, Signature};
+use super::{CallState, Diagnostic, Hook, Program, ReturnValue, SCRIPT_START, Signature};
 use crate::base::text::{nearest, quoted};
 use crate::base::time::SimTime;
 use crate::protocol::script::language::ON_REQUEST;
@@ -32,7 +32,7 @@ pub(super) enum Declaration {
     Absent,
     Question(Question),
     /// The constant's name or value is wrong, so that it is an ordinary one.
-    Misspelt(Mistake),
+    Misspelt(Diagnostic),
 }
 
 /// Returns the question of a script, after its constants are defined. Fails if `fn answer()` is missing. A misspelt question gets a
@@ -41,8 +41,8 @@ pub(super) fn read_and_check(
     variables: &ConstantsAndCaptures,
     tokens: &Tokens<'_>,
     signatures: &[Signature],
-    warnings: &mut Vec<Mistake>,
-) -> Result<Declaration, Mistake> {
+    warnings: &mut Vec<Diagnostic>,
+) -> Result<Declaration, Diagnostic> {
     let constant_place = || {
         let declaration = tokens
             .top_level_names("const")
@@ -67,9 +67,9 @@ pub(super) fn read_and_check(
                     "a script with this question needs fn answer(), which returns {}",
                     expected_answer_description(question)
                 );
-                return Err(Mistake::new(constant_place(), &sentence));
+                return Err(Diagnostic::new(constant_place(), &sentence));
             }
-            None => Some(Mistake::new(constant_place(), &unknown_question(&text))),
+            None => Some(Diagnostic::new(constant_place(), &unknown_question(&text))),
         },
     };
     warnings.extend(slip.clone().filter(|_| has_answer));
@@ -89,7 +89,7 @@ fn unknown_question(text: &str) -> String {
 }
 
 /// Finds a declaration that was meant to be the constant.
-fn misspelt_name(tokens: &Tokens<'_>) -> Option<Mistake> {
+fn misspelt_name(tokens: &Tokens<'_>) -> Option<Diagnostic> {
     let mut names = tokens
         .top_level_names("const")
         .chain(tokens.top_level_names("let"));
@@ -101,7 +101,7 @@ fn misspelt_name(tokens: &Tokens<'_>) -> Option<Mistake> {
         "{} names no question; write const {QUESTION_CONSTANT}, with {QUESTION_CHOICES_TEXT}",
         name.text
     );
-    Some(Mistake::new(name.place, &sentence))
+    Some(Diagnostic::new(name.place, &sentence))
 }
 
 /// Returns what an answer to a question looks like.
@@ -117,7 +117,7 @@ fn expected_answer_description(question: Question) -> &'static str {
 /// A call of `fn answer()`.
 #[derive(Clone, Debug)]
 pub(in crate::protocol::script) struct AnswerCall {
-    pub result: Result<Answer, Mistake>,
+    pub result: Result<Answer, Diagnostic>,
     /// The time, if the call has read it.
     pub clock_read_at: Option<SimTime>,
     pub work: u64,
@@ -133,7 +133,7 @@ impl Program {
     }
 
     /// Returns the slip because of which it has no question, if it was meant to have one.
-    pub(crate) fn question_slip(&self) -> Option<&Mistake> {
+    pub(crate) fn question_slip(&self) -> Option<&Diagnostic> {
         match &self.question {
             Declaration::Misspelt(slip) => Some(slip),
             Declaration::Absent | Declaration::Question(_) => None,
@@ -168,12 +168,12 @@ impl Program {
             .map(|sent| sent.place)
             .or(call_state.timers.first().map(|timer| timer.place));
         let result = returned.and_then(|ReturnValue { value, place: return_place }| match effect_place {
-            Some(place) => Err(Mistake::new(
+            Some(place) => Err(Diagnostic::new(
                 place,
                 "the function answer only reads; send and wake belong into the other functions",
             )),
             None => read_answer(question, &value, port).map_err(|returned_description| {
-                Mistake::new(
+                Diagnostic::new(
                     return_place,
                     &format!(
                         "the function answer has to return {}, and it returned {returned_description}",

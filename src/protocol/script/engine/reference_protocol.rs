@@ -2,7 +2,7 @@
 //! be compared.
 
 use super::variables::ConstantsAndCaptures;
-use super::{Mistake, SCRIPT_START};
+use super::{Diagnostic, SCRIPT_START};
 use crate::protocol::Dissemination;
 use crate::protocol::script::tokens::Tokens;
 
@@ -18,7 +18,7 @@ pub(super) fn resolve(
     script_name: &str,
     variables: &ConstantsAndCaptures,
     tokens: &Tokens<'_>,
-    warnings: &mut Vec<Mistake>,
+    warnings: &mut Vec<Diagnostic>,
 ) -> Option<u8> {
     let index_of = |name: &str| {
         Dissemination::ALL
@@ -33,7 +33,7 @@ pub(super) fn resolve(
             "the name {script_name} gives this script the random draws of that protocol, so another name gives another run; \
              write const {SAME_AS_CONSTANT} = \"{script_name}\"; to keep them, or const {SAME_AS_CONSTANT} = \"\"; to do without"
         );
-        warnings.push(Mistake::new(SCRIPT_START, &sentence));
+        warnings.push(Diagnostic::new(SCRIPT_START, &sentence));
         return u8::try_from(index).ok();
     };
     let protocol_name = constant.to_string();
@@ -45,7 +45,7 @@ pub(super) fn resolve(
         let sentence = format!(
             "the constant {SAME_AS_CONSTANT} has no effect: it needs a built-in protocol that spreads news, like \"flooding\""
         );
-        warnings.push(Mistake::new(
+        warnings.push(Diagnostic::new(
             declaration.map_or(SCRIPT_START, |token| token.place),
             &sentence,
         ));

@@ -13,7 +13,7 @@ use rhai::{
 };
 
 use super::meter::Meter;
-use super::{Mistake, RhaiResult, to_place};
+use super::{Diagnostic, RhaiResult, to_place};
 
 /// The bytes of a cell.
 const CELL_BYTES: u64 = 100;
@@ -161,7 +161,7 @@ impl ConstantsAndCaptures {
         &self,
         value: &mut Dynamic,
         holder_description: &str,
-    ) -> Option<Mistake> {
+    ) -> Option<Diagnostic> {
         let cells = self.cells.borrow();
         if cells.is_empty() {
             return None;
@@ -187,7 +187,7 @@ impl ConstantsAndCaptures {
             "a closure that uses the variable {name} lives for one call, and cannot be kept in {holder_description}; \
              keep the value of {name} instead"
         );
-        Some(Mistake::new(to_place(*position), &sentence))
+        Some(Diagnostic::new(to_place(*position), &sentence))
     }
 
     /// Fails if a value has a closure with captured variables, and replaces each by `()`.

@@ -3,6 +3,7 @@
 
 use super::*;
 use crate::invariants::Invariant;
+use crate::test_support::played;
 
 /// Returns the number of rows that each node shows, after checking them and the coverage against `this.books`.
 fn checked_row_counts(run: &Simulation) -> Vec<usize> {
@@ -250,4 +251,73 @@ fn shuffle_gives_every_order_about_equally_often() {
     let mut run = scripted_room(1, "mine", code, "new 1");
     run.tell("run 1s").expect("time passes");
     assert_eq!(logged_notes(&run), ["[6, true, [-7, -7], 255]"]);
+}
+
+#[test]
+fn an_error_about_a_book_from_the_introducer_names_it_and_keeps_the_fingerprint() {
+    let script = "fn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }
+fn on_message(m, from) { for port in m.books.keys() { this.books[port] = m.books[port]; } }";
+    let after = |script: &str, then: &str| {
+        played(&format!("script mine\n```\n{script}\n```\nnew ada\n{then}"))
+    };
+
+    let run = after(script, "new bob join ada\nrun 200ms");
+    let sentence = run.latest_mistake().expect("a mistake").sentence;
+    let (logged, added) = sentence.split_once("; but ").expect("an addition");
+    assert_eq!(
+        logged,
+        "the field books is missing, but .keys needs a value; set it first, or check with == ()"
+    );
+    assert!(
+        added.starts_with("your script did not send this message: ada did, as the introducer"),
+        "{added}"
+    );
+    assert_eq!(run.fingerprint().to_string(), "d79b58b32be49c95");
+
+    let cure = "if m.payload != () { this.books[m.port] = #{ book: m.payload, version: m.version }; return; }";
+    assert!(
+        added.contains(cure) && added.ends_with("link, not join"),
+        "{added}"
+    );
+    assert_eq!(
+        after(
+            &script.replace("from) {", &format!("from) {{ {cure}")),
+            "new bob join ada\nrun 5s"
+        )
+        .mistakes(),
+        0
+    );
+    assert_eq!(after(script, "new bob\nlink ada bob\nrun 5s").mistakes(), 0);
+
+    let own_error = after(
+        &script.replace("books: this", "rows: this"),
+        "new bob\nlink ada bob\nrun 5s",
+    )
+    .latest_mistake();
+    assert!(
+        !own_error
+            .expect("a mistake")
+            .sentence
+            .contains("introducer")
+    );
+}
+
+#[test]
+fn code_in_backquotes_does_not_change_the_words_of_an_error_outside_them() {
+    let error_of = |body: &str| {
+        let run = played(&format!(
+            "script mine\n```\nfn on_timer() {{ {body} }}\n```\nnew 1\nrun 5s"
+        ));
+        run.latest_mistake().expect(body).sentence
+    };
+    let [outside, inside] = [
+        "print(`${#{ rounds: 1 }}`); this.round.len();",
+        "print(`${#{ rounds: 1 }} ${this.round.len()}`);",
+    ]
+    .map(error_of);
+    assert!(
+        outside.ends_with("set it first, or check with == ()"),
+        "{outside}"
+    );
+    assert!(inside.ends_with("did you mean rounds?"), "{inside}");
 }

@@ -1,37 +1,63 @@
 //! Recognises idioms of JavaScript and Python, and says how to write them in Rhai. `foreign_idioms.txt` is the table, and describes its
 //! patterns.
 //!
-//! Except for the section `certain`, it is consulted only at the place of a mistake, so a script may use these words as names.
+//! Most sections are consulted only at the place of a mistake, so a script may use these words as names.
 
 use std::sync::LazyLock;
 
-use crate::protocol::script::mistake::Mistake;
+use crate::protocol::script::mistake::Diagnostic;
 use crate::protocol::script::tokens::Tokens;
 use matcher::Match;
+use types::{Type, type_before};
+
+pub(crate) use advice::{Change, all_safe_changes, has_safe_advice};
+pub(super) use structure::is_literal_brace;
 
 mod advice;
 mod conditions;
+mod guards;
 mod matcher;
+mod message;
 mod replacement;
+mod sharing;
+mod structure;
 mod table;
+mod types;
 
 /// Returns the advice for the first idiom in these sections of the table that matches around the token with `mistake_index`.
 pub(super) fn explain(
     tokens: &Tokens<'_>,
     mistake_index: usize,
     sections: &[&str],
-) -> Option<Mistake> {
-    Some(Match::around(tokens, mistake_index, sections)?.mistake())
+) -> Option<Diagnostic> {
+    Some(Match::around(tokens, mistake_index, sections)?.diagnostic())
 }
 
-/// Returns the warning for an idiom that begins at a token, and compiles but cannot do what was meant.
-pub(super) fn certain_slip(tokens: &Tokens<'_>, start: usize) -> Option<String> {
-    static ROWS: LazyLock<Vec<&table::Row>> = LazyLock::new(|| table::section("certain").collect());
-    let found = ROWS
-        .iter()
-        .find_map(|row| Match::at(tokens, row, start, None))?;
-    Some(found.mistake().sentence)
+/// Returns the warning for an idiom at a token that compiles, but probably does not do what was meant.
+pub(super) fn slip_at(tokens: &Tokens<'_>, index: usize) -> Option<Diagnostic> {
+    static ROWS: LazyLock<Vec<&table::Row>> = LazyLock::new(|| {
+        ["certain", "division", "doubtful"]
+            .into_iter()
+            .flat_map(table::section)
+            .collect()
+    });
+
+    // Python's `append` is Rhai's `push`, and Rhai's own gives no error if the item is a list.
+    let is_append = tokens.text(index) == "append"
+        && tokens.text_before(index) == "."
+        && conditions::holds("builtin", tokens, index, index + 1)
+        && type_before(tokens, index - 1) != Some(Type::Text);
+    if is_append {
+        return explain(tokens, index, &["call array"]);
+    }
+    Some(
+        ROWS.iter()
+            .find_map(|row| Match::at(tokens, row, index, None))?
+            .diagnostic(),
+    )
 }
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod proofs_tests;
 #[cfg(test)]
 mod tests;

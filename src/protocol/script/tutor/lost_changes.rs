@@ -166,10 +166,11 @@ pub(super) fn declares(tokens: &Tokens<'_>, name: &str) -> bool {
         let is_in_heading = matches!(tokens.text(index + 1), "," | ")" | "in")
             && declaration_at(tokens, index).is_some();
         is_in_heading
-            || tokens.text(index + 1) == "|"
+            || matches!(tokens.text(index + 1), "|" | "=>")
+            || tokens.text(index + 1) == "=" && !is_field(tokens, index)
             || matches!(
                 tokens.text_before(index),
-                "let" | "const" | "var" | "fn" | "def"
+                "let" | "const" | "var" | "fn" | "def" | "function"
             )
     };
     tokens.find_all(&[name]).any(is_declaration)
@@ -256,9 +257,9 @@ fn first_field<'a>(tokens: &Tokens<'a>, index: usize) -> Option<&'a str> {
 
 /// Returns the indices before a token in its statement, the nearest first.
 fn earlier_in_statement(tokens: &Tokens<'_>, index: usize) -> impl Iterator<Item = usize> {
-    (0..index)
-        .rev()
-        .take_while(|it| !matches!(tokens.text(*it), ";" | "{" | "}") || tokens.is_brace_in_text(*it))
+    (0..index).rev().take_while(|it| {
+        !matches!(tokens.text(*it), ";" | "{" | "}") || tokens.is_brace_in_text(*it)
+    })
 }
 
 /// Returns whether a mention of a variable only decides an `if` statement, without being passed to a function.
@@ -292,8 +293,12 @@ fn reachable(tokens: &Tokens<'_>, range: Range<usize>) -> Vec<usize> {
 }
 
 /// Returns whether any code may make use of what the statement at `start` writes. Printing it is no use.
-fn may_be_used(tokens: &Tokens<'_>, start: usize, Declaration { scope, .. }: &Declaration) -> bool {
-    let (name, depth) = (tokens.text(start), tokens.all[start].depth);
+fn may_be_used(tokens: &Tokens<'_>, start: usize, declaration: &Declaration) -> bool {
+    let (name, depth, scope) = (
+        tokens.text(start),
+        tokens.all[start].depth,
+        &declaration.scope,
+    );
     let reads_change = |index: usize| {
         let is_other_field = || {
             first_field(tokens, start)
@@ -337,10 +342,22 @@ fn may_be_used(tokens: &Tokens<'_>, start: usize, Declaration { scope, .. }: &De
         return false;
     };
 
-    // A condition that decides about nothing but the write makes no use of it.
+    // A helper that gets a part of the state is meant to change it, so looking into the copy is no use of that.
+    let is_meant_for_caller = !is_replaced(tokens, start) && gets_state(tokens, declaration, name);
+    let is_use = |index: usize| {
+        reads_change(index) && !(is_meant_for_caller && is_looked_into(tokens, index))
+    };
+
+    // A condition that decides about nothing but the write and a flag makes no use of it.
+    let is_flag = |range: Range<usize>| {
+        let texts = Vec::from_iter(range.map(|it| tokens.text(it)).filter(|it| *it != ";"));
+        matches!(texts[..], [] | [_, "=", "true" | "false"])
+    };
     let guards_only_write = |index: &usize| {
         let is_only_write = |block: Range<usize>| {
-            block.start + 1 == start && block.end <= end + 2 && tokens.text(block.end) != "else"
+            is_flag(block.start + 1..start)
+                && is_flag(end..block.end - 1)
+                && tokens.text(block.end) != "else"
         };
         tokens.text(*index) == "if" && block_around(*index).is_some_and(is_only_write)
     };
@@ -348,7 +365,39 @@ fn may_be_used(tokens: &Tokens<'_>, start: usize, Declaration { scope, .. }: &De
     let repeated_end = block_around(first_repeated).map_or(end, |block| block.end);
     (first_repeated..guard.unwrap_or(start))
         .chain(end..repeated_end)
-        .any(reads_change)
+        .any(is_use)
+}
+
+/// Returns whether a variable is a parameter that some call fills with a part of `this`.
+fn gets_state(tokens: &Tokens<'_>, declaration: &Declaration, name: &str) -> bool {
+    let keyword = declaration.keyword_index;
+    let arguments = |bracket: usize| {
+        let depth = tokens.all[bracket].depth + 1;
+        let inside = bracket + 1..tokens.index_after_group(bracket).unwrap_or_default();
+        inside.filter(move |it| {
+            tokens.all[*it].depth >= depth
+                && tokens.all[it - 1].depth <= depth
+                && (*it == bracket + 1 || tokens.text_before(*it) == ",")
+        })
+    };
+    let Some(position) = (tokens.text(keyword) == "fn")
+        .then(|| arguments(keyword + 2).position(|it| tokens.text(it) == name))
+        .flatten()
+    else {
+        return false;
+    };
+
+    let call = [tokens.text(keyword + 1), "("];
+    tokens.find_all(&call).any(|it| {
+        arguments(it + 1)
+            .nth(position)
+            .is_some_and(|argument| tokens.text(argument) == "this")
+    })
+}
+
+/// Returns whether a mention of a variable only asks for a part of it.
+fn is_looked_into(tokens: &Tokens<'_>, index: usize) -> bool {
+    matches!(tokens.text(index + 1), "." | "[") || tokens.text_before(index) == "in"
 }
 
 /// Returns the value of a `let` that begins at `start` in a form that can be assigned to, if it is a part of another.

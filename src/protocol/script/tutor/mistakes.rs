@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 
-use super::lost_changes::{is_changed, is_field, sets_field};
-use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, STATIC_WARNINGS_MAX, closest_spelling};
 use super::foreign_idioms;
+use super::lost_changes::{enclosing_bracket, is_changed, is_field, sets_field};
+use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, STATIC_WARNINGS_MAX, closest_spelling};
 use crate::message::Place;
-use crate::protocol::script::language::{BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, STEPS_MAX};
-use crate::protocol::script::mistake::{Mistake, to_place};
+use crate::protocol::script::language::{
+    BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, STEPS_MAX,
+};
+use crate::protocol::script::mistake::{Diagnostic, to_place};
 use crate::protocol::script::tokens::Tokens;
 
 /// Rhai's name for each type, and the words for it in our sentences.
@@ -63,7 +65,7 @@ const NUMBER_AS_KEY_SENTENCE: &str =
 pub(in crate::protocol::script) fn unknown_functions(
     tokens: &Tokens<'_>,
     built_in_function_names: &BTreeSet<String>,
-) -> Vec<Mistake> {
+) -> Vec<Diagnostic> {
     let is_called = |index: &usize| tokens.text(index + 1) == "(" && tokens.all[*index].is_name();
     let calls = (0..tokens.all.len()).filter(is_called);
     let definitions = calls.clone().filter(|index| tokens.all[*index].depth == 0);
@@ -145,8 +147,8 @@ pub(in crate::protocol::script) fn explain_runtime_error(
     fallback_place: Place,
     source: &str,
     built_in_function_names: &BTreeSet<String>,
-    warnings: &[Mistake],
-) -> Mistake {
+    warnings: &[Diagnostic],
+) -> Diagnostic {
     use EvalAltResult as Error;
     // Rhai wraps an error once for each function that it leaves.
     let (mut error, mut error_place, mut calls) = (error, fallback_place, Vec::new());
@@ -220,12 +222,12 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Returns a mistake at this place.
-    fn mistake(&self, sentence: &str) -> Mistake {
-        Mistake::new(self.place, sentence)
+    fn mistake(&self, sentence: &str) -> Diagnostic {
+        Diagnostic::new(self.place, sentence)
     }
 
     /// Explains the code here if it is JavaScript or Python, by these sections of the table of [`foreign_idioms`].
-    fn explain_foreign_idiom(&self, sections: &[&str]) -> Option<Mistake> {
+    fn explain_foreign_idiom(&self, sections: &[&str]) -> Option<Diagnostic> {
         foreign_idioms::explain(self.tokens, self.token_index, sections)
     }
 
@@ -235,7 +237,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains a change in this line to a constant of the same function, which JavaScript allows for its parts.
-    fn explain_changed_constant(&self) -> Option<Mistake> {
+    fn explain_changed_constant(&self) -> Option<Diagnostic> {
         let (tokens, start) = (self.tokens, self.function_start()?);
         let line =
             (start..tokens.all.len()).filter(|it| tokens.all[*it].place.line == self.place.line);
@@ -249,7 +251,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains that a call has taken too many steps, in a script whose loops all end.
-    fn explain_costly_function(&self) -> Option<Mistake> {
+    fn explain_costly_function(&self) -> Option<Diagnostic> {
         if self
             .tokens
             .all
@@ -264,22 +266,27 @@ impl<'a> ErrorSite<'a> {
         )))
     }
 
-    /// Explains a key in `#{ … }` that is more than a name or a plain text.
-    fn explain_computed_key(&self) -> Option<Mistake> {
+    /// Explains a key in `#{ … }` or `{ … }` that is more than a name or a plain text.
+    fn explain_computed_key(&self) -> Option<Diagnostic> {
         let (tokens, index) = (self.tokens, self.token_index);
-        let depth = tokens.all.get(index)?.depth;
-        let opening = (0..index).rfind(|earlier| tokens.all[*earlier].depth < depth)?;
-        // Rhai stumbles over the key's first token or its second.
-        let start = (index - 1..=index)
-            .find(|start| *start > opening && matches!(tokens.text_before(*start), "#{" | ","))?;
-        let is_end = |later: &usize| {
-            tokens.all[*later].depth <= depth && matches!(tokens.text(*later), ":" | "," | "}")
+        let (depth, opening) = (
+            tokens.all.get(index)?.depth,
+            enclosing_bracket(tokens, index)?,
+        );
+        let is_sign = |it: &usize, signs: &[&str]| {
+            tokens.all[*it].depth <= depth && signs.contains(&tokens.text(*it))
         };
-        let end = (start..tokens.all.len()).find(is_end)?;
+        let start = (opening + 1..index)
+            .rfind(|it| is_sign(it, &[","]))
+            .unwrap_or(opening)
+            + 1;
+        let end = (start..tokens.all.len()).find(|it| is_sign(it, &[":", ",", "}"]))?;
 
+        let is_map = tokens.text(opening) == "#{"
+            || foreign_idioms::is_literal_brace(tokens, opening) && tokens.text(end) == ":";
         let is_computed = tokens.text(start).starts_with(['`', '[', '('])
             || matches!(tokens.text(start + 1), "." | "[" | "(" | "+");
-        if tokens.text(opening) != "#{" || !is_computed {
+        if !is_map || !is_computed || index > end {
             return None;
         }
 
@@ -295,7 +302,7 @@ impl<'a> ErrorSite<'a> {
         } else {
             format!("each field needs a name, like #{{ name: {key} }}")
         };
-        Some(Mistake::new(tokens.all[start].place, &sentence))
+        Some(Diagnostic::new(tokens.all[start].place, &sentence))
     }
 
     /// Explains `value.field` for a value that has no fields. Rhai's `message` names the field and the type, each in single quotes.
@@ -303,7 +310,7 @@ impl<'a> ErrorSite<'a> {
         &self,
         message: &str,
         built_in_function_names: &BTreeSet<String>,
-    ) -> Option<Mistake> {
+    ) -> Option<Diagnostic> {
         let mut quoted_parts = message.split('\'').skip(1).step_by(2);
         if message.contains("type '()'") {
             let field = quoted_parts.next().unwrap_or_default();
@@ -324,7 +331,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains `value[…]` for a value that is `()`. Rhai reports it either at the end of the value or inside the brackets.
-    fn explain_index_into_nothing(&self) -> Mistake {
+    fn explain_index_into_nothing(&self) -> Diagnostic {
         let (tokens, index) = (self.tokens, self.token_index);
         let is_at_value = tokens.text(index + 1) == "[" && tokens.text_before(index) != "[";
         let bracket_index = (0..=index).rfind(|earlier| tokens.text(*earlier) == "[");
@@ -368,17 +375,17 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains that an operation has got `()` from the value that ends with the token at `last_index`.
-    fn explain_missing_value(&self, last_index: usize, operation: &str) -> Mistake {
+    fn explain_missing_value(&self, last_index: usize, operation: &str) -> Diagnostic {
         let tokens = self.tokens;
         if let Some(place) = self.empty_block_assignment_place(last_index) {
-            return Mistake::new(place, EMPTY_BLOCK_SENTENCE);
+            return Diagnostic::new(place, EMPTY_BLOCK_SENTENCE);
         }
         let missing = self.missing_value(last_index);
         let place = match missing {
             MissingValue::Other => self.place,
             _ => tokens.all[last_index].place,
         };
-        Mistake::new(place, &missing.sentence(operation, tokens))
+        Diagnostic::new(place, &missing.sentence(operation, tokens))
     }
 
     /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.
@@ -391,7 +398,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains the value here if it ends with a misspelt field.
-    fn explain_misspelt_field(&self, operation: &str) -> Option<Mistake> {
+    fn explain_misspelt_field(&self, operation: &str) -> Option<Diagnostic> {
         let last_index = self.last_index_of_value(self.token_index);
         self.missing_value(last_index)
             .suggested_replacement(self.tokens)?;
@@ -399,7 +406,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains `this` in a function that one of the `calls` has called without it. The innermost is the last.
-    fn explain_unbound_this(&self, calls: &[CallSite<'_>]) -> Mistake {
+    fn explain_unbound_this(&self, calls: &[CallSite<'_>]) -> Diagnostic {
         let advice = calls.iter().rev().find_map(|call| {
             let site = Self::new(self.tokens, call.place);
             let is_own = self
@@ -422,7 +429,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains a name that is no variable, with a guess at what was meant.
-    fn explain_unknown_variable(&self, name: &str) -> Mistake {
+    fn explain_unknown_variable(&self, name: &str) -> Diagnostic {
         let (tokens, index) = (self.tokens, self.token_index);
         let is_top_level = tokens.all.get(index).is_some_and(|token| token.depth == 0);
         let is_field =
@@ -436,7 +443,16 @@ impl<'a> ErrorSite<'a> {
         if let Some(mistake) = self.explain_foreign_idiom(&["variable"]) {
             return mistake;
         }
+        let is_declared_earlier = || {
+            (self.function_start().unwrap_or_default()..index)
+                .any(|it| tokens.text(it) == name && tokens.text_before(it) == "let")
+        };
         let advice = match tokens.text(index + 1) {
+            _ if is_declared_earlier() => {
+                format!(
+                    " here, because it ends with its block; write let {name} = (); before that block, and {name} = inside it"
+                )
+            }
             "=" if is_top_level => format!(": write const {name} = instead of {name} ="),
             "=" if is_field() => {
                 format!("; did you mean this.{name}? For a new variable, begin with let")
@@ -466,8 +482,8 @@ impl<'a> ErrorSite<'a> {
         &self,
         signature: &str,
         built_in_function_names: &BTreeSet<String>,
-        warnings: &[Mistake],
-    ) -> Mistake {
+        warnings: &[Diagnostic],
+    ) -> Diagnostic {
         let call = self.read_unresolved_call(signature);
         self.explain_unit_argument(&call, warnings)
             .or_else(|| self.explain_wrong_call_form(&call))
@@ -492,8 +508,8 @@ impl<'a> ErrorSite<'a> {
     fn explain_unit_argument(
         &self,
         call: &UnresolvedCall<'_>,
-        warnings: &[Mistake],
-    ) -> Option<Mistake> {
+        warnings: &[Diagnostic],
+    ) -> Option<Diagnostic> {
         let (index, name) = (self.token_index, call.name);
         let (token_text, is_first_argument_unit) =
             (self.tokens.text(index), call.first_type() == "()");
@@ -528,7 +544,7 @@ impl<'a> ErrorSite<'a> {
     }
 
     /// Explains a call that has to be written differently: with other arguments, as in Rhai, or with `.call` for a closure.
-    fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Mistake> {
+    fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Diagnostic> {
         let (tokens, name) = (self.tokens, call.name);
         if let Some(keyword_index) = tokens.find_all(&["fn", name, "("]).next() {
             let parameters = tokens.all[keyword_index + 3..]
@@ -613,10 +629,32 @@ impl<'a> ErrorSite<'a> {
     }
 }
 
+/// Returns who has sent a message that `on_message` has failed on and what to do about it, unless the script knows that format.
+pub(in crate::protocol::script) fn introducer_clause(
+    tokens: &Tokens<'_>,
+    introducer: &str,
+) -> Option<String> {
+    let m = tokens.text(tokens.find_all(&["fn", "on_message", "("]).next()? + 3);
+    let knows_format = tokens
+        .all
+        .iter()
+        .any(|token| token.text.trim_matches('"') == "payload");
+    (!knows_format).then(|| {
+        format!(
+            "but your script did not send this message: {introducer} did, as the introducer, which gives a newcomer each book; \
+             to take those, begin on_message with if {m}.payload != () {{ this.books[{m}.port] = #{{ book: {m}.payload, version: \
+             {m}.version }}; return; }}, or avoid them by adding nodes with link, not join"
+        )
+    })
+}
+
 /// Returns the mistake of a variable outside all functions.
-pub(in crate::protocol::script) fn top_level_variable_mistake(name: &str, place: Place) -> Mistake {
+pub(in crate::protocol::script) fn top_level_variable_mistake(
+    name: &str,
+    place: Place,
+) -> Diagnostic {
     let advice = format!("set this.{name} in on_start instead, or write const if it never changes");
-    Mistake::new(place, &format!("functions cannot see {name}; {advice}"))
+    Diagnostic::new(place, &format!("functions cannot see {name}; {advice}"))
 }
 
 /// Returns the sentence for an error of a call, without looking at the script.
@@ -675,7 +713,10 @@ fn lowercase_first(text: &str) -> String {
 }
 
 /// Returns the mistake for an error of the parser.
-pub(in crate::protocol::script) fn explain_parse_error(error: &ParseError, tokens: &Tokens<'_>) -> Mistake {
+pub(in crate::protocol::script) fn explain_parse_error(
+    error: &ParseError,
+    tokens: &Tokens<'_>,
+) -> Diagnostic {
     let mut site = ErrorSite::new(tokens, to_place(error.position()));
     let missing_token = match error.err_type() {
         ParseErrorType::MissingToken(token, _) => token.as_str(),
@@ -722,8 +763,9 @@ pub(in crate::protocol::script) fn explain_parse_error(error: &ParseError, token
                 ""
             },
         ];
-        if let Some(mistake) = foreign_idioms::explain(tokens, previous_index, &sections) {
-            return site.mistake(&mistake.sentence);
+        if let Some(mut mistake) = foreign_idioms::explain(tokens, previous_index, &sections) {
+            mistake.place = site.place;
+            return mistake;
         }
     }
     site.mistake(&parse_error_sentence(match missing_token {

@@ -1,10 +1,10 @@
 //! Warnings about code that runs, but probably does not do what was meant; and the words for missing values and misspelt names, which
 //! errors use too.
 
-use super::lost_changes::{gets_other_items, lost_change_warning};
 use super::foreign_idioms;
+use super::lost_changes::{gets_other_items, lost_change_warning};
 use crate::protocol::script::language::{HOOKS, ON_REQUEST};
-use crate::protocol::script::mistake::{Mistake, SCRIPT_START};
+use crate::protocol::script::mistake::{Diagnostic, SCRIPT_START};
 use crate::protocol::script::tokens::{Token, Tokens};
 
 /// The fields of `this`, of a message and of a row of `this.books`.
@@ -20,17 +20,18 @@ const LIKELY_PORT_MIN: u16 = 80;
 const NEARBY_TOKENS_MAX: usize = 200;
 
 /// Returns the warnings that are found in the text of a script, without running it.
-pub(in crate::protocol::script) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Mistake> {
+pub(in crate::protocol::script) fn static_warnings(tokens: &Tokens<'_>) -> Vec<Diagnostic> {
     if tokens.all.is_empty() {
         let sentence = "the script is empty; begin with a function, like fn on_timer() { … }";
-        return vec![Mistake::new(SCRIPT_START, sentence)];
+        return vec![Diagnostic::new(SCRIPT_START, sentence)];
     }
     let mut warned_copies = Vec::new();
     let warnings = tokens.all.iter().enumerate().filter_map(|(index, token)| {
-        let sentence = warning_at(tokens, index, token)
-            .or_else(|| foreign_idioms::certain_slip(tokens, index))
-            .or_else(|| lost_change_warning(tokens, index, &mut warned_copies))?;
-        Some(Mistake::new(token.place, &sentence))
+        let at_token = |sentence: String| Diagnostic::new(token.place, &sentence);
+        warning_at(tokens, index, token)
+            .map(at_token)
+            .or_else(|| foreign_idioms::slip_at(tokens, index))
+            .or_else(|| lost_change_warning(tokens, index, &mut warned_copies).map(at_token))
     });
     warnings.take(STATIC_WARNINGS_MAX).collect()
 }
@@ -149,7 +150,10 @@ pub(in crate::protocol::script) enum MissingValue {
 
 impl MissingValue {
     /// Returns the field that was probably meant, if this is a misspelt one.
-    pub(in crate::protocol::script) fn suggested_replacement<'a>(&self, tokens: &Tokens<'a>) -> Option<&'a str> {
+    pub(in crate::protocol::script) fn suggested_replacement<'a>(
+        &self,
+        tokens: &Tokens<'a>,
+    ) -> Option<&'a str> {
         let Self::Field(name) = self else { return None };
         let is_assigned = |index: &usize| match tokens.text(index + 1) {
             "=" => tokens.text_before(*index) == ".",
@@ -169,7 +173,11 @@ impl MissingValue {
     }
 
     /// Returns the sentence that an operation needs this value, with advice.
-    pub(in crate::protocol::script) fn sentence(&self, operation: &str, tokens: &Tokens<'_>) -> String {
+    pub(in crate::protocol::script) fn sentence(
+        &self,
+        operation: &str,
+        tokens: &Tokens<'_>,
+    ) -> String {
         let subject = match self {
             Self::Field(name) => format!("the field {name} is missing"),
             Self::Variable(name) => format!("the variable {name} is nothing"),

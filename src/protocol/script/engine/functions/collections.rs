@@ -10,6 +10,7 @@ use rhai::{Array, Dynamic, Engine, FuncRegistration, ImmutableString, Map};
 use super::{TO_JSON_PASSES, contains_text};
 use crate::protocol::script::engine::meter::{ITEM_BYTES, Limit, Meter};
 use crate::protocol::script::engine::{LIST_ITEMS_MAX, RhaiResult};
+use crate::protocol::script::mistake::{Diagnostic, to_place};
 use crate::protocol::script::values::to_json;
 
 /// The work of putting an item into a set, or of looking it up there.
@@ -99,6 +100,11 @@ fn contains(list: &Array, value: &Dynamic, meter: &Meter) -> RhaiResult<bool> {
     if let Some(text) = value.read_lock::<ImmutableString>() {
         meter.charge_search(list, text.len())?;
         return Ok(contains_text(list, &text));
+    }
+
+    if value.is_char() && list.iter().any(Dynamic::is_string) {
+        let sentence = "this looks for a letter in a list of texts, which never has it; write letter.to_string() first";
+        meter.warn(Diagnostic::new(to_place(meter.position.get()), sentence));
     }
 
     meter.charge_search(list, 0)?;

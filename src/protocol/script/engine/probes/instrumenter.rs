@@ -17,10 +17,10 @@ use super::{
 };
 use crate::base::sort;
 use crate::protocol::script::engine::meter::Meter;
+use crate::protocol::script::language::CLOSURE_PREFIX;
+use crate::protocol::script::mistake::{Diagnostic, to_place};
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::MissingValue;
-use crate::protocol::script::language::CLOSURE_PREFIX;
-use crate::protocol::script::mistake::{Mistake, to_place};
 
 mod tracing;
 
@@ -61,7 +61,7 @@ pub(super) fn instrument(
     code: &AST,
     tokens: &Tokens<'_>,
     environment: &ProbeEnvironment,
-) -> Result<(ProbedScript, Vec<Probe>), Mistake> {
+) -> Result<(ProbedScript, Vec<Probe>), Diagnostic> {
     let closures = numbered_closures(code);
     let mut instrumenter = Instrumenter {
         script_function_names: code
@@ -98,7 +98,7 @@ pub(super) fn instrument(
     }
     let code = AST::new(instrumenter.visit_top_level(code.statements()), functions);
     match instrumenter.unknown_syntax_position {
-        Some(position) => Err(Mistake::new(
+        Some(position) => Err(Diagnostic::new(
             to_place(position),
             "scripts cannot use this part of Rhai",
         )),
@@ -833,7 +833,10 @@ impl Instrumenter<'_> {
         self.tokens.text(first_argument) == "|"
             && call.name != "for_each"
             && !self.is_unambiguous_script_function(&call.name)
-            && call.args.iter().any(|argument| self.uses_this(argument.into()))
+            && call
+                .args
+                .iter()
+                .any(|argument| self.uses_this(argument.into()))
     }
 
     /// Returns whether a part of the tree has `this`, itself or in its closures.
@@ -843,11 +846,17 @@ impl Instrumenter<'_> {
             Some(ASTNode::Expr(Expr::DynamicConstant(value, _))) => {
                 let pointer = value.read_lock::<FnPtr>();
                 let closure = pointer.and_then(|pointer| self.closures.get(pointer.fn_name()));
-                let body = closure.map_or(StmtBlock::NONE, |closure| body_of(&Rc::new(closure.clone())));
-                !body.iter().any(|statement| self.uses_this(statement.into()))
+                let body = closure.map_or(StmtBlock::NONE, |closure| {
+                    body_of(&Rc::new(closure.clone()))
+                });
+                !body
+                    .iter()
+                    .any(|statement| self.uses_this(statement.into()))
             }
             // Rhai's walk leaves this value out.
-            Some(ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..))) => !self.uses_this((&**value).into()),
+            Some(ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..))) => {
+                !self.uses_this((&**value).into())
+            }
             _ => true,
         };
         match root {

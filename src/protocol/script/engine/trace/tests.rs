@@ -211,7 +211,8 @@ fn rewritten(code: &str, seed: u64) -> String {
             text += "_if";
         }
         // Rhai takes `!in` and `()` for one token each.
-        let is_at_text = tokens.is_brace_in_text(index + usize::from(token.text != "}")) && (token.text == "}" || token.text.ends_with('$'));
+        let is_at_text = tokens.is_brace_in_text(index + usize::from(token.text != "}"))
+            && (token.text == "}" || token.text.ends_with('$'));
         if !is_at_text && token.text != "!" && (token.text, tokens.text(index + 1)) != ("(", ")") {
             text += GAPS[(mix(mix(seed) ^ index as u64) % GAPS.len() as u64) as usize];
         }

@@ -1,27 +1,27 @@
-//! What the editor shows with a mistake: which of its words are code, and the changes that mend all places of its kind.
-//!
-//! A [`Mistake`] is only a place and a sentence, in the API and in a run's log. So its row is found again, as the one that gives the same
-//! mistake.
+//! What the editor shows with a mistake: which of its words are code, and the changes that *Apply* and *Apply all* make.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::conditions::{begins_line, line_start};
+use super::conditions::holds;
 use super::matcher::Match;
 use super::replacement::Purpose;
-use super::table::{ROWS, Row};
-use crate::protocol::script::tutor::lost_changes::{declares, is_field, sets_field};
-use crate::protocol::script::tokens::Tokens;
+use super::structure::{begins_line, line_start};
+use super::table::{INDENTED_BLOCK, ROWS, Row};
 use crate::protocol::script::language::SOURCE_BYTES_MAX;
-use crate::protocol::script::mistake::Mistake;
+use crate::protocol::script::mistake::Diagnostic;
+use crate::protocol::script::tokens::{Token, Tokens};
+use crate::protocol::script::tutor::lost_changes::is_field;
 
-/// The most places that are examined for one *Apply*.
+/// The most places that one row changes at a time.
 const PLACES_MAX: usize = 200;
-/// The end of a replacement that takes in the indented lines after the idiom.
-const INDENTED_BLOCK: &str = " … }";
+/// The most changes after which *Apply all* goes on.
+const CHANGES_MAX: usize = 2_000;
 
 /// A mistake as the editor shows it.
+#[derive(Default)]
 pub(crate) struct Advice {
-    /// Its sentence: prose and code in turn, prose first.
+    /// Its sentence: prose and code in turn, prose first. It is empty unless the mistake is about an idiom.
     pub(crate) parts: Vec<String>,
     /// One change for each place, or none if there is no safe replacement. Each applies to the result of those before it.
     pub(crate) changes: Vec<Change>,
@@ -33,147 +33,214 @@ pub(crate) struct Change {
     pub(crate) utf16_offset: usize,
     pub(crate) old: String,
     pub(crate) new: String,
+    #[cfg(test)]
+    pub(super) row_index: usize,
 }
 
-impl Mistake {
-    /// Returns how the editor shows it in the script with that text, if it is about an idiom.
-    pub(crate) fn advice(&self, source: &str) -> Option<Advice> {
-        let tokens = (source.len() <= SOURCE_BYTES_MAX).then(|| Tokens::new(source))?;
-        let found = self.idiom(&tokens)?;
-        let changes = if found.is_safe() {
-            change_all(&found, source)
-        } else {
-            Vec::new()
-        };
-        Some(Advice {
-            parts: found.sentence_parts(),
-            changes,
-        })
-    }
-
-    /// Returns the idiom that it is about.
-    pub(super) fn idiom<'a>(&self, tokens: &'a Tokens<'a>) -> Option<Match<'a>> {
-        let start = tokens.index_at(self.place);
-        let mut matches = ROWS
-            .iter()
-            .filter_map(|row| Match::at(tokens, row, start, None));
-        matches.find(|found| found.mistake().sentence == self.sentence)
-    }
-}
-
-/// Returns the changes for an idiom and the others of its kind. They go backwards, so that inner idioms come before outer ones.
-fn change_all(first: &Match<'_>, source: &str) -> Vec<Change> {
-    let mut starts = vec![first.start];
-    if !uses_words_as_names(first.tokens, first.row) {
-        let others = (0..first.tokens.all.len())
-            .filter_map(|start| Match::at(first.tokens, first.row, start, None));
-        let others = others.filter(|it| {
-            it.start != first.start && it.captured_text("$o") == first.captured_text("$o")
-        });
-        starts.extend(
-            others
-                .take(PLACES_MAX)
-                .filter(is_same_kind)
-                .map(|it| it.start),
-        );
-        crate::base::sort::sort(&mut starts);
-    }
-
-    let (mut text, mut changes) = (source.to_owned(), Vec::new());
-    for start in starts.into_iter().rev() {
-        let tokens = Tokens::new(&text);
-        let found = Match::at(&tokens, first.row, start, None).filter(Match::is_safe);
-        if let Some((range, new)) = found.and_then(|found| replacement(&found, &text)) {
-            let (utf16_offset, old) = (
-                text[..range.start].encode_utf16().count(),
-                text[range.clone()].to_owned(),
-            );
-            text.replace_range(range, &new);
-            changes.push(Change {
-                utf16_offset,
-                old,
-                new,
-            });
+impl Diagnostic {
+    /// Returns how the editor shows it in the script with that text.
+    pub(crate) fn advice(&self, source: &str) -> Advice {
+        if source.len() > SOURCE_BYTES_MAX {
+            return Advice::default();
         }
+        let (tokens, mut advice) = (Tokens::new(source), Advice::default());
+        let found = self.idiom.and_then(|it| {
+            Match::at(
+                &tokens,
+                &ROWS[it.row_index],
+                tokens.index_at(it.start),
+                None,
+            )
+        });
+        if let Some(found) = &found {
+            advice.parts = found.sentence_parts();
+        }
+
+        if let Some(found) = found.filter(Match::is_safe) {
+            let mut starts = Vec::from_iter(
+                safe_places(&tokens, found.row, &possible_rows(&tokens))
+                    .filter(|it| *it != found.start),
+            );
+            starts.insert(starts.partition_point(|it| *it < found.start), found.start);
+            advice.changes = change(&mut source.to_owned(), found.row, &starts);
+        }
+        advice
+    }
+}
+
+/// Returns whether *Apply all* would change a script in more ways than the *Apply* of a mistake.
+pub(crate) fn has_safe_advice(source: &str, beside: Option<&Diagnostic>) -> bool {
+    let applied_row = beside.and_then(|it| it.idiom).map(|it| it.row_index);
+    source.len() <= SOURCE_BYTES_MAX
+        && next_places(source, 0, |row| Some(row.index) != applied_row).is_some()
+}
+
+/// Returns the changes that follow all safe advice for a script, also beyond a mistake that has none.
+pub(crate) fn all_safe_changes(source: &str) -> Vec<Change> {
+    let (mut text, mut changes) = (source.to_owned(), Vec::new());
+    while text.len() <= SOURCE_BYTES_MAX && changes.len() < CHANGES_MAX {
+        // The headings of functions wait for all else, because they show which language is meant.
+        let mut round = follow_rows(&mut text, |row| !row.guards.contains(&"portable"));
+        if round.is_empty() {
+            round = follow_rows(&mut text, |row| row.guards.contains(&"portable"));
+        }
+        if round.is_empty() {
+            break;
+        }
+        changes.extend(round);
     }
     changes
 }
 
-/// Returns whether a script gives a word of a pattern a meaning of its own, as with `let self = this;`.
-fn uses_words_as_names(tokens: &Tokens<'_>, row: &Row) -> bool {
-    let previous_elements = std::iter::once(&"").chain(&row.pattern);
-    row.pattern
-        .iter()
-        .zip(previous_elements)
-        .any(|(element, previous)| {
-            let mut words = element
-                .split('¦')
-                .filter(|word| word.starts_with(char::is_alphabetic));
-            words.any(|word| declares(tokens, word) || *previous == "." && sets_field(tokens, word))
-        })
+/// Follows some rows once each, in all their safe places.
+fn follow_rows(text: &mut String, is_due: impl Fn(&Row) -> bool) -> Vec<Change> {
+    let (mut changes, mut first_row) = (Vec::new(), 0);
+    while let Some((row, starts)) = next_places(text, first_row, &is_due) {
+        changes.extend(change(text, row, &starts));
+        first_row = row.index + 1;
+    }
+    changes
 }
 
-/// Returns whether a match is in code, and a mistake at its first fixed token would get the same row.
-fn is_same_kind(found: &Match<'_>) -> bool {
-    let (tokens, start, row) = (found.tokens, found.start, found.row);
-    let is_in_comment = (line_start(tokens, start)..start).any(|it| tokens.text(it) == "#");
-    let is_key = row.pattern[0].starts_with(char::is_alphabetic) && is_field(tokens, start);
+/// Returns the first of some rows from an index on that has safe places in a script, and those.
+fn next_places(
+    source: &str,
+    first_row: usize,
+    is_due: impl Fn(&Row) -> bool,
+) -> Option<(&'static Row, Vec<usize>)> {
+    let tokens = Tokens::new(source);
+    let rows = possible_rows(&tokens);
+    let due_rows = rows
+        .iter()
+        .filter(|row| row.index >= first_row && row.is_safe && is_due(row));
+    due_rows
+        .map(|row| (*row, Vec::from_iter(safe_places(&tokens, row, &rows))))
+        .find(|(_, starts)| !starts.is_empty())
+}
 
-    let fixed = found
+/// Returns the rows whose words all occur in a script.
+fn possible_rows(tokens: &Tokens<'_>) -> Vec<&'static Row> {
+    let texts = BTreeSet::from_iter(tokens.all.iter().map(|it| it.text));
+    let occurs = |alternatives: &Vec<&str>| alternatives.iter().any(|it| texts.contains(it));
+    ROWS.iter()
+        .filter(|row| row.words.iter().all(occurs))
+        .collect()
+}
+
+/// Returns the indices of the tokens at which a row is safe, and comes before those of its rivals that match too.
+fn safe_places<'a>(
+    tokens: &'a Tokens<'a>,
+    row: &'static Row,
+    rivals: &'a [&'static Row],
+) -> impl Iterator<Item = usize> + 'a {
+    let matches =
+        (0..tokens.all.len()).filter_map(move |start| Match::at(tokens, row, start, None));
+    matches
+        .filter(|it| it.is_safe() && is_first_choice(it, rivals))
+        .map(|it| it.start)
+        .take(PLACES_MAX)
+}
+
+/// Returns whether a match is no key of a map, and a mistake at its first fixed token would get the same row.
+fn is_first_choice(found: &Match<'_>, rivals: &[&'static Row]) -> bool {
+    let (tokens, start, row) = (found.tokens, found.start, found.row);
+    if row.pattern[0].starts_with(char::is_alphabetic) && is_field(tokens, start) {
+        return false;
+    }
+    let is_anchor = |element: &str| !element.starts_with(['$', '%']) || element == "$q";
+    let Some((_, anchor)) = found
         .captures
         .iter()
-        .find(|(element, _)| !element.starts_with(['$', '%']));
-    let anchor = fixed.map_or(start, |(_, range)| range.start);
-    !is_in_comment
-        && !is_key
-        && Match::around(tokens, anchor, &[row.section])
-            .is_some_and(|it| it.row == row && it.start == start)
+        .find(|(element, _)| is_anchor(element))
+    else {
+        return true;
+    };
+
+    let starts = line_start(tokens, start)..=anchor.start;
+    let mut rivals = rivals
+        .iter()
+        .filter(|it| it.index < row.index && ["syntax", row.section].contains(&it.section));
+    !rivals.any(|rival| {
+        starts
+            .clone()
+            .any(|start| Match::at(tokens, rival, start, Some(anchor.start)).is_some())
+    })
+}
+
+/// Replaces a row's idiom at some tokens. It goes backwards, so that inner idioms come before outer ones, and indices stay valid.
+fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for &start in starts.iter().rev() {
+        let tokens = Tokens::new(text);
+        let Some((range, new)) =
+            Match::at(&tokens, row, start, None).and_then(|it| replacement(&it))
+        else {
+            continue;
+        };
+        let (utf16_offset, old) = (
+            text[..range.start].encode_utf16().count(),
+            text[range.clone()].to_owned(),
+        );
+        text.replace_range(range, &new);
+        changes.push(Change {
+            utf16_offset,
+            old,
+            new,
+            #[cfg(test)]
+            row_index: row.index,
+        });
+    }
+    changes
 }
 
 /// Returns the bytes to replace, and their new text.
-fn replacement(found: &Match<'_>, source: &str) -> Option<(Range<usize>, String)> {
-    let tokens = found.tokens;
-    let start = tokens.all[found.start].offset;
-    let end = start + tokens.source_text(found.start..found.end).len();
+fn replacement(found: &Match<'_>) -> Option<(Range<usize>, String)> {
+    let (tokens, source) = (found.tokens, found.tokens.source());
+    let end_of = |index: usize| tokens.all[index].offset + tokens.text(index).len();
+    let (start, end) = (tokens.all[found.start].offset, end_of(found.end - 1));
     let new = found.fill(found.row.replacement, Purpose::Code);
 
     // The fields of a map keep their lines.
     if new
         .split_whitespace()
         .eq(format!("#{}", &source[start..end]).split_whitespace())
+        || found.row.guards == ["keys"] && tokens.text(found.start) == "{"
     {
         return Some((start..start + 1, "#{".to_owned()));
+    }
+    // After a value, two slashes would look like Python's division.
+    if found.row.guards == ["comment"]
+        && !begins_line(tokens, found.start)
+        && holds("unfinished", tokens, found.start, found.start)
+    {
+        let statement_end = end_of(found.start - 1);
+        return Some((
+            statement_end..end,
+            format!(";{}{new}", &source[statement_end..start]),
+        ));
+    }
+    // A loop needs no semicolon.
+    if !found.loop_body().is_empty() && tokens.text(found.end) == ";" {
+        return Some((start..end_of(found.end), new));
     }
     let Some(heading) = new.strip_suffix(INDENTED_BLOCK) else {
         return Some((start..end, new));
     };
 
+    let body = Some(found.body()).filter(|it| !it.is_empty() && begins_line(tokens, it.end))?;
+    let block_end = end_of(body.end - 1) + tokens.rest_of_line(body.end - 1).len();
     let first = tokens.all[line_start(tokens, found.start)];
-    let depth = tokens.all[found.start].depth;
-    let is_inside = |index: &usize| {
-        let token = tokens.all[*index];
-        let is_indented = !begins_line(tokens, *index)
-            || token.place.column > first.place.column
-            || token.text == "#";
-        token.depth > depth || token.depth == depth && (is_indented || token.is_closing_bracket())
-    };
-    let is_code = |index: &usize| tokens.text(line_start(tokens, *index)) != "#";
-    let last = (found.end..tokens.all.len())
-        .take_while(is_inside)
-        .filter(is_code)
-        .last()?;
-    if !begins_line(tokens, last + 1) {
-        return None;
-    }
-
-    let last_end = tokens.all[last].offset + tokens.text(last).len();
-    let block_end = source[last_end..]
-        .find('\n')
-        .map_or(source.len(), |it| last_end + it);
     let indentation =
         &source[source[..first.offset].trim_end_matches([' ', '\t']).len()..first.offset];
-    Some((
-        start..block_end,
-        format!("{heading}{}\n{indentation}}}", &source[end..block_end]),
-    ))
+    let block = format!("{heading}{}\n{indentation}}}", &source[end..block_end]);
+
+    let is_next_branch = |next: &&Token<'_>| {
+        matches!(next.text, "else" | "elif")
+            && next.place.column == first.place.column
+            && source[block_end..next.offset].trim().is_empty()
+    };
+    Some(match tokens.all.get(body.end).filter(is_next_branch) {
+        Some(next) => (start..next.offset, block + " "),
+        None => (start..block_end, block),
+    })
 }

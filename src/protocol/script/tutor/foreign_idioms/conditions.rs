@@ -1,9 +1,14 @@
 //! The conditions in patterns, like `%statement`: what has to hold around an idiom. The script need not be valid Rhai.
 
+use super::structure::{
+    begins_line, function_around, function_keyword, is_literal_brace, line_start, parts,
+    value_before,
+};
+use super::types::{Type, type_before, types_around};
+use crate::protocol::script::tokens::{Token, Tokens};
 use crate::protocol::script::tutor::lost_changes::{
     enclosing_bracket, is_changed, is_field, later_mentions, sets_field,
 };
-use crate::protocol::script::tokens::{Token, Tokens};
 
 const NODE_FUNCTIONS: [&str; 7] = [
     "send",
@@ -28,11 +33,14 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
             .is_some_and(|token| token.depth == 0 && token.place.column == 1),
         "statement" => {
             matches!(previous, "" | "{" | "}" | ";")
+                && !tokens.is_brace_in_text(index.wrapping_sub(1))
                 || also("line") && is_in_block(tokens, index) && !is_continued()
         }
         "end" => {
             matches!(next, ";" | "}" | "#" | "")
-                || also("line") && next.starts_with(char::is_alphabetic)
+                || also("line")
+                    && next.starts_with(char::is_alphabetic)
+                    && is_in_block(tokens, index)
         }
         "value" => {
             matches!(previous, "=" | ":" | "??" | "(" | "[" | "return")
@@ -56,7 +64,10 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
             tokens.all[start].depth > 0
                 && later_mentions(tokens, index - 1).any(|it| is_changed(tokens, it))
         }
-        "key" => previous != "default" && (!is_in_scope(tokens, index - 1) || also("fields")),
+        "outlives" => outlives_block(tokens, index - 1),
+        "blockless" => parts(tokens, start..index)
+            .all(|it| tokens.text(it) != "{" || is_literal_brace(tokens, it)),
+        "literal" => next == "#{" || is_literal_brace(tokens, index),
         "written" => matches!(next, "." | "[") && is_changed(tokens, start),
         "fields" => !has_quoted_keys(tokens),
         "local" => ["this", "self"]
@@ -74,6 +85,17 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         }
         "map" => is_set_to(tokens, previous, &["#{", "{", "Map", "dict"]),
         "nomap" => !also("map"),
+        "keyed" => type_before(tokens, index).map_or_else(|| also("map"), |it| it == Type::Map),
+        "unkeyed" => !also("keyed"),
+        "python" => function_keyword(tokens, start) == "def",
+        "javascript" => function_keyword(tokens, start) == "function",
+        "coerced" => match types_around(tokens, index - 1) {
+            [Some(left), Some(right)] => left != right || !left.is_plain() && also("javascript"),
+            _ => false,
+        },
+        "docstring" => is_docstring(tokens, index),
+        "ordered" => may_order_matter(tokens, index),
+        "signed" => has_signed_remainder(tokens, index),
         "set" => serves_as_set(tokens, start),
         "steady" => is_steady_loop(tokens, start, index),
         "braceless" => is_braceless_statement(tokens, index),
@@ -81,19 +103,6 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "unfinished" => lacks_semicolon(tokens, index) && !also("division"),
         _ => unreachable!("BUG: the table has an unknown condition"),
     }
-}
-
-/// Returns whether a token is the first of its line.
-pub(super) fn begins_line(tokens: &Tokens<'_>, index: usize) -> bool {
-    let line_of = |index: usize| tokens.all.get(index).map(|token| token.place.line);
-    line_of(index) != line_of(index.wrapping_sub(1))
-}
-
-/// Returns the index of the first token in the line of another.
-pub(super) fn line_start(tokens: &Tokens<'_>, index: usize) -> usize {
-    (0..=index)
-        .rfind(|it| begins_line(tokens, *it))
-        .unwrap_or_default()
 }
 
 /// Returns whether a token is among statements, and not among arguments, items or fields.
@@ -119,6 +128,64 @@ fn is_in_scope(tokens: &Tokens<'_>, index: usize) -> bool {
         }
     }
     false
+}
+
+/// Returns whether a variable that is set here is read later, where the block of each assignment to it has ended.
+fn outlives_block(tokens: &Tokens<'_>, name: usize) -> bool {
+    let has_indented_blocks = function_around(tokens, name)
+        .any(|it| tokens.text(it) == ":" && holds("line", tokens, it, it + 1));
+    let scope_end = |index: usize| {
+        let (depth, column) = (
+            tokens.all[index].depth,
+            tokens.all[line_start(tokens, index)].place.column,
+        );
+        let is_outside = |it: &usize| {
+            let token = tokens.all[*it];
+            let is_dedented = has_indented_blocks
+                && begins_line(tokens, *it)
+                && token.place.column < column
+                && token.text != "#";
+            token.depth < depth || token.depth == depth && is_dedented
+        };
+        (index..tokens.all.len())
+            .find(is_outside)
+            .unwrap_or(tokens.all.len())
+    };
+
+    let mut end = scope_end(name);
+    later_mentions(tokens, name).any(|index| {
+        let is_set = tokens.text(index + 1) == "="
+            || matches!(tokens.text_before(index), "for" | "let" | "const" | "|");
+        if is_set {
+            end = end.max(scope_end(index));
+        }
+        index >= end
+    })
+}
+
+fn is_docstring(tokens: &Tokens<'_>, index: usize) -> bool {
+    ["\"\"\"", "'''"]
+        .iter()
+        .any(|quotes| tokens.text(index).starts_with(quotes))
+}
+
+/// Returns whether the list that ends before a token is used for more than a sum, a size, an extreme or a sorted copy.
+fn may_order_matter(tokens: &Tokens<'_>, end: usize) -> bool {
+    let Some(list) = value_before(tokens, end) else {
+        return true;
+    };
+    let function = tokens.text(list.start.wrapping_sub(2));
+    !(tokens.text_before(list.start) == "("
+        && matches!(function, "sum" | "len" | "min" | "max" | "sorted" | "set"))
+        && !matches!([tokens.text(end), tokens.text(end + 1)], [".", "order"])
+}
+
+/// Returns whether the sign of a remainder can matter, given the index of its divisor. JavaScript's is that of Rhai.
+fn has_signed_remainder(tokens: &Tokens<'_>, divisor: usize) -> bool {
+    let end = tokens.chain_ends(divisor).pop().unwrap_or(divisor);
+    function_keyword(tokens, divisor) != "function"
+        && tokens.all.iter().any(|it| matches!(it.text, "-" | "-="))
+        && !matches!([tokens.text(end), tokens.text(end + 1)], ["==" | "!=", "0"])
 }
 
 /// Returns whether a declaration of that name in a function would hide no other variable.
@@ -218,35 +285,55 @@ fn is_braceless_statement(tokens: &Tokens<'_>, index: usize) -> bool {
     is_jump || token.is_name() && !matches!(token.text, "and" | "or" | "not" | "is")
 }
 
-/// Returns whether the comment before a token looks like the rest of Python's `n // 2`.
+/// Returns whether the comment before a token can be the rest of Python's `n // 2`.
 fn is_floor_division(tokens: &Tokens<'_>, index: usize) -> bool {
+    let is_word = |token: &Token<'_>| token.is_name() || token.is_number();
     let previous = tokens.all[index - 1];
-    let gap = tokens
-        .source_text(index - 1..index + 1)
-        .get(previous.text.len()..)
-        .and_then(|it| it.lines().next());
-    let Some(comment) = gap.and_then(|it| it.strip_prefix(" //").or(it.strip_prefix("//"))) else {
+    if !begins_line(tokens, index) || !is_word(&previous) && !matches!(previous.text, ")" | "]") {
+        return false;
+    }
+    let Some(comment) = tokens
+        .rest_of_line(index - 1)
+        .trim_start()
+        .strip_prefix("//")
+    else {
         return false;
     };
 
-    let comment = Tokens::new(comment).all;
-    let is_word = |token: &Token<'_>| token.is_name() || token.is_number();
+    let comment = Tokens::new(comment);
+    let is_operand =
+        |token: &Token<'_>| is_word(token) && !matches!(token.text, "and" | "or" | "not" | "is");
     let is_known = |first: &Token<'_>| {
         first.is_number()
-            || first.text == "len"
-            || tokens.all.iter().any(|it| it.text == first.text)
+            || matches!(first.text, "(" | "-" | "=" | "self")
+            || first.is_name()
+                && (comment.text(1) == "(" || tokens.all.iter().any(|it| it.text == first.text))
     };
-    (is_word(&previous) || matches!(previous.text, ")" | "]"))
-        && comment.first().is_some_and(is_known)
-        && !comment.windows(2).any(|pair| pair.iter().all(is_word))
+    comment.all.first().is_some_and(is_known)
+        && !comment
+            .all
+            .windows(2)
+            .any(|pair| pair.iter().all(is_operand))
 }
 
-/// Returns whether a statement ends with its line, before that token, and another follows.
+/// Returns whether a statement ends with its line, before that token or Python's comment there, and no brace closes its block.
 fn lacks_semicolon(tokens: &Tokens<'_>, index: usize) -> bool {
-    let (last, next) = (tokens.all[index - 1], tokens.text(index));
-    let begins_statement = next.starts_with(char::is_alphabetic)
-        && !matches!(next, "else" | "in" | "and" | "or" | "catch");
-    if !begins_line(tokens, index) || !begins_statement || !is_in_block(tokens, index) {
+    let next_index = (index..)
+        .find(|it| tokens.text(*it) != "#")
+        .unwrap_or(index);
+    let (last, next) = (tokens.all[index - 1], tokens.text(next_index));
+    let begins_statement = match next {
+        "else" => tokens.text(next_index + 1) == ":",
+        "in" | "and" | "or" | "catch" | "instanceof" => false,
+        "" => last.depth == 0,
+        _ => next.starts_with(|c: char| c.is_alphabetic() || c == '_'),
+    };
+    if !begins_line(tokens, next_index) || !begins_statement {
+        return false;
+    }
+    let is_in_literal =
+        enclosing_bracket(tokens, next_index).is_some_and(|it| is_literal_brace(tokens, it));
+    if !is_in_block(tokens, next_index) || is_in_literal && tokens.text(next_index) == "for" {
         return false;
     }
 
@@ -258,12 +345,20 @@ fn lacks_semicolon(tokens: &Tokens<'_>, index: usize) -> bool {
     match last.text {
         "}" => {
             tokens.text(opening()) == "#{"
-                || tokens.text_before(opening()) == "="
+                || matches!(tokens.text_before(opening()), "=" | "return")
                 || is_assignment_line(tokens, index - 1)
         }
-        ")" => !matches!(tokens.text_before(opening()), "if" | "for" | "while"),
+        ")" => {
+            !matches!(tokens.text_before(opening()), "if" | "for" | "while")
+                || function_keyword(tokens, index - 1) == "def"
+        }
         "]" | "return" | "break" | "continue" | "++" | "--" => true,
-        _ => last.is_name() || last.is_number() || last.is_quoted(),
+        _ => {
+            last.is_name()
+                || last.is_number()
+                || last.is_closing_bracket()
+                || last.is_quoted() && !is_docstring(tokens, index - 1)
+        }
     }
 }
 

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use super::conditions::{self, begins_line};
+use super::conditions;
+use super::structure::begins_line;
 use super::table::{self, Row};
 use crate::protocol::script::tokens::{Token, Tokens};
 
@@ -42,8 +43,7 @@ impl<'a> Match<'a> {
         mistake_index: Option<usize>,
     ) -> Option<Self> {
         // Most attempts end here, before any condition is tested.
-        let first = row.pattern.iter().find(|it| !it.starts_with('%'))?;
-        if !may_match(first, tokens.text(start)) {
+        if row.begins_with_word && !row.words[0].contains(&tokens.text(start)) {
             return None;
         }
 
@@ -124,7 +124,7 @@ impl<'a> Match<'a> {
     /// Returns the indices at which one element of a pattern can end, the likeliest first. The table explains the placeholders.
     fn possible_ends(&self, element: &str, index: usize) -> Vec<usize> {
         let tokens = self.tokens;
-        if let Some(condition) = element.strip_prefix('%') {
+        if let Some(condition) = table::condition(element) {
             return Vec::from_iter(
                 conditions::holds(condition, tokens, self.start, index).then_some(index),
             );
@@ -152,7 +152,7 @@ impl<'a> Match<'a> {
                     .index_after_group(index)
                     .filter(|_| matches!(token.text, "{" | "#{")),
             ),
-            "$u" | "$v" | "$w" | "$o" => self.value_ends(index),
+            "$u" | "$v" | "$w" => self.value_ends(index),
             "$g" | "$3" | "$4" => Vec::from_iter(self.calculation_end(index)),
             "$e" | "$x" | "$y" | "$z" | "$d" => self.expression_ends(index, &["for"]),
             "$h" | "$j" => self.expression_ends(index, &LOOSE_TOKENS),

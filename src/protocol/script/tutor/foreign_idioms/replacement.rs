@@ -1,10 +1,9 @@
-//! What to write in place of an idiom, whether that is safe, and the sentence that says so.
+//! What to write in place of an idiom, and the cautions that a run logs with it.
 
 use std::ops::Range;
 
 use super::conditions::holds;
 use super::matcher::Match;
-use crate::protocol::script::mistake::Mistake;
 use crate::protocol::script::tutor::lost_changes::{copied_path, is_changed, later_mentions};
 
 /// The most characters of a piece of the script that is repeated in a sentence.
@@ -32,45 +31,8 @@ pub(super) enum Purpose {
 }
 
 impl Match<'_> {
-    pub(super) fn mistake(&self) -> Mistake {
-        Mistake::new(
-            self.tokens.all[self.start].place,
-            &self.sentence_parts().concat(),
-        )
-    }
-
-    /// Returns whether the replacement keeps the meaning in this place.
-    pub(super) fn is_safe(&self) -> bool {
-        self.row.is_safe && self.caution().is_none()
-    }
-
-    /// Returns the advice: prose and code in turn, prose first.
-    pub(super) fn sentence_parts(&self) -> Vec<String> {
-        let has_return = self.loop_body().any(|it| self.tokens.text(it) == "return");
-        let remarks = [
-            Some(self.row.remark).filter(|it| !it.is_empty()),
-            has_return.then_some("a ‹return› inside has to become ‹continue›"),
-            self.caution(),
-        ];
-        let remark = Vec::from_iter(remarks.into_iter().flatten()).join("; ");
-
-        let template = if self.row.replacement.is_empty() || remark.ends_with(['.', '?']) {
-            remark.trim_end_matches('.').to_owned()
-        } else {
-            let colon = if remark.is_empty() { "" } else { ": " };
-            format!(
-                "{remark}{colon}write ‹{}› instead of ‹$0›",
-                self.row.replacement
-            )
-        };
-        template
-            .split(['‹', '›'])
-            .map(|part| self.fill(part, Purpose::Sentence))
-            .collect()
-    }
-
     /// Returns what to watch for in this place, beyond what the row says.
-    fn caution(&self) -> Option<&'static str> {
+    pub(super) fn caution(&self) -> Option<&'static str> {
         if self
             .capture("$c")
             .is_some_and(|name| self.is_changed_copy(name.start))
@@ -179,7 +141,7 @@ impl Match<'_> {
     }
 
     /// Returns the tokens of a callback that becomes the body of a loop.
-    fn loop_body(&self) -> Range<usize> {
+    pub(super) fn loop_body(&self) -> Range<usize> {
         self.capture("$d")
             .filter(|_| self.row.pattern.contains(&"forEach"))
             .unwrap_or_default()
@@ -242,16 +204,14 @@ impl Match<'_> {
                     .replace('"', "\\\"")
             ),
             // Python's f"{x}" becomes `${x}`.
-            "$s" if self.row.replacement == "`$s`" => {
-                unquoted.replace("{self.", "{this.").replace('{', "${")
-            }
+            "$s" if self.row.replacement == "`$s`" => unquoted.replace('{', "${"),
             "$k" => {
                 Vec::from_iter(self.items(range).into_iter().map(|it| self.field(it))).join(", ")
             }
             "$l" => Vec::from_iter(
                 self.items(range)
                     .into_iter()
-                    .map(|it| format!("${{{}}}", self.tokens.source_text(it))),
+                    .map(|it| self.printed(it, purpose)),
             )
             .join(" "),
             "$d" => self.block(range),
@@ -274,6 +234,18 @@ impl Match<'_> {
             );
         }
         Some(piece)
+    }
+
+    /// Returns an argument of `print` as a part of a text in backquotes.
+    fn printed(&self, range: Range<usize>, purpose: Purpose) -> String {
+        let text = self.tokens.source_text(range.clone());
+        let is_plain_text = range.len() == 1
+            && self.tokens.all[range.start].is_quoted()
+            && !text.contains(['\\', '`', '$', '#']);
+        if is_plain_text && purpose == Purpose::Code {
+            return text[1..text.len() - 1].to_owned();
+        }
+        format!("${{{text}}}")
     }
 
     /// Returns a field of a map with its value.

@@ -1,13 +1,13 @@
-//! Tests that the advice for idioms of JavaScript and Python keeps their meaning.
+//! Tests the messages about idioms of JavaScript and Python, and the places that *Apply* changes. `proofs_tests.rs` tests what is safe.
 
 use rhai::{Dynamic, Map};
 
-use super::table::{ROWS, Row};
-use crate::protocol::script::{CallState, Mistake, Program, Tokens};
+use crate::protocol::script::{
+    CallState, Change, Diagnostic, EXAMPLES, Program, Tokens, all_safe_changes, has_safe_advice,
+};
 
-/// A line is one of these, where RESULT is the value that `r` has in Python or JavaScript:
-/// - `TYPED ==> RESULT`: *Apply* mends all mistakes and warnings.
-/// - `TYPED ~~> RESULT`: for one of them there is no *Apply*, and its advice is followed by hand.
+/// A line is one of these:
+/// - `TYPED ==> RESULT`: following all advice, by *Apply* or by hand, gives `r` that value.
 /// - `TYPED ## PART OF THE MESSAGE`: *Apply* leads no further than to that message.
 const CASES: &str = include_str!("cases.txt");
 /// The first line of each script. The line of a case follows it.
@@ -19,11 +19,11 @@ const PRELUDE: &str = concat!(
 );
 
 /// Returns the value of `r`, or the first mistake or warning.
-fn value_of_r(source: &str) -> Result<String, Mistake> {
-    let program = Program::compile("mine", source)?;
+fn value_of_r(source: &str) -> Result<String, Diagnostic> {
+    let program = Program::compile_diagnosed("mine", source)?;
     let mut state = Dynamic::from(Map::new());
     let (call_state, result) =
-        program.call("on_timer", Vec::new(), &mut state, CallState::default());
+        program.call_diagnosed("on_timer", Vec::new(), &mut state, CallState::default());
     result?;
     let warning = program.warnings().first().or(call_state.warnings.first());
     warning.cloned().map_or(Ok(()), Err)?;
@@ -40,96 +40,206 @@ fn script_with_line(line: &str) -> String {
     }
 }
 
-/// Returns a script after *Apply*, if a mistake offers that.
-fn applied(source: &str, mistake: &Mistake) -> Option<String> {
-    let changes = mistake.advice(source)?.changes;
+/// Returns a script after some changes, if there are any.
+pub(super) fn changed(source: &str, changes: &[Change]) -> Option<String> {
     let mut text: Vec<u16> = source.encode_utf16().collect();
-    for change in &changes {
+    for change in changes {
         let end = change.utf16_offset + change.old.encode_utf16().count();
         text.splice(change.utf16_offset..end, change.new.encode_utf16());
     }
     (!changes.is_empty()).then(|| String::from_utf16_lossy(&text))
 }
 
+/// Returns a script after *Apply*, if a mistake offers that.
+fn applied(source: &str, mistake: &Diagnostic) -> Option<String> {
+    changed(source, &mistake.advice(source).changes)
+}
+
 /// Returns a script in which the advice of a mistake has been followed in its place.
-fn followed_by_hand(source: &str, mistake: &Mistake) -> Option<String> {
-    let (_, advice) = mistake.sentence.rsplit_once("write ")?;
+fn followed_by_hand(source: &str, mistake: &Diagnostic) -> Option<String> {
+    let (_, advice) = mistake.logged_sentence().rsplit_once("write ")?;
     let (replacement, typed) = advice.split_once(" instead of ")?;
     let tokens = Tokens::new(source);
     let (before, rest) = source.split_at(tokens.all[tokens.index_at(mistake.place)].offset);
     Some(format!("{before}{}", rest.replacen(typed, replacement, 1)))
 }
 
-/// Presses *Apply* for as long as it is offered, and notes the rows. Returns the value of `r`, or the mistake that is left.
-fn apply_all(source: &mut String, rows: &mut Vec<&'static Row>) -> Result<String, Mistake> {
+/// Follows advice for as long as `follow` can. Returns the value of `r`, or the mistake that is left.
+fn mend(
+    source: &mut String,
+    follow: fn(&str, &Diagnostic) -> Option<String>,
+) -> Result<String, Diagnostic> {
     for _ in 0..30 {
         let mistake = match value_of_r(source) {
             Ok(value) => return Ok(value),
             Err(mistake) => mistake,
         };
         // The page begins each sentence with a capital letter, which would change code.
-        let parts = mistake
-            .advice(source)
-            .map_or(vec![mistake.sentence.clone()], |it| it.parts);
+        let parts = mistake.advice(source).parts;
         assert!(
-            !parts[0].is_empty() && parts.concat() == mistake.sentence,
+            parts.is_empty() || !parts[0].is_empty() && parts.concat() == mistake.sentence,
             "{parts:?}"
         );
 
-        rows.extend(
-            mistake
-                .idiom(&Tokens::new(source))
-                .filter(super::Match::is_safe)
-                .map(|it| it.row),
-        );
-        *source = applied(source, &mistake).ok_or(mistake)?;
+        *source = follow(source, &mistake).ok_or(mistake)?;
     }
-    Ok("Apply is offered without end".to_owned())
+    Ok("the advice has no end".to_owned())
 }
 
 #[test]
-fn advice_keeps_the_meaning_and_each_safe_row_has_a_case() {
-    let (mut failures, mut rows) = (Vec::new(), Vec::new());
+fn advice_leads_to_the_result_or_says_why_not() {
+    let mut failures = Vec::new();
     for case in CASES.lines().filter(|line| !line.is_empty()) {
-        let sign = [" ## ", " ~~> ", " ==> "]
-            .into_iter()
-            .find(|sign| case.contains(sign))
+        let (line, expected) = case
+            .split_once(" ## ")
+            .or(case.split_once(" ==> "))
             .expect(case);
-        let (line, expected) = case.split_once(sign).expect(case);
         let mut source = script_with_line(&line.replace("\\n", "\n"));
 
-        let mut result = apply_all(&mut source, &mut rows);
-        let is_right = match (sign, result.clone()) {
-            (" ==> ", Ok(value)) => value == expected,
-            (" ## ", Err(mistake)) => {
-                mistake.sentence.contains(expected) && mistake.place.line == 2
-            }
-            (" ~~> ", Err(mistake)) => {
-                source = followed_by_hand(&source, &mistake).unwrap_or(source);
-                result = apply_all(&mut source, &mut rows);
-                result.as_deref() == Ok(expected)
-            }
-            _ => false,
-        };
+        let (result, is_right);
+        if case.contains(" ## ") {
+            result = mend(&mut source, applied);
+            is_right = result
+                .as_ref()
+                .is_err_and(|it| it.sentence.contains(expected) && it.place.line >= 2);
+        } else {
+            result = mend(&mut source, |source, it| {
+                applied(source, it).or_else(|| followed_by_hand(source, it))
+            });
+            is_right = result.as_deref() == Ok(expected);
+        }
         if !is_right {
+            let result = result.map_err(|it| it.to_string());
             failures.push(format!(
                 "{case}\n    {:?}\n    {result:?}",
                 source.trim_start_matches(PRELUDE)
             ));
         }
     }
-
-    let untried = ROWS.iter().filter(|row| row.is_safe && !rows.contains(row));
-    failures.extend(untried.map(|row| format!("no case applies {}", row.pattern.join(" "))));
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn a_row_that_is_not_safe_says_what_to_watch_for() {
+fn apply_all_leaves_code_that_one_would_hand_in() {
+    let python = r#"QUESTION = 'set'
+
+def on_start(self, book):
+    self.values = []  # in order of arrival
+
+def learn(self, value, sender):
+    if value in self.values:
+        return
+    elif sender is None:
+        print(f"new at {self.port}: {value}")
+    else:
+        print("from", sender)
+    self.values.append(value)
+    others = [p for p in self.peers if p != sender]
+    for peer in others:
+        self.send(peer, {"value": value})
+"#;
+    let javascript = r#"function on_timer() {
+    const rows = { kind: 'rows', books: this.books };
+    this.peers.filter(p => p !== this.port).forEach(peer => send(peer, rows));
+    for (let i = 0; i < this.peers.length; i++) console.log(i);
+}"#;
+    let [python, javascript] =
+        [python, javascript].map(|it| changed(it, &all_safe_changes(it)).expect(it));
     assert_eq!(
-        ROWS.iter()
-            .find(|row| !row.is_safe && row.remark.is_empty()),
-        None
+        python,
+        r#"const QUESTION = "set";
+
+fn on_start(book) {
+    this.values = [];  // in order of arrival
+}
+
+fn learn(value, sender) {
+    if value in this.values {
+        return;
+    } else if sender == () {
+        print(`new at ${this.port}: ${value}`);
+    } else {
+        print(`from ${sender}`);
+    }
+    this.values.push(value);
+    let others = this.peers.filter(|p| p != sender);
+    for peer in others {
+        send(peer, #{"value": value});
+    }
+}
+"#
+    );
+    assert_eq!(
+        javascript,
+        r#"fn on_timer() {
+    const rows = #{ kind: "rows", books: this.books };
+    for peer in this.peers.filter(|p| p != this.port) { send(peer, rows); }
+    for i in 0..this.peers.length { print(i); }
+}"#
+    );
+}
+
+#[test]
+fn apply_all_goes_past_a_mistake_that_has_no_button() {
+    let source =
+        "import random\ndef on_timer(self):\n    self.pair = (1, None)\n    self.done = True\n";
+    let mistake = Program::compile_diagnosed("mine", source).expect_err("Python");
+    assert!(mistake.advice(source).changes.is_empty() && has_safe_advice(source, None));
+
+    let mended = changed(source, &all_safe_changes(source)).expect("changes");
+    assert_eq!(
+        mended,
+        "import random;\nfn on_timer() {\n    this.pair = (1, ());\n    this.done = true;\n}\n"
+    );
+    assert!(!has_safe_advice(&mended, None));
+}
+
+#[test]
+fn apply_all_changes_nothing_in_our_own_scripts() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+    let folders = [
+        "protocols",
+        "tests/bugs",
+        "tests/scripts",
+        "tests/scripts/alive",
+        "tests/scripts/broadcast",
+        "tests/scripts/counter",
+    ];
+    let files = folders
+        .iter()
+        .flat_map(|it| std::fs::read_dir(root.join(it)).expect(it));
+    let scripts = files
+        .map(|it| it.expect("a file").path())
+        .filter(|it| it.extension().is_some_and(|it| it == "rhai"));
+    let scripts = Vec::from_iter(scripts.map(|path| std::fs::read_to_string(path).expect("text")));
+
+    assert!(scripts.len() > 10 * EXAMPLES.len());
+    for source in scripts {
+        assert_eq!(changed(&source, &all_safe_changes(&source)), None);
+    }
+}
+
+#[test]
+fn what_is_added_to_an_error_of_a_call_stays_out_of_the_log() {
+    let program =
+        Program::compile("mine", &script_with_line("r = list(known ?? xs);")).expect("a script");
+    let (_, result) = program.call_diagnosed(
+        "on_timer",
+        Vec::new(),
+        &mut Map::new().into(),
+        CallState::default(),
+    );
+    let mistake = result.expect_err("a mistake");
+    assert_eq!(
+        mistake.logged_sentence(),
+        "write ((known ?? xs) + []) instead of list(known ?? xs)"
+    );
+    assert_eq!(
+        mistake.sentence,
+        format!(
+            "{}; for a map write (known ?? xs).keys()",
+            mistake.logged_sentence()
+        )
     );
 }
 
@@ -142,7 +252,7 @@ fn one_apply_changes_all_places_of_its_kind_and_no_others() {
         ),
         (
             "n++; r = n++; for (let i = 0; i < 2; i++) { m.ttl++ }",
-            "n += 1; r = n++; for (let i = 0; i < 2; i++) { m.ttl += 1 }",
+            "n += 1; r = n++; for (let i = 0; i < 2; i++) { m.ttl++ }",
         ),
         (
             "r = not true; r = n is not None; r = not n in xs;",
@@ -153,8 +263,8 @@ fn one_apply_changes_all_places_of_its_kind_and_no_others() {
             "xs.map(|x| x); switch n { 1 => 1, _ => 2 }",
         ),
         (
-            "r = nil; let nil = 1; r = nil;",
-            "r = (); let nil = 1; r = nil;",
+            "r = `${None}: ${`${None}`} None`;",
+            "r = `${()}: ${`${()}`} None`;",
         ),
         (
             "a = 1; if true { a = 2; b = 3; n = 4; }",
@@ -179,10 +289,7 @@ fn one_apply_changes_all_places_of_its_kind_and_no_others() {
 #[test]
 fn code_is_set_apart_from_prose() {
     let source = script_with_line("r = n not in xs;");
-    let advice = value_of_r(&source)
-        .expect_err("a mistake")
-        .advice(&source)
-        .expect("an idiom");
+    let advice = value_of_r(&source).expect_err("a mistake").advice(&source);
     assert_eq!(
         advice.parts,
         ["write ", "!in", " instead of ", "not in", ""]
@@ -212,6 +319,7 @@ fn a_changed_copy_that_is_used_gives_no_warning() {
         r#"let port = this.port; port += "1"; if port == "" { }"#,
         "r = [1 < n && n < 9, 1 << n < 9, #{ size: 1 }.size];",
         "for n in xs { } n = 1;",
+        "r = n // the number of rounds\n;",
         r#"let ids = []; ids.push("b");"#,
     ] {
         let result = value_of_r(&script_with_line(&format!("let ids = this.seen; {rest}")));
@@ -227,8 +335,12 @@ fn a_truncated_case_reports_its_mistake_on_line_one() {
                 case[..end].to_owned(),
                 format!("fn f() {{ {}\n\n", &case[..end]),
             ] {
-                if let Err(mistake) = Program::compile("mine", &source) {
+                if let Err(mistake) = Program::compile_diagnosed("mine", &source) {
                     assert_eq!(mistake.place.line, 1, "{source}: {mistake}");
+                    assert_ne!(
+                        changed(&source, &all_safe_changes(&source)).as_ref(),
+                        Some(&source)
+                    );
                     assert_ne!(applied(&source, &mistake), Some(source));
                 }
             }

@@ -106,7 +106,8 @@ impl Instrumenter<'_> {
             code,
             line: self.line_of(inside),
             name: (!self.is_in_closure).then(|| function.name.clone()),
-            condition: self.is_in_closure
+            condition: self
+                .is_in_closure
                 .then(|| (0..inside).rev().find_map(closure_at))
                 .flatten(),
         };
