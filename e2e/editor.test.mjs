@@ -407,3 +407,36 @@ fn on_timer() { for peer in self.peers { self.rows[peer] = #{ beat: 1 }; print(p
   await page.locator(".node-pane").getByRole("button", { name: "Log" }).click();
   await page.locator(".node-log .printed").first().waitFor();
 });
+
+test("editor: Apply all follows all safe advice as one undo, also beyond a mistake without a button", async ({
+  newPage,
+}) => {
+  const page = await openApp(newPage, { path: "?write", viewport: { width: 1280, height: 720 } });
+  const code = async () => (await page.locator("code-editor .cm-line").allTextContents()).join("\n");
+  const typed = `def on_start(self, book):
+    self.pairs = []
+    for peer in self.peers:
+        self.pairs.append((peer, "😀"))`;
+  const mended = `fn on_start(book) {
+    this.pairs = [];
+    for peer in this.peers {
+        this.pairs.push((peer, "😀"));
+    }
+}`;
+  await page.locator("code-editor .cm-content").click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.insertText(typed);
+  await page.getByRole("button", { name: "Apply all", exact: true }).click();
+  await becomes(code, mended);
+  await becomes(() => page.locator("code-editor .message").innerText(), /no tuples/);
+  assert.equal(await page.locator("code-editor .message button").count(), 0);
+
+  await page.keyboard.press("ControlOrMeta+z");
+  await becomes(code, typed);
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.keyboard.insertText("import random\n");
+  await page.getByRole("button", { name: "Apply all other advice" }).waitFor();
+  assert.deepEqual((await axe(page)).violations, []);
+  await page.keyboard.press("Shift+Alt+Enter");
+  await becomes(code, `import random;\n${mended}`);
+});

@@ -8,11 +8,13 @@
 //   marks     a JSON list of errors, warnings and lines that ran, such as [{"line": 3, "column": 7, "kind": "error", "text": "There is no
 //             variable bok."}, {"line": 5, "kind": "ran"}]; lines and columns begin at 1. The editor scrolls to a new
 //             error, unless the user is typing elsewhere. "parts" is the text as prose and code in turn, and "changes" has what
-//             the button Apply does: see messages.js.
+//             the button Apply does: see messages.js. "more" adds the button Apply all.
+//   changes   the answer to the event `applyall`: changes in the same format, which are made at once
 //   notes     more marks, for a bug: the kind "suspect", and "note" with a text that stands beside its line
 //   show      the first and the last line to scroll to, such as "5 9"; a third number makes a repeated request a new one
 // Events
 //   edit      after each change by the user; its `detail` is the whole text
+//   applyall  when the user presses Apply all; its `detail` is the whole text
 //   keydown   does not leave the element, because the page has shortcuts
 // Methods
 //   show(first, last), focus()
@@ -36,13 +38,14 @@ import { tags } from "@lezer/highlight";
 import { complete } from "./completion.js";
 import css from "./editor.css";
 import { hover } from "./hover.js";
-import { lineOf, marks, replaceMarks } from "./marks.js";
-import { firstError, messages, problemsOf } from "./messages.js";
+import { lineOf, marks, parseList, replaceMarks } from "./marks.js";
+import { apply, firstError, messages, problemsOf } from "./messages.js";
 import { rhai } from "./rhai.js";
 import { wrapping } from "./wrapping.js";
 
 const HELP = "The Tab key indents. To leave the editor, press Escape and then Tab.";
 const APPLY_HELP = ". Alt+Enter applies this.";
+const APPLY_ALL_HELP = " Shift+Alt+Enter applies all safe advice.";
 
 /** The words of CodeMirror's search as the page writes them. */
 const PHRASES = {
@@ -89,7 +92,7 @@ function letTabLeave(view) {
 }
 
 class CodeEditor extends HTMLElement {
-  static observedAttributes = ["readonly", "label", "text", "marks", "notes", "show"];
+  static observedAttributes = ["readonly", "label", "text", "marks", "notes", "show", "changes"];
 
   /** The attributes that have changed since the editor was last on the page. */
   #changed = new Set();
@@ -207,6 +210,8 @@ class CodeEditor extends HTMLElement {
       this.#view.dispatch({ effects: replaceMarks(this, this.#view.state.doc) });
       if (!this.#isTyping) this.show(firstError(this.#view.state)?.line.number);
       if (!this.#isTyping || !this.#view.hasFocus) this.#announce();
+    } else if (name === "changes") {
+      apply(this.#view, parseList(value));
     } else if (name === "show") {
       this.show(...(value ?? "").split(" ", 2).map(Number));
       this.#announce();
@@ -220,7 +225,8 @@ class CodeEditor extends HTMLElement {
     this.#announced = problems.map(({ message }) => message);
 
     const lines = added.map(
-      ({ line, message, changes }) => `Line ${line.number}: ${message}${changes.length > 0 ? APPLY_HELP : ""}`,
+      ({ line, message, changes, more }) =>
+        `Line ${line.number}: ${message}${changes.length > 0 ? APPLY_HELP : ""}${more ? APPLY_ALL_HELP : ""}`,
     );
     if (lines.length > 0) this.#view.dispatch({ effects: EditorView.announce.of(lines.join(" ")) });
   }

@@ -12,10 +12,11 @@ import { setProblems } from "./messages.js";
  * @property {string} [text]
  * @property {string[]} [parts]
  * @property {import("./messages.js").Change[]} [changes]
+ * @property {boolean} [more]
  */
 
 /** Returns the list in a JSON text, or an empty one if there is none. */
-function parseList(json) {
+export function parseList(json) {
   try {
     const list = JSON.parse(json);
     return Array.isArray(list) ? list : [];

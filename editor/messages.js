@@ -9,7 +9,7 @@ import { element } from "./reference.js";
 
 /** @typedef {import("@codemirror/state").EditorState} State */
 /** @typedef {{from: number, old: string, insert: string}} Change One of a series; it applies to the result of those before it. */
-/** @typedef {{from: number, to: number, severity: string, message: string, parts: string[], changes: Change[]}} Problem */
+/** @typedef {{from: number, to: number, severity: string, message: string, parts: string[], changes: Change[], more: boolean}} Problem */
 
 /** The kinds of marks that have a message, and the class of their word. */
 const UNDERLINES = { error: "wrong", warning: "doubtful" };
@@ -52,10 +52,10 @@ function typeset(text, underlined) {
 export function setProblems(marks) {
   const problems = marks
     .filter(({ kind }) => kind in UNDERLINES)
-    .map(({ line, column = 1, kind, text = "", parts, changes = [] }) => {
+    .map(({ line, column = 1, kind, text = "", parts, changes = [], more = false }) => {
       const { from, to } = wordAt(line, column);
       parts ??= typeset(text, line.text.slice(from - line.from, to - line.from));
-      return { from, to, severity: kind, markClass: UNDERLINES[kind], message: text, parts, changes };
+      return { from, to, severity: kind, markClass: UNDERLINES[kind], message: text, parts, changes, more };
     });
   return setDiagnosticsEffect.of(problems);
 }
@@ -79,7 +79,8 @@ export const firstError = (state) => problemsOf(state).find(({ severity }) => se
  * @param {EditorView} view
  * @param {Change[]} series
  */
-function apply(view, series) {
+export function apply(view, series) {
+  if (series.length === 0) return;
   let { doc } = view.state;
   const steps = [];
   for (const { from, old, insert } of series) {
@@ -100,6 +101,18 @@ function apply(view, series) {
 }
 
 /**
+ * Asks the page for the changes that follow all safe advice, if a message offers that.
+ * @param {EditorView} view
+ */
+function applyAll(view) {
+  if (!problemsOf(view.state).some(({ more }) => more)) return false;
+  view.dom.dispatchEvent(
+    new CustomEvent("applyall", { bubbles: true, composed: true, detail: view.state.doc.toString() }),
+  );
+  return true;
+}
+
+/**
  * Applies the advice in the line of the cursor, or else the first.
  * @param {EditorView} view
  */
@@ -114,9 +127,9 @@ function applyByKey(view) {
 /** The message below a line. */
 class Message extends WidgetType {
   /** @param {Problem} problem */
-  constructor({ severity, parts, changes }) {
+  constructor({ severity, parts, changes, more }) {
     super();
-    this.content = { severity, parts, changes };
+    this.content = { severity, parts, changes, more };
   }
 
   eq({ content }) {
@@ -124,16 +137,22 @@ class Message extends WidgetType {
   }
 
   toDOM(view) {
-    const { severity, parts, changes } = this.content;
+    const { severity, parts, changes, more } = this.content;
     const code = (text) => Object.assign(element("code", text), { translate: false });
     const message = element("div", ...parts.map((part, index) => (index % 2 === 1 ? code(part) : part)));
 
+    const addButton = (label, keys, onclick) =>
+      message.append(
+        " ",
+        Object.assign(element("button", label), { type: "button", title: keys, ariaKeyShortcuts: keys, onclick }),
+      );
     if (changes.length > 0) {
-      const button = element("button", changes.length === 1 ? "Apply" : `Apply in ${changes.length} places`);
-      Object.assign(button, { type: "button", title: "Alt+Enter", ariaKeyShortcuts: "Alt+Enter" });
-      button.addEventListener("click", () => apply(view, changes));
-      message.append(" ", button);
+      addButton(changes.length === 1 ? "Apply" : `Apply in ${changes.length} places`, "Alt+Enter", () =>
+        apply(view, changes),
+      );
     }
+    if (more)
+      addButton(changes.length > 0 ? "Apply all" : "Apply all other advice", "Shift+Alt+Enter", () => applyAll(view));
     return Object.assign(message, { className: `message ${severity}`, translate: true });
   }
 }
@@ -164,7 +183,7 @@ export const messages = [
     "aria-invalid": String(Boolean(firstError(state))),
   })),
   keymap.of([
-    { key: "Alt-Enter", run: applyByKey },
+    { key: "Alt-Enter", run: applyByKey, shift: applyAll },
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
   ]),
 ];

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::handlers::target_value;
 use crate::page::action::{Action, WriteAction};
+use crate::page::writing::messages::all_changes;
 use crate::page::writing::report::ScrollRequest;
 
 #[derive(PartialEq, Properties)]
@@ -35,6 +36,14 @@ fn set_attribute(editor: &NodeRef, name: &str, value: &str) {
         // The name is valid.
         let _ = editor.set_attribute(name, value);
     }
+}
+
+/// Returns the editor's text, which its events carry.
+fn text_of(event: &Event) -> String {
+    let text = event
+        .dyn_ref::<CustomEvent>()
+        .and_then(|event| event.detail().as_string());
+    text.unwrap_or_default()
 }
 
 /// Scrolls the editor until the lines from `first` to `last` are visible.
@@ -70,15 +79,15 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
     let edit_action = |text| Action::Write(WriteAction::Edit(text));
     let (editor, on_edit) = (editor_ref.clone(), props.dispatch.reform(edit_action));
     use_effect_with((), move |()| {
-        let listener = editor.cast::<Element>().map(|editor| {
-            EventListener::new(&editor, "edit", move |event| {
-                let text = event
-                    .dyn_ref::<CustomEvent>()
-                    .and_then(|event| event.detail().as_string());
-                on_edit.emit(text.unwrap_or_default());
-            })
+        let listeners = editor.cast::<Element>().map(|element| {
+            [
+                EventListener::new(&element, "edit", move |event| on_edit.emit(text_of(event))),
+                EventListener::new(&element, "applyall", move |event| {
+                    set_attribute(&editor, "changes", &all_changes(&text_of(event)))
+                }),
+            ]
         });
-        move || drop(listener)
+        move || drop(listeners)
     });
     let oninput =
         (props.dispatch).reform(move |event: InputEvent| edit_action(target_value(&event)));
