@@ -15,6 +15,7 @@ use crate::simulation::{NodeEntry, Simulation, Status};
 pub(crate) use crate::simulation::Barrier;
 pub(crate) use questions::{Blockage, blockage};
 pub(crate) use remedy::Remedy;
+pub(crate) use scripts::DeadEnd;
 pub(crate) use words::Wording;
 
 mod answers;
@@ -23,6 +24,7 @@ pub(crate) mod goals;
 mod questions;
 mod remedy;
 mod rumors;
+mod scripts;
 mod words;
 
 /// The rounds after which silence counts as evidence.
@@ -52,6 +54,14 @@ pub(crate) enum Cause {
     CutOff(Barrier),
     /// The protocol needs replies, which cannot cross a link.
     NoReply(Barrier),
+    /// A script's messages keep ending on a closed link, and no way leads there that does without it in both directions.
+    Unanswered(DeadEnd),
+    /// A way is open, but the script has sent nothing since this time, or ever.
+    Silent {
+        since: Option<SimTime>,
+        /// All nodes run, and no link between peers is closed.
+        is_all_open: bool,
+    },
     /// Only this origin tells it, and only to its peers.
     NotForwarded(NodeId),
     /// It waits for a ride on messages that are full.

@@ -178,9 +178,9 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
             .prospects
             .filter(|_| !is_settled)
             .and_then(|it| it.blockage(run));
-        let remedy = blockage
+        let help = blockage
             .as_ref()
-            .and_then(|it| it.diagnosis.findings[0].remedy(run));
+            .and_then(|it| left_out::help(situation, it));
         return Story {
             lead: caption.strong,
             figures: Figures::Everywhere,
@@ -195,7 +195,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
                 .cloned()
                 .or_else(request)
                 .filter(|_| is_settled)
-                .or(remedy.map(|remedy| left_out::offer(situation, remedy))),
+                .or(help),
             left_out: blockage
                 .map(|it| left_out::blocked(situation, &it))
                 .unwrap_or_default(),

@@ -68,7 +68,7 @@ step [COUNT | round]
 log [NODE] [COUNT]
     shows the latest events
 why [NODE [OTHER]]
-    says why a node knows the favourite of another, or does not
+    says why answers are wrong, or why a node knows the favourite of another
 undo
     takes back the last line
 quit
@@ -429,6 +429,32 @@ mod tests {
         let said = "gave up after a simulated day, at 24h: nothing was lost; no event is left, so nothing will change; \
             give a command, like set gossip 1s";
         assert_eq!(room.failed(), [said]);
+    }
+
+    #[test]
+    fn why_answers_the_question_of_the_room() {
+        let mut room = InteractiveRun::new("test");
+        let script = "const QUESTION = \\\"sum\\\"; fn on_request(request) { this.n = request.value; } fn answer() { this.n ?? 0 }";
+        let lines = format!(
+            "script mine \"{script}\"; new ada; new bob; link ada bob; request ada 7; run 20s"
+        );
+        assert_eq!(room.follow(&lines), Ok(Answer::Room));
+
+        let state = "What is the sum of the requests? 1 of 2 is right.";
+        let cause = "Every way is open, but the script has sent nothing at all; Find a bug, or watercooler find-bug, looks for the reason.";
+        for (line, answer) in [
+            (
+                "why",
+                format!("{state}\nThe sum is 7. Bob answers only 0.\n{cause}\n"),
+            ),
+            (
+                "why bob",
+                format!("{state}\nBob: its sum is 0 (7 too low).\n{cause}\n"),
+            ),
+            ("why ada", format!("{state}\nAda: its sum is 7 (right).\n")),
+        ] {
+            assert_eq!(room.follow(line), Ok(Answer::Text(answer)));
+        }
     }
 
     #[test]

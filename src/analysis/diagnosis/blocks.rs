@@ -1,6 +1,6 @@
 //! Turns what blocks the ways to nodes into causes.
 
-use super::{Cause, is_quiet};
+use super::{Cause, is_quiet, scripts};
 use crate::simulation::{Block, Simulation, Tellers, Ways};
 
 impl Cause {
@@ -57,10 +57,15 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
             None => Some(Cause::NoWay(teller)),
         }
     };
+    let cause = |(at, (block, unanswered)): (usize, (Option<Block>, Option<Cause>))| match block {
+        Some(block) => Cause::of(block).or_else(|| without_way(at)),
+        None => unanswered,
+    };
     blocks
         .into_iter()
+        .zip(scripts::unanswered(run, tellers, nodes))
         .enumerate()
-        .map(|(at, block)| Cause::of(block?).or_else(|| without_way(at)))
+        .map(cause)
         .collect()
 }
 

@@ -230,6 +230,24 @@ fn explain(
         });
     }
 
+    // A script may speak again, so it is not called stuck.
+    if let [
+        only @ Finding {
+            cause: Cause::Silent { .. },
+            ..
+        },
+    ] = &diagnosis.findings[..]
+    {
+        let sentence = format!(
+            "{}; Find a bug, or watercooler find-bug, looks for the reason",
+            wording.sentence(only, &only.nodes)
+        );
+        return Some(Explanation {
+            sentence,
+            remedy: None,
+        });
+    }
+
     let causes = diagnosis.obstacles().take(CAUSES_MAX);
     let causes: Vec<String> = causes.map(|it| wording.sentence(it, &it.nodes)).collect();
     let remedies = Vec::from_iter(

@@ -1,6 +1,6 @@
 //! What keeps a room from the right answer to its question: nodes that are frozen, and obstacles before those that know better.
 
-use super::{Cause, Diagnosis, Outlook, blocks, is_quiet};
+use super::{Cause, Diagnosis, Outlook, blocks, is_quiet, scripts};
 use crate::base::time::SimTime;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{Answer, Question};
@@ -13,7 +13,7 @@ const SOURCES_MAX: usize = 16;
 /// Obstacles before nodes whose answers are not right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Blockage {
-    /// A node whose news cannot pass them; `None` if the nodes themselves are frozen.
+    /// A node whose news cannot pass them; `None` if the nodes themselves are frozen, or the script is silent.
     pub source: Option<NodeId>,
     /// It has at least one finding. Its outlook is open if the protocol may find another way.
     pub diagnosis: Diagnosis,
@@ -50,10 +50,32 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
         let replies = poll.replies.iter().filter(|it| it.is_right == is_right);
         Vec::from_iter(replies.map(|it| it.node))
     });
-    if !right.is_empty() && matches!(question, Question::Set | Question::Sum | Question::Value) {
-        return between(run, &right, &wrong);
+    let obstacles = if !right.is_empty()
+        && matches!(question, Question::Set | Question::Sum | Question::Value)
+    {
+        between(run, &right, &wrong)
+    } else {
+        smallest_side(run, &poll)
+    };
+    obstacles.or_else(|| silent_script(run, &poll, &wrong))
+}
+
+/// Returns that the script has gone silent, if it has, and all nodes can answer.
+fn silent_script(run: &Simulation, poll: &Poll, wrong: &[NodeId]) -> Option<Blockage> {
+    run.script_question()?;
+    if run.protocol_status().is_stopped || poll.replies.iter().any(|it| it.answer.is_none()) {
+        return None;
     }
-    smallest_side(run, &poll)
+
+    let (cause, mut diagnosis) = (scripts::silence(run)?, Diagnosis::default());
+    for node in wrong {
+        diagnosis.add(*node, cause.clone(), Outlook::Open);
+    }
+    diagnosis.findings.first()?;
+    Some(Blockage {
+        source: None,
+        diagnosis,
+    })
 }
 
 /// Returns the closed links between a running node and those that suspect it, if no way leads around them.
@@ -82,6 +104,7 @@ fn around_suspect(run: &Simulation, doubt: &Doubt) -> Option<Blockage> {
 /// Returns the obstacles between one node and the fewest others that need its news.
 fn smallest_side(run: &Simulation, poll: &Poll) -> Option<Blockage> {
     let reaching_all = blocks::usual_ways(run).reaching_all();
+    let has_dead_end = !scripts::dead_ends(run).is_empty();
     let has_news = |node: NodeId| {
         poll.question != Question::Sum
             || run
@@ -93,7 +116,7 @@ fn smallest_side(run: &Simulation, poll: &Poll) -> Option<Blockage> {
     let sources = poll.replies.iter().filter(|it| {
         run.members()
             .place(it.node)
-            .is_some_and(|at| !reaching_all[at])
+            .is_some_and(|at| !reaching_all[at] || has_dead_end)
             && has_news(it.node)
     });
 

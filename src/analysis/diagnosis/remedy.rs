@@ -48,6 +48,7 @@ impl Finding {
             Cause::Frozen | Cause::Dead => wake(run, &self.nodes),
             Cause::TellersDown(down) | Cause::Behind(down) => wake(run, down),
             Cause::CutOff(barrier) | Cause::NoReply(barrier) => Some(Remedy::Remove(*barrier)),
+            Cause::Unanswered(dead_end) => Some(Remedy::Remove(dead_end.barrier)),
             Cause::NoWay(from) => Some(Remedy::Link(*from, self.nodes[0])),
             Cause::NoLastingWay(_) => Some(Remedy::RepairAmongAll),
             Cause::TtlRanOut { ttl: Some(ttl), .. } => {
@@ -62,7 +63,7 @@ impl Finding {
                 let is_lossy = run.network().links.ways(from, to).0 != Loss::NONE;
                 is_lossy.then(|| Remedy::Remove(Barrier::Loss(run.lossy_links(from, to))))
             }
-            Cause::OnItsWay | Cause::Refused { .. } | Cause::SameId => None,
+            Cause::OnItsWay | Cause::Refused { .. } | Cause::SameId | Cause::Silent { .. } => None,
             Cause::Outranked(origin) => wake(run, &[*origin]).or_else(|| renew(run, *origin)),
             Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.

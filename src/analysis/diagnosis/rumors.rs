@@ -4,6 +4,7 @@ use uuid::Uuid;
 
 use super::{
     Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago,
+    scripts,
 };
 use crate::base::time::SimTime;
 use crate::journal::EventKind;
@@ -143,6 +144,7 @@ impl<'a> Rumor<'a> {
         let (run, origin) = (self.run, self.origin);
         let active = Tellers::active(run, origin);
         let mut blocks = ways.blocks(&active, &nodes);
+        self.blocks = scripts::unanswered(run, &active, &nodes);
         nodes.retain(|at| blocks[*at].is_some());
         if nodes.is_empty() {
             return;
@@ -336,6 +338,14 @@ impl<'a> Rumor<'a> {
         }
     }
 
+    /// Returns whether the origin's first round with it may be still to come, or the first messages are under way.
+    fn is_too_new_to_miss(&self) -> bool {
+        let run = self.run;
+        let awaits_round =
+            run.settings().gossip().is_some() && run.now().since(self.born_at) < run.round();
+        awaits_round || !is_long_ago(run, self.born_at) && run.network().in_flight() > 0
+    }
+
     /// Returns what is wrong with the way in which a user's protocol has sent it, if the log shows that.
     fn by_sending(&self, log: &Log, gap: Option<Cause>) -> Option<Cause> {
         if let Some(at) = log.expired_at {
@@ -351,6 +361,7 @@ impl<'a> Rumor<'a> {
             }
             [] if log.was_sent => None,
             [] if gap.is_some() => gap,
+            [] if self.is_too_new_to_miss() => None,
             // The log cannot look into packets of the protocol's own making.
             [] if log.has_own_packets && !log.has_other_rumors => Some(Cause::CannotTell(None)),
             [] => Some(Cause::NeverSent(log.silence(self.run))),

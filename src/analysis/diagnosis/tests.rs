@@ -377,3 +377,116 @@ fn replicas_keep_their_protocol_and_are_not_stuck_when_all_are_right() {
     assert_eq!((run.now(), &*why), (crate::test_support::at(99_000), ""));
     assert!(!run.coverage().is_complete());
 }
+
+const SET: &str =
+    "const QUESTION = \"set\"; fn on_start(book) { this.values = []; } fn answer() { this.values }";
+const PULL: &str = "fn on_request(request) { this.values.add(request.value); }
+fn on_timer() { for p in this.peers { send(p, #{ kind: \"pull\" }); } }
+fn on_message(m, from) { if m.kind == \"pull\" { send(from, #{ values: this.values }); } else { this.values.update(m.values); } }";
+const PUSH: &str = "fn on_request(request) { this.values.add(request.value); }
+fn on_timer() { for p in this.peers { send(p, this.values); } } fn on_message(m, from) { this.values.update(m); }";
+const TELL_ONCE: &str = "fn learn(v) { if v !in this.values { this.values.push(v); for p in this.peers { send(p, v); } } }
+fn on_request(request) { this.learn(request.value); } fn on_message(m, from) { this.learn(m); }";
+
+fn line_with(script: &str, then: &str) -> Simulation {
+    played(&format!("{LINE}script mine\n```\n{script}\n```\n{then}"))
+}
+
+fn obstacle(run: &Simulation) -> Option<String> {
+    goals::of_answers(run, Outlook::Open).map(|it| it.sentence)
+}
+
+#[test]
+fn a_pull_is_stuck_behind_the_link_on_which_its_questions_end() {
+    let books = "fn on_timer() { for p in this.peers { send(p, ()); } }
+        fn on_message(m, from) { if m == () { send(from, this.books); } else { this.books = m + this.books; } }";
+    for (fault, words) in [
+        (
+            "cut 8003 -> 8002",
+            "messages keep dying on the cut from alba to ivo; heal repairs it",
+        ),
+        (
+            "hold 8003 -> 8002",
+            "messages from alba to ivo are held; release alba -> ivo lets them go on",
+        ),
+        (
+            "loss 100% 8003 -> 8002",
+            "all messages from alba to ivo are lost; loss 0% alba -> ivo lets them through",
+        ),
+    ] {
+        let (script, lines) = (
+            format!("{SET}{PULL}"),
+            format!("new 4\n{fault}\nrequest 8001 7\nrun 20s"),
+        );
+        let run = line_with(&script, &lines);
+        let found = goals::of_answers(&run, Outlook::Open).expect(fault);
+        assert_eq!(
+            found.sentence,
+            format!("news from kiran is stuck: alba and daphne are cut off: {words}")
+        );
+
+        let run = line_with(
+            &script,
+            &format!("{lines}\n{}\nrun 10s", found.remedy.expect(fault)),
+        );
+        assert!(
+            run.is_reached(crate::simulation::Goal::Agreement),
+            "{fault}"
+        );
+
+        let run = line_with(books, &format!("new 4\n{fault}\nrun 20s"));
+        let diagnosis = diagnose(&run, Lack::Rumor(FIRST));
+        assert!(
+            matches!(diagnosis.findings[0].cause, Cause::Unanswered(_)),
+            "{diagnosis:?}"
+        );
+    }
+}
+
+#[test]
+fn a_push_is_never_called_stuck_behind_a_cut_in_the_other_direction() {
+    for seconds in 1..25 {
+        let run = line_with(
+            &format!("{SET}{PUSH}"),
+            &format!("new 20\ncut 8013 -> 8012\nrequest 8001 7\nrun {seconds}s"),
+        );
+        assert_eq!(obstacle(&run), None, "{seconds}");
+    }
+}
+
+#[test]
+fn a_script_that_has_gone_silent_is_said_to_have() {
+    let after = |then: &str| {
+        let lines =
+            format!("new 4\npartition 8001,8002 | 8003,8004\nrequest 8001 7\nrun 3s\n{then}");
+        obstacle(&line_with(&format!("{SET}{TELL_ONCE}"), &lines))
+    };
+    let advice = "; Find a bug, or watercooler find-bug, looks for the reason";
+    assert_eq!(
+        after("heal\nrun 10s"),
+        Some(format!(
+            "every way is open, but the script has sent nothing since 0.1 s{advice}"
+        ))
+    );
+    assert_eq!(
+        after("heal\ncut 8002 -> 8001\nrun 10s"),
+        Some(format!(
+            "a way to alba and daphne is open, but the script has sent nothing since 0.1 s{advice}"
+        ))
+    );
+    assert_eq!(after("heal\nrun 1s"), None);
+    assert!(after("run 10s").is_some_and(|it| it.contains("cut off")));
+}
+
+#[test]
+fn news_that_a_script_has_had_no_round_to_send_is_not_called_stuck() {
+    let run = line_with(
+        include_str!("../../../protocols/flooding.rhai"),
+        "new 6\nfreeze 8006",
+    );
+    let sentence = run.why_unreachable(crate::simulation::Goal::Agreement);
+    assert_eq!(
+        sentence.as_deref(),
+        Some("news from kiran is stuck: sembene is frozen; thaw sembene lets it go on")
+    );
+}

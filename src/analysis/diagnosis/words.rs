@@ -1,6 +1,6 @@
 //! The words for a cause, which are the same wherever it is told.
 
-use super::{Barrier, Cause, Finding, Forgetting, Outlook, Silence};
+use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Outlook, Silence};
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::time::tenths;
 use crate::message::NodeId;
@@ -26,7 +26,8 @@ impl Cause {
             Self::TellersDown(_) => "could tell it",
             // Another way may be open, on which nobody tells the news any more.
             Self::Behind(_) => "waiting",
-            Self::CutOff(_) | Self::NoReply(_) => "cut off",
+            Self::CutOff(_) | Self::NoReply(_) | Self::Unanswered(_) => "cut off",
+            Self::Silent { .. } => "the script has sent nothing",
             Self::NotForwarded(_) => "reaches only the peers",
             Self::NoRoom => "no room",
             Self::Outranked(_) => "does not look newer",
@@ -110,6 +111,27 @@ impl<'a> Wording<'a> {
                     Barrier::Loss(_) => "they are all lost",
                 };
                 format!("{who_are} {cause}: this protocol needs replies, and {fate}")
+            }
+            Cause::Unanswered(DeadEnd { from, to, barrier }) => {
+                let link = format!("from {} to {}", self.name(*from), self.name(*to));
+                match barrier {
+                    Barrier::Cut => {
+                        format!("{who_are} {cause}: messages keep dying on the cut {link}")
+                    }
+                    Barrier::Hold(..) | Barrier::HeldMessage(_) => {
+                        format!("{who_are} {cause}: messages {link} are held")
+                    }
+                    Barrier::Loss(_) => format!("{who_are} {cause}: all messages {link} are lost"),
+                }
+            }
+            Cause::Silent { since, is_all_open } => {
+                let ways = if *is_all_open {
+                    "every way".to_owned()
+                } else {
+                    format!("a way to {who}")
+                };
+                let time = since.map_or("at all".to_owned(), |at| format!("since {}", tenths(at)));
+                format!("{ways} is open, but {cause} {time}")
             }
             Cause::NotForwarded(origin) => format!(
                 "direct mail {cause} of {}, and {who_are} not among them",

@@ -4,7 +4,7 @@ use super::{Offer, Situation};
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy, Wording};
 use crate::base::english::whole;
 use crate::message::{BookId, NodeId};
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
 use crate::page::room::prospect::Stop;
 
 /// The most causes in a caption.
@@ -57,6 +57,19 @@ pub(super) fn blocked(situation: Situation<'_>, blockage: &Blockage) -> String {
         }
         _ => whole(&sentence),
     }
+}
+
+/// Returns the remedy for that obstacle, or the search for a bug if the script has gone silent.
+pub(super) fn help(situation: Situation<'_>, blockage: &Blockage) -> Option<Offer> {
+    let finding = &blockage.diagnosis.findings[0];
+    if let Cause::Silent { .. } = finding.cause {
+        let action = Action::Write(WriteAction::Bugs(BugAction::Search));
+        return Some(Offer {
+            label: "Find a bug".to_owned(),
+            action,
+        });
+    }
+    Some(offer(situation, finding.remedy(situation.run)?))
 }
 
 pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {

@@ -544,7 +544,7 @@ fn the_caption_of_a_question_never_mixes_two_states() {
     let rooms = [
         "protocol mail over swim\nset topology complete\nnew 5\nrun 5s\nkill 8002\nrun 1s\nkill 8003".to_owned(),
         "script s \"const QUESTION = `set`; fn on_start(b) { this.all = []; } fn on_request(r) { this.all.push(r.value); } \
-         fn answer() { this.all } fn on_message(m, from) {}\"\nnew 3\nevery 1s request all".to_owned(),
+         fn answer() { this.all } fn on_timer() { send(random_peer(), 1); }\"\nnew 3\nevery 1s request all".to_owned(),
     ];
     for room in rooms {
         let mut visit = Visit::to(played(&format!("set gossip 1s\nlatency 50ms\n{room}")));

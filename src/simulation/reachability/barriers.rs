@@ -28,7 +28,7 @@ impl Simulation {
     }
 
     /// Returns what closes a link, if it is closed.
-    pub(super) fn barrier(&self, from: NodeId, to: NodeId) -> Option<Barrier> {
+    pub(crate) fn barrier(&self, from: NodeId, to: NodeId) -> Option<Barrier> {
         if self.network.links.is_cut(from, to) {
             Some(Barrier::Cut)
         } else if self.network.is_holding(from, to) {

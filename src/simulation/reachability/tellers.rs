@@ -31,6 +31,15 @@ impl Tellers {
         }
     }
 
+    /// Returns the same nodes as tellers of news that crosses a link only if messages pass in both directions.
+    pub(crate) fn only_when_asked(&self) -> Self {
+        Self {
+            nodes: self.nodes.clone(),
+            copies: self.copies.clone(),
+            routes: vec![Routes::COMPARE; self.routes.len()],
+        }
+    }
+
     /// Returns all nodes that know an origin's newest favourite, as if none ever stopped telling it.
     pub(crate) fn knowing(run: &Simulation, origin: NodeId) -> Self {
         let ids = run.members.ids();

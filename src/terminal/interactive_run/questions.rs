@@ -1,14 +1,18 @@
 //! The answers to `log`, `why`, `show NODE` and `step`: what the page has in its panels.
 
+use crate::analysis::diagnosis::{Lack, Outlook, Wording, diagnose, goals, is_long_ago};
 use crate::analysis::narration::Narrator;
 use crate::analysis::why::why as explain;
+use crate::base::english::{capital, whole};
 use crate::base::text::{composed, printable};
 use crate::base::time::seconds;
 use crate::command::NodeRef;
+use crate::display::question::{AnswerView, QuestionView};
 use crate::journal::Entry;
 use crate::message::NodeId;
 use crate::protocol::script::values::brief_fields;
 use crate::protocol::script::{Call, Program};
+use crate::simulation::question::{Poll, Reply};
 use crate::simulation::{Simulation, Status};
 
 /// The number of entries that `log` shows unless it is told one.
@@ -75,18 +79,28 @@ pub(super) fn log(run: &Simulation, words: &str) -> Result<String, String> {
     })
 }
 
-/// Answers `why [NODE [OTHER]]`. A node that is not named is the first that lacks a favourite, or whose favourite is lacking.
+/// Answers `why [NODE [OTHER]]`, about the room's question. About books, a node that is not named is the first that lacks a favourite, or
+/// whose favourite is lacking.
 pub(super) fn why(run: &Simulation, words: &str) -> Result<String, String> {
     let words = words.trim_end_matches('?').split_whitespace();
     let words = words.map(|word| word.trim_end_matches("'s"));
     let is_node = |word: &&str| !FILLERS.contains(word) || run.directory().named(word).is_some();
-    let named = words.filter(is_node).map(|word| node(run, word));
+    let named: Vec<NodeId> = words
+        .filter(is_node)
+        .map(|word| node(run, word))
+        .collect::<Result<_, _>>()?;
+    let is_about_books =
+        run.tells_favourites() && (named.len() > 1 || !run.news_question().has_one_answer());
+    if let Some(view) = QuestionView::of(run).filter(|_| !is_about_books) {
+        return Ok(why_answer(run, &view, named.first().copied()));
+    }
+
     let up = run.ids_where(|member| member.status != Status::Dead);
     let lacking = |id: &NodeId| {
         let origin = up.iter().find(|origin| !run.holds_newest(*id, **origin))?;
         Some((*id, *origin))
     };
-    let (pair, otherwise) = match named.collect::<Result<Vec<_>, _>>()?[..] {
+    let (pair, otherwise) = match named[..] {
         [] if up.is_empty() => return Err("no node is up; new 5 creates five".to_owned()),
         [] => (up.iter().find_map(lacking), "Everyone".to_owned()),
         [id] => (lacking(&id), run.directory().label(id).to_string()),
@@ -123,6 +137,55 @@ pub(super) fn why(run: &Simulation, words: &str) -> Result<String, String> {
         }
     }
     Ok(text)
+}
+
+/// Returns the state of the room's question, or the answer of one node, and what keeps nodes from the right one.
+fn why_answer(run: &Simulation, view: &QuestionView, node: Option<NodeId>) -> String {
+    let mut lines = vec![format!("{} {}.", view.question.asked(), view.meter)];
+    let poll = run.poll(view.question);
+    let reply = node.and_then(|node| poll.reply(node));
+    let answer = reply.and_then(|reply| AnswerView::of(run, &poll, reply));
+    lines.push(match (node, answer) {
+        (_, Some(it)) => format!(
+            "{}: {} {} ({}).",
+            capital(&it.name),
+            it.lead.to_lowercase(),
+            it.value,
+            it.verdict
+        ),
+        (Some(node), None) if reply.is_none() => format!(
+            "{} does not run, and is not asked.",
+            capital(&run.directory().label(node))
+        ),
+        _ => view.caption.to_string(),
+    });
+
+    let is_in_question = |it: &&Reply| !it.is_right && node.is_none_or(|node| node == it.node);
+    if let Some(reply) = poll.replies.iter().find(is_in_question) {
+        let obstacle = goals::of_answers(run, Outlook::Open).map(|it| it.sentence);
+        lines.extend(
+            obstacle
+                .or_else(|| cause_in_log(run, &poll, reply))
+                .map(|it| whole(&it)),
+        );
+    }
+    lines
+        .iter()
+        .map(|line| format!("{}\n", printable(line)))
+        .collect()
+}
+
+/// Returns what the log shows about a wrong answer of a script since the last command.
+fn cause_in_log(run: &Simulation, poll: &Poll, reply: &Reply) -> Option<String> {
+    let wrong = run
+        .script_question()
+        .and_then(|_| run.wrong_answer(poll, reply))?;
+    let since = run.commands().last()?.moment.at;
+    if !is_long_ago(run, since) {
+        return Some("it is too early to tell why; run lets time pass".to_owned());
+    }
+    let diagnosis = diagnose(run, Lack::Answer(&wrong, since));
+    Some(Wording::of(run).sentence(diagnosis.of(wrong.node)?, &[wrong.node]))
 }
 
 /// Answers `show NODE` with what its script remembers.
