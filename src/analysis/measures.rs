@@ -79,7 +79,8 @@ const COUNT: usize = 18;
 #[rustfmt::skip]
 pub const MEASURES: [Measure; COUNT] = [
     measure(MeasureId::Agreed, "agreed_s", "Time until everyone agrees", Unit::Seconds,
-        "the time at which every node knew every newest favourite, or was right about the question of its script, \
+        "the time at which every node knew every newest favourite, or was right about the question of its script \
+        (agreed, for the question same), \
         in simulated seconds, if the run ended that way",
         |of| of.run.agreed_at().map(SimTime::as_micros)),
     measure(MeasureId::Messages, "messages", "Messages sent", Unit::Count,
@@ -89,7 +90,7 @@ pub const MEASURES: [Measure; COUNT] = [
         "the bytes of all messages sent, as JSON without headers",
         |of| Some(of.run.network().tally_of_bytes().sent)),
     measure(MeasureId::Coverage, "coverage", "News that arrived", Unit::Share,
-        "the share of all newest favourites known at the end; for a script with a question, of the nodes that are right",
+        "the share of all newest favourites known at the end; for a script with a question, of the nodes that are right, or agree",
         |of| Some(of.run.right_ppm().into())),
     measure(MeasureId::Refused, "refused", "Refused commands", Unit::Count,
         "the number of commands that failed when their time came; above 0, this is not the run that the file describes",

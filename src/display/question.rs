@@ -75,23 +75,40 @@ pub(crate) struct Answers {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Verdict {
     pub is_right: bool,
+    /// Without a truth, `is_right` means only that it agrees with most others.
+    pub has_truth: bool,
     /// The answer, or the size of a set, if that is a whole number that fits into a disc.
     pub figure: Option<i16>,
 }
 
 impl Verdict {
-    fn of(reply: &Reply) -> Self {
+    pub(super) fn of(question: Question, reply: &Reply) -> Self {
         let number = reply.answer.as_ref().and_then(Answer::number);
         let fitting = number.filter(|number| number.fract() == 0.0 && FIGURES.contains(number));
         Self {
             is_right: reply.is_right,
+            has_truth: question.has_truth(),
             figure: fitting.map(|number| number as i16),
+        }
+    }
+
+    /// Returns it in a word.
+    pub(crate) fn word(self) -> &'static str {
+        match (self.has_truth, self.is_right) {
+            (true, true) => "right",
+            (true, false) => "wrong",
+            (false, true) => "agrees",
+            (false, false) => "differs",
         }
     }
 
     fn of_all(run: &Simulation, poll: &Poll) -> Vec<Option<Self>> {
         let mut replies = poll.replies.iter().peekable();
-        let verdict = |id: &NodeId| replies.next_if(|reply| reply.node == *id).map(Self::of);
+        let verdict = |id: &NodeId| {
+            replies
+                .next_if(|reply| reply.node == *id)
+                .map(|reply| Self::of(poll.question, reply))
+        };
         run.members().ids().iter().map(verdict).collect()
     }
 }
@@ -199,8 +216,15 @@ impl QuestionView {
                 strong: "No request".to_owned(),
                 rest: "yet".to_owned(),
             }
-        } else {
+        } else if poll.question.has_truth() {
             meter(right, all, &["is right", "are right"])
+        } else if right == 0 && poll.replies.iter().all(|it| it.answer.is_some()) {
+            Phrase {
+                strong: "No answer".to_owned(),
+                rest: "has changed".to_owned(),
+            }
+        } else {
+            meter(right, all, &["agrees", "agree"])
         };
         Some(Self {
             question: poll.question,
@@ -383,7 +407,7 @@ pub(crate) struct AnswerView {
     pub lead: &'static str,
     pub value: String,
     pub is_right: bool,
-    /// `right`, or how it is wrong: `6% too high`.
+    /// `right` or `agrees`, or how it is wrong: `6% too high`.
     pub verdict: String,
     /// What is behind the value; may be empty.
     pub detail: String,

@@ -127,7 +127,8 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     GlossaryEntry {
         word: "Question",
         meaning: "A room's question is what its protocol tries to find out: who likes which book, who is alive, or what the \
-            average or a value is. Each node has an answer, the room knows the truth, and the meter says how many are right.",
+            average or a value is. Each node has an answer, and the meter says how many are right, \
+            or how many agree if the room knows no truth.",
         slug: Some("giving-half-away"),
     },
     GlossaryEntry {
@@ -288,7 +289,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     GlossaryEntry {
         word: "Meter",
         meaning: "The meter at the bottom right says how far the room has come, such as \"72% known\". What it counts depends on \
-            the protocol: known favourites, or right answers.",
+            the protocol: known favourites, right answers, or nodes that agree.",
         slug: None,
     },
     GlossaryEntry {

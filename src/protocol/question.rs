@@ -7,7 +7,7 @@ use crate::message::{BookId, NodeId};
 /// The largest error of a guess that is right, as a share of the truth.
 const TOLERANCE: f64 = 0.01;
 
-/// What the nodes of a room try to find out. Each node has an answer, the room knows the truth, and a node is right or not.
+/// What the nodes of a room try to find out. Each node has an answer. The room knows the truth, or at least whether they agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Question {
@@ -59,6 +59,11 @@ impl Question {
             Self::Set => "Which values were requested?",
             Self::Sum => "What is the sum of the requests?",
         }
+    }
+
+    /// Returns whether the room knows the right answer. Otherwise it knows only which nodes agree with most others.
+    pub(crate) fn has_truth(self) -> bool {
+        self != Self::Same
     }
 
     /// Returns whether a node's answer is an [`Answer`], and not one of the tables that it keeps.

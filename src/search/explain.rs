@@ -179,12 +179,16 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         .and_then(|step| step.node)
         .or(living_nodes(&replay.room).first().copied());
     let port = node.and_then(NodeId::port).unwrap_or_default();
+    let heading = explainer
+        .title_without_truth()
+        .filter(|_| failure.kind() == BugKind::WrongAnswers);
     let title = format!(
         "A test for this bug: {}",
-        failure.kind().title().to_lowercase()
+        heading.unwrap_or(failure.kind().title()).to_lowercase()
     );
     Bug {
         kind: failure.kind(),
+        title: heading.map(str::to_owned),
         nodes: replay.room.members().len(),
         scenario: scenario_text(
             &title,

@@ -100,6 +100,9 @@ impl BugKind {
 pub struct Bug {
     // The names of these fields are released: users can serialise it.
     pub(crate) kind: BugKind,
+    /// Its heading, if that of its kind would claim to know a right answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) title: Option<String>,
     /// The number of nodes.
     pub(crate) nodes: usize,
     pub(crate) scenario: String,
@@ -170,7 +173,7 @@ impl Bug {
     /// Returns what goes wrong, in a few words.
     #[must_use]
     pub fn title(&self) -> &str {
-        self.kind.title()
+        self.title.as_deref().unwrap_or(self.kind.title())
     }
 
     /// Returns the number of nodes.

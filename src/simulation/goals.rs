@@ -125,7 +125,12 @@ impl Simulation {
                 } else {
                     "new 1"
                 };
-                format!("every node is right already; change something first, like {change}")
+                let state = if self.news_question().has_truth() {
+                    "every node is right"
+                } else {
+                    "all nodes agree"
+                };
+                format!("{state} already; change something first, like {change}")
             }
             Goal::Agreement if self.coverage.up() == 1 => {
                 "only one node is up, and it knows everything; add others, like new 5".to_owned()

@@ -1,6 +1,6 @@
 //! The question of a script in words: what is wrong with an answer, the caption, and the answer on a card.
 
-use super::{AnswerView, NAMED_MAX, Phrase, in_words};
+use super::{AnswerView, NAMED_MAX, Phrase, Verdict, in_words};
 use crate::base::english::{counted, listed, plural, whole};
 use crate::base::text::printable;
 use crate::message::NodeId;
@@ -171,6 +171,7 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
         Question::Set => format!("The set has {truth}."),
         Question::Sum => format!("The sum is {truth}."),
         _ if poll.is_all_right() => format!("Everyone answers {truth}."),
+        _ if poll.truth.is_none() => "No node has a new answer yet.".to_owned(),
         _ => "The nodes have not agreed yet.".to_owned(),
     };
     let (strong, rest) = match run.judge()? {
@@ -261,7 +262,7 @@ pub(super) fn answer_view(run: &Simulation, poll: &Poll, reply: &Reply) -> Answe
         verdict: run
             .wrong_answer(poll, reply)
             .as_ref()
-            .map_or("right".to_owned(), verdict),
+            .map_or(Verdict::of(poll.question, reply).word().to_owned(), verdict),
         detail: reply
             .mistake
             .as_ref()

@@ -180,3 +180,33 @@ fn a_set_that_cannot_get_requests_is_not_called_right() {
         "The script needs fn on_request(request)."
     );
 }
+
+#[test]
+fn without_a_truth_nodes_agree_and_are_never_right() {
+    let script = "const QUESTION = \"same\"; fn on_request(request) { if request.value > 5 { this.v = 1; } } fn answer() { this.v ?? 0 }";
+    let after = |then: &str| played(&format!("script mine\n```\n{script}\n```\nnew 3\n{then}"));
+
+    let run = after("request all 7");
+    assert_eq!(told(&run), "3 of 3 agree | Everyone answers 1. | true");
+    assert_eq!(answer(&run, 8001), "Answers 1 | agrees | ");
+    assert!(
+        run.explain_reached(crate::simulation::Goal::Agreement)
+            .starts_with("all nodes agree already")
+    );
+
+    let view = QuestionView::of(&after("request 8001 7\nrequest 8002 7")).expect("a question");
+    let verdicts = view
+        .answers
+        .expect("answers")
+        .verdicts
+        .into_iter()
+        .flatten();
+    assert_eq!(
+        Vec::from_iter(verdicts.map(Verdict::word)),
+        ["agrees", "agrees", "differs"]
+    );
+    assert!(
+        told(&after("request 8001 1"))
+            .starts_with("No answer has changed | No node has a new answer yet.")
+    );
+}

@@ -51,6 +51,10 @@ impl Shade {
             Self::Person | Self::Answer(None) => None,
             Self::Heard(true) => Some("has heard"),
             Self::Heard(false) => Some("has not heard"),
+            Self::Answer(Some(verdict)) if !verdict.has_truth && verdict.is_right => {
+                Some("it agrees with most")
+            }
+            Self::Answer(Some(verdict)) if !verdict.has_truth => Some("its answer differs"),
             Self::Answer(Some(verdict)) if verdict.is_right => Some("its answer is right"),
             Self::Answer(Some(_)) => Some("its answer is wrong"),
         }

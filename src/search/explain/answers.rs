@@ -9,7 +9,7 @@ use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::search::report::rough_duration;
 use crate::search::witness::{Wanted, Witness};
-use crate::simulation::question::{Judgement, WrongAnswer};
+use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
 impl Explainer<'_> {
     /// Returns the wrong answer at the end of the run.
@@ -18,6 +18,19 @@ impl Explainer<'_> {
             Judgement::Wrong(wrong) | Judgement::Bug(wrong) => Some(wrong),
             Judgement::AllRight | Judgement::Mistake(_) => None,
         }
+    }
+
+    /// Returns the heading of a standstill, if the question has no truth.
+    pub(super) fn title_without_truth(&self) -> Option<&'static str> {
+        let is_unchanged = self
+            .wrong_answer()
+            .is_some_and(|it| it.flaw == Flaw::Unchanged);
+        let title = if is_unchanged {
+            "The answers never change"
+        } else {
+            "The nodes never agree"
+        };
+        (!self.replay.room.news_question().has_truth()).then_some(title)
     }
 
     /// Returns `Ada lacks the value 3`.
@@ -67,7 +80,12 @@ impl Explainer<'_> {
     /// Narrates how an answer has become wrong, and returns the last sentence.
     pub(super) fn explain_late_answer(&mut self, waited: Span) -> String {
         let Some(wrong) = self.wrong_answer() else {
-            return format!("Some answers are wrong {waited} after the last fault or request.");
+            let state = if self.replay.room.news_question().has_truth() {
+                "are wrong"
+            } else {
+                "differ"
+            };
+            return format!("Some answers {state} {waited} after the last fault or request.");
         };
         let (clause, cause) = self.narrate_witness(wrong);
         format!("{clause}, {waited} after the last fault or request.{cause}")
@@ -75,8 +93,14 @@ impl Explainer<'_> {
 
     /// Says why the answers never become right, and returns the last sentence.
     pub(super) fn explain_wrong_answers(&mut self, waited: Span) -> String {
+        let has_truth = self.replay.room.news_question().has_truth();
+        let state = if has_truth {
+            "Not all answers are right"
+        } else {
+            "That is still so"
+        };
         let still_wrong_sentence = format!(
-            "Not all answers are right even after {} without a fault.",
+            "{state} even after {} without a fault.",
             rough_duration(waited)
         );
         let Some(wrong) = self.wrong_answer() else {

@@ -283,14 +283,14 @@ impl Legend<'_> {
             (
                 "key-right",
                 verdicts()
-                    .any(|verdict| verdict.is_right)
-                    .then_some("right"),
+                    .find(|verdict| verdict.is_right)
+                    .map(|verdict| verdict.word()),
             ),
             (
                 "key-wrong",
                 verdicts()
-                    .any(|verdict| !verdict.is_right)
-                    .then_some("wrong"),
+                    .find(|verdict| !verdict.is_right)
+                    .map(|verdict| verdict.word()),
             ),
             (
                 "key-frozen",
