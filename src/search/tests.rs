@@ -82,7 +82,8 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     );
     for part in [
         "Kiran tells Alba \"Ivo likes A Farewell to Arms (version 1)\", but the message is lost.",
-        "is true, which skips a `send`. If it were false, Alba would learn Ivo's A Farewell to Arms (version 1).",
+        "is true, which skips a `send`. If it were always false from then on, at every node, \
+         Alba would learn Ivo's A Farewell to Arms (version 1).",
         "without a fault. 1 message was lost on the way to Alba.",
     ] {
         assert!(bug.to_string().contains(part), "{bug}");

@@ -248,14 +248,16 @@ impl<'a> Witness<'a> {
         }
     }
 
-    /// Returns whether the node has the value in a fork, and has not got it by counting something twice.
+    /// Returns whether the node has the value in a fork: not by counting something twice, nor by the holder losing it.
     pub(super) fn is_made_up_in(&self, room: &Room) -> bool {
         match &self.wanted {
             Wanted::Favourite(news) => room.holds_newest(self.lacking_node, news.origin),
             Wanted::Answer(_) | Wanted::SumAbove(_) if self.vanishing_step.is_some() => {
                 matches!(room.judge(), Some(Judgement::AllRight))
             }
-            Wanted::Answer(_) => room.answer(self.lacking_node) == room.answer(self.holder),
+            Wanted::Answer(wanted) => [self.lacking_node, self.holder]
+                .iter()
+                .all(|it| room.answer(*it).as_ref() == Some(wanted)),
             wanted => {
                 let answer = room.answer(self.lacking_node);
                 answer.is_some_and(|answer| wanted.is_in(&answer))

@@ -34,6 +34,8 @@ const TRIES_PER_FACT: u32 = 2;
 pub(super) struct Trail {
     /// Those without which a fork has brought the value.
     pub(super) causes: Vec<Fact>,
+    /// The conditions among them that help only if they are reversed at all nodes, and for good.
+    pub(super) always_reversed: Vec<Fact>,
     pub(super) others: Vec<Fact>,
 }
 
@@ -57,7 +59,11 @@ impl Explainer<'_> {
         let steps = Vec::from_iter(steps.take(SEARCHED_STEPS_MAX));
         let near = self.facts_at_witness(facts, witness);
         let far = self.facts_on_the_way(facts, witness, &steps);
-        let causes = self.confirmed(facts, witness, &near, &far);
+        let Trail {
+            causes,
+            always_reversed,
+            ..
+        } = self.confirmed(facts, witness, &near, &far);
 
         let is_answer_first = near.is_empty() && matches!(witness.wanted, Wanted::Death(_));
         let mut others = near;
@@ -108,7 +114,11 @@ impl Explainer<'_> {
             let place = others.len().min(usize::from(!is_answer_first));
             others.splice(place..place, facts.answer_after(step_index));
         }
-        Trail { causes, others }
+        Trail {
+            causes,
+            always_reversed,
+            others,
+        }
     }
 
     pub(super) fn last_step_of(&self, node: NodeId) -> usize {
@@ -253,7 +263,7 @@ impl Explainer<'_> {
         witness: &Witness<'_>,
         near: &[Fact],
         far: &[Fact],
-    ) -> Vec<Fact> {
+    ) -> Trail {
         // Before the last interception, a change would also change which messages the commands hit.
         let first_step = self.replay.last_interception_step();
         let far = far.iter().filter(|it| it.step_index >= first_step);
@@ -261,7 +271,8 @@ impl Explainer<'_> {
         let forks = self
             .what_if
             .forks_before(candidates.clone().map(|it| it.step_index));
-        let (mut causes, mut reversed) = (Vec::<Fact>::new(), BTreeSet::new());
+        let (mut causes, mut always_reversed, mut reversed) =
+            (Vec::<Fact>::new(), Vec::new(), BTreeSet::new());
         for fact in candidates.clone() {
             // Beside a cause at the witness others help by chance, and so does taking a message for one of another kind.
             let step = &self.replay.steps[fact.step_index];
@@ -297,11 +308,13 @@ impl Explainer<'_> {
                     .clone()
                     .any(|it| it.kind == fact.kind && !is_at_witness(it));
             let is_cause = match &fact.kind {
+                FactKind::Condition(it) if helps(Change::ReverseOnce(*it)) => true,
                 FactKind::Condition(it) => {
-                    helps(Change::ReverseOnce(*it))
-                        || !is_left_to_holder
-                            && reversed.insert(*it)
-                            && helps(Change::ReverseAlways(*it))
+                    let is_cause = !is_left_to_holder
+                        && reversed.insert(*it)
+                        && helps(Change::ReverseAlways(*it));
+                    always_reversed.extend(is_cause.then(|| fact.clone()));
+                    is_cause
                 }
                 FactKind::Write(write) => {
                     !near.contains(fact) && helps(Change::KeepField(&write.path[0]))
@@ -312,7 +325,11 @@ impl Explainer<'_> {
                 causes.push(fact.clone());
             }
         }
-        causes
+        Trail {
+            causes,
+            always_reversed,
+            others: Vec::new(),
+        }
     }
 
     /// Returns the facts to name: those nearest to the beginnings of a trail. It passes over lines that only hand a value on.
@@ -425,8 +442,8 @@ impl Explainer<'_> {
             others.extend(facts.obstacles(step_index, &fields));
         }
         Trail {
-            causes: Vec::new(),
             others,
+            ..Trail::default()
         }
     }
 }

@@ -8,6 +8,7 @@ use super::{Explainer, Slot};
 use crate::base::english::capital;
 use crate::base::sort;
 use crate::base::text::printable;
+use crate::display::question::in_words;
 use crate::message::NodeId;
 use crate::search::excerpt::{value_text, write_phrase};
 use crate::search::replay::SentMessage;
@@ -25,7 +26,10 @@ impl Explainer<'_> {
         let cure = match witness.wanted {
             Wanted::Member(node) => format!("{name} would list {}", self.node_name(node)),
             Wanted::Death(node) => format!("{name} would drop {}", self.node_name(node)),
-            Wanted::Answer(_) => "the two would agree".to_owned(),
+            Wanted::Answer(_) if witness.vanishing_step.is_some() => "all would agree".to_owned(),
+            Wanted::Answer(ref answer) => {
+                format!("both would answer {}", in_words(&self.replay.room, answer))
+            }
             Wanted::SumAbove(_) => format!("{name} would count more"),
             Wanted::Value(value) => format!("{name} would have the value {value}"),
             Wanted::Favourite(news) => {
@@ -53,8 +57,8 @@ impl Explainer<'_> {
         others.extend(facts.answer_after(step_index));
         self.narrate_trail(
             &Trail {
-                causes: Vec::new(),
                 others,
+                ..Trail::default()
             },
             mark,
             "",
@@ -100,7 +104,15 @@ impl Explainer<'_> {
             let is_cause = trail.causes.contains(fact);
             let ending = match fact.kind {
                 _ if !is_cause => String::new(),
-                FactKind::Condition(it) => format!(" If it were {}, {cure}.", !it.is_true),
+                FactKind::Condition(it) if trail.always_reversed.contains(fact) => {
+                    format!(
+                        " If it were always {} from then on, at every node, {cure}.",
+                        !it.is_true
+                    )
+                }
+                FactKind::Condition(it) => {
+                    format!(" If it were {} in that call, {cure}.", !it.is_true)
+                }
                 _ => format!(" Without that change, {cure}."),
             };
             let (sentence, lines) = (

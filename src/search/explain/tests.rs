@@ -64,7 +64,7 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
         "new 2; message 1 of 8002 -> 8001 drop",
         &[
             "line 6 (`this.busy = true;`) writes `true` into `this.busy`.",
-            "line 5 (`if this.busy { return; }`) is true, which skips a `send`. If it were false, ",
+            "line 5 (`if this.busy { return; }`) is true, which skips a `send`. If it were false in that call, ",
         ],
     );
 }
@@ -76,7 +76,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
         &[("version > (m.have[key] ?? 0)", "version == 1")],
         ONE_NEW_FAVOURITE,
         &[
-            "rows[key] = this.books[key]; }`) is false. If it were true, Ivo would learn Kiran's Emma (version 2).",
+            "rows[key] = this.books[key]; }`) is false. If it were true in that call, Ivo would learn Kiran's Emma (version 2).",
         ],
     );
     assert_explains(

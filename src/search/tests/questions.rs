@@ -330,3 +330,25 @@ fn an_answer_may_come_back_to_the_first_but_has_to_leave_it() {
     let bug = bug_in(&replaced(&switch, "% 2 == 1", "< 0"), on_and_off);
     assert!(bug.conclusion.contains("still answers false"), "{bug}");
 }
+
+#[test]
+fn a_merge_is_not_blamed_for_keeping_the_value_that_should_spread() {
+    let code = "const QUESTION = \"same\";
+fn on_start(book) { this.v = 0; }
+fn on_request(request) { this.v = request.value; }
+fn on_timer() { for p in this.peers { if p > this.port { send(p, #{ v: this.v }); } } }
+fn on_message(m, from) { if m.v > this.v { this.v = m.v; } }
+fn answer() { this.v }";
+    let bug = bug_in(code, "set gossip 1s\nnew 2\nrequest 8002 99");
+    let tested = Vec::from_iter(
+        bug.explanation()
+            .iter()
+            .filter(|it| it.contains("If it were")),
+    );
+    assert!(
+        matches!(tested[..], [only] if only.contains("line 4") && only.ends_with("If it were true in that call, both would answer 99.")),
+        "{bug}"
+    );
+    assert_eq!(bug.title(), "The nodes never agree");
+    assert!(!bug.to_string().contains("right"), "{bug}");
+}

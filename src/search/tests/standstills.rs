@@ -67,7 +67,7 @@ fn the_conditions_that_remove_a_living_member_or_revive_a_dead_one_are_named() {
         &hearsay,
         "set gossip 1s; new 3; kill ivo",
         49,
-        "If it were false, Kiran would drop Ivo.",
+        "If it were always false from then on, at every node, Kiran would drop Ivo.",
     );
 }
 
