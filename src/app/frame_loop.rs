@@ -187,6 +187,7 @@ impl App {
     pub(super) fn seek_until(&mut self, until: &Until) -> Result<(), String> {
         self.close_message();
         self.session.begin_seek(until)?;
+        self.session.stop_seek_at_mistake();
         // Short seeks end before anything is drawn.
         let outcome = self.advance_at_once();
         self.refresh();

@@ -14,7 +14,7 @@ use crate::components::teaching::writing::{WritingContext, WritingPanel};
 use crate::display::highlight::Pointed;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
-use crate::page::action::{Action, DraftsAction, Place, View, WriteAction};
+use crate::page::action::{Action, BugAction, Dialog, DraftsAction, Place, View, WriteAction};
 use crate::page::writing::Writing;
 use crate::page::writing::bug_hunt::BugHunt;
 use crate::page::writing::drafts::Drafts;
@@ -123,6 +123,12 @@ impl App {
         match action {
             WriteAction::Open => self.go(Place::Write),
             WriteAction::Close => self.go(Place::Playground),
+            WriteAction::Bugs(BugAction::Search)
+                if self.place() != Place::Write
+                    && self.experiment_in_sight() != Some(Dialog::Bugs) =>
+            {
+                self.search_script_of_room();
+            }
             WriteAction::Bugs(action) => self.act_on_bugs(*action),
             WriteAction::Drafts(action) => self.act_on_drafts(*action),
             WriteAction::Example(at) => {
@@ -154,11 +160,26 @@ impl App {
         }
     }
 
+    /// Opens the room's script in the editor, and searches it for a bug.
+    fn search_script_of_room(&mut self) {
+        if self.mode.is_embedded {
+            return self.refuse(EMBEDDED.to_owned());
+        }
+        self.go(Place::Write);
+        if self.writing_in_room().is_none() {
+            self.act_on_drafts(DraftsAction::OfRoom);
+        }
+        self.act_on_bugs(BugAction::Search);
+    }
+
     /// Lets all nodes in the room run the code in the editor.
     fn run_code_here(&mut self) {
         let Some(writing) = &mut self.writing.open else {
             return;
         };
+        if let Some(why) = writing.why_no_room() {
+            return self.refuse(why);
+        }
         writing.forget_room();
         let text = writing.code().to_owned();
         if self.open_room_of_step() {
@@ -386,13 +407,13 @@ impl App {
         if run.mistakes() <= before {
             return;
         }
-        let Some(mistake) = run.latest_mistake() else {
+        let Some(mistake) = run.latest_error().cloned() else {
             return;
         };
         self.session.pause();
         self.trace(None);
         match self.writing_in_room() {
-            Some(writing) => writing.note_mistake(mistake),
+            Some(writing) => writing.note_error(mistake),
             None => self.refuse(format!("the script has a mistake: {mistake}")),
         }
     }
@@ -454,10 +475,14 @@ impl App {
             return;
         }
         let Some(arrival) = self.writing.arrival.take() else {
+            // A seek has said its mistake already, which leaves the editor.
+            if !self.session.playback.is_playing && self.writing_in_room().is_some() {
+                self.stop_at_mistake();
+            }
             return;
         };
         let run = self.session.run();
-        let mistake = run.latest_mistake();
+        let mistake = run.latest_error().cloned();
         self.writing.mistakes = run.mistakes();
         match (arrival, self.selection.node) {
             (Arrival::Node(missed), Some(node)) => {
@@ -475,7 +500,7 @@ impl App {
             }
         }
         if let Some((writing, mistake)) = self.writing_in_room().zip(mistake) {
-            writing.note_mistake(mistake);
+            writing.note_error(mistake);
         }
     }
 

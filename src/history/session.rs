@@ -3,7 +3,7 @@
 //! Pure: the page passes in the clock, asks it to go on and shows the result.
 
 use crate::base::rng::Seed;
-use crate::base::time::{SimTime, Span};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Sweep, Until};
 use crate::history::playback::Playback;
@@ -52,6 +52,8 @@ struct Seek {
     failures_left: usize,
     /// Whether it leads to the moment at which a file or link opens.
     is_opening: bool,
+    /// The goal that the script makes a further mistake, if that ends it.
+    mistake: Goal,
     /// A description, as the beginning of a sentence.
     what: String,
     /// The message for when it is done; `None` for the default.
@@ -221,6 +223,7 @@ impl Session {
             given: None,
             failures_left: 0,
             is_opening: false,
+            mistake: Goal::Nothing,
             what,
             done: None,
             span,
@@ -378,6 +381,25 @@ impl Session {
         Ok(())
     }
 
+    /// Makes the seek end when the script makes a mistake, as playback does. One that waits for a goal ends after that slice of time.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn stop_seek_at_mistake(&mut self) {
+        let beyond = self.run().mistakes();
+        if let Some(seek) = &mut self.seek {
+            seek.mistake = Goal::Mistake { beyond };
+        }
+    }
+
+    /// Returns the sentence about the script's mistake, if the run has reached the goal of one.
+    fn why_stopped(&self, mistake: Goal) -> Option<String> {
+        let run = self.run();
+        let error = run.latest_error().filter(|_| run.is_reached(mistake))?;
+        Some(format!(
+            "stopped at {}, because the script has a mistake: {error}",
+            tenths(run.now())
+        ))
+    }
+
     /// Returns whether nothing is left to happen before a moment of the present instant.
     fn is_over(&self, moment: Moment) -> bool {
         let is_behind = |events| self.run().events_at(moment.at) >= events;
@@ -396,7 +418,10 @@ impl Session {
         let enough = self.run().work().saturating_add(seek.work_left);
         let slice = || {
             let refused = self.failures();
-            let mut passing = self.slice(seek.goal, seek.span.1);
+            let mut passing = self.slice(seek.goal, seek.span.1, seek.mistake);
+            if let Some(why) = self.why_stopped(seek.mistake) {
+                return Some(Progress::Stuck(why));
+            }
             if matches!(passing, Progress::Stuck(_))
                 && seek.failures_left > 0
                 && self.failures() > refused
@@ -443,7 +468,7 @@ impl Session {
     }
 
     /// Advances a seek by one time slice.
-    fn slice(&mut self, goal: SeekGoal, by: SimTime) -> Progress {
+    fn slice(&mut self, goal: SeekGoal, by: SimTime, mistake: Goal) -> Progress {
         let went = |there: Result<bool, String>| match there {
             Ok(true) => Progress::Over,
             Ok(false) => Progress::GoesOn,
@@ -457,7 +482,7 @@ impl Session {
                 went(caught_up.map_err(|e| e.to_string()))
             }
             SeekGoal::Condition(StopCondition::At(moment)) if moment.events.is_none() => {
-                self.pass(by, Goal::Nothing, &|| true)
+                self.pass(by, mistake, &|| true)
             }
             // There is no time before the first instant.
             SeekGoal::Condition(StopCondition::At(moment)) if moment.at <= self.run().now() => {
@@ -465,7 +490,7 @@ impl Session {
             }
             SeekGoal::Condition(StopCondition::At(moment)) => {
                 let before = by - Span::from_micros(1);
-                match self.pass(before, Goal::Nothing, &|| true) {
+                match self.pass(before, mistake, &|| true) {
                     Progress::Over => went(self.run_to(moment)),
                     other => other,
                 }

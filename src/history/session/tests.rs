@@ -553,3 +553,20 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
     let what = "protocol stopped at a mistake in line 2: there is no function nobody.";
     assert!(run.mistakes() == 1 && said.ends_with(what), "{said}");
 }
+
+#[test]
+fn a_seek_that_the_user_has_asked_for_stops_at_a_mistake_of_the_script() {
+    for line in ["run 5s", "run until converged"] {
+        let text = "script mine\n```\nfn on_start(book) { wake(1200); } fn on_wake(what) { throw \"no\"; }\n```\nnew 2";
+        let mut session = Session::of_text(text).expect("a room");
+        session.begin_seek(&until(line)).expect(line);
+        session.stop_seek_at_mistake();
+
+        let progress = session.advance(NEVER_LATE);
+        assert!(
+            matches!(&progress, Progress::Stuck(why) if why.contains("the script has a mistake: no (line 1")),
+            "{progress:?}"
+        );
+        assert!(line != "run 5s" || session.run().now() == ms(1_200));
+    }
+}
