@@ -73,7 +73,7 @@ fn every_link_to_the_app_opens() {
 }
 
 #[test]
-fn the_tour_shows_the_script_that_its_link_opens() {
+fn the_tour_shows_the_script_that_its_link_opens_in_a_room_that_takes_a_newcomer() {
     let tour = include_str!("../../docs/tour.md");
     let (_, run) = app_links(tour)
         .find(|(query, run)| *query == "?write" && !run.is_empty())
@@ -84,6 +84,12 @@ fn the_tour_shows_the_script_that_its_link_opens() {
         _ => None,
     });
     assert!(tour.contains(&format!("```rust\n{}\n```", script.expect("a script"))));
+
+    let lines = commands.iter().map(|timed| format!("{}\n", timed.command));
+    let mut room = watercooler::Room::new(1);
+    room.tell(&(String::from_iter(lines) + "run 3s\nnew 1\nnew bob join ada\nrun until converged"))
+        .expect("all agree");
+    assert_eq!(room.mistakes(), 0);
 }
 
 #[test]
