@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { axe, shot, test } from "./harness.mjs";
-import { becomes, button, caption, clock, echo, go, isPlaying, open, rest } from "./page.mjs";
+import { becomes, button, caption, clock, echo, give, go, isPlaying, open, rest } from "./page.mjs";
 
 const SOLUTION = await readFile(new URL("../tests/scripts/solution.rhai", import.meta.url), "utf8");
 
@@ -321,6 +321,42 @@ test("writing: a file or a link with a script shows that script, and changes no 
   await becomes(() => code(page), "// mine");
   await button(page, "Show its code").click();
   await becomes(() => code(page), /print\(7\)/);
+});
+
+const runFile = (script, commands) => `script mine\n\`\`\`\n${script}\n\`\`\`\n${commands}\n`;
+
+test("writing: Memory shows ten rows on a laptop, and a challenge's script needs its question", async ({ newPage }) => {
+  const script = await readFile(new URL("../tests/scripts/alive/heartbeats.rhai", import.meta.url), "utf8");
+  const page = await open(newPage, { path: "?write", viewport: { width: 1366, height: 768 } });
+  await openFile(page, "run.txt", runFile(script, "set gossip 1s\nnew 10\nrun 10s"));
+  await rest(page);
+  await becomes(() => isInSight(page.locator(".node-map tbody tr").nth(9)), true);
+  await write(page, script.replace(/const QUESTION.*/, ""));
+  await button(page, "Run it here").click();
+  await becomes(() => echo(page), /need const QUESTION = "members"/);
+});
+
+test("writing: a typed run stops at an error, and a silent script is searched for a bug", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: LAPTOP });
+  await openFile(page, "run.txt", runFile("fn on_timer() { if now() > 2000 { nothing(); } }", "set gossip 1s\nnew 2"));
+  await rest(page);
+  await give(page, "run 9s");
+  await becomes(() => echo(page), /no function nothing/);
+  assert.ok(Number.parseFloat(await clock(page)) < 4);
+
+  const tellsOnce = `const QUESTION = "set";
+    fn on_start(book) { this.values = []; }
+    fn on_request(request) { this.values.push(request.value); for peer in this.peers { send(peer, request); } }
+    fn on_message(m, from) { if m.value !in this.values { this.values.push(m.value); } }
+    fn answer() { this.values }`;
+  await openFile(
+    page,
+    "run.txt",
+    runFile(tellsOnce, "new 2\npartition 8001 | 8002\nrequest 8001 7\nat 3s heal\nrun 20s"),
+  );
+  await becomes(() => caption(page), /every way is open/i);
+  await button(page, "Find a bug").click();
+  await page.locator(".sentences").first().waitFor({ timeout: LONG });
 });
 
 test("writing: a line of the log puts its values beside the code", async ({ newPage }) => {

@@ -33,7 +33,7 @@ function wordAt({ from, text }, column) {
 
 /** Words with signs that prose lacks, as in `this.peers`, `send(peer, m)` and `rows[key] = row`; and operators. */
 const CODE =
-  /\w*(?:[._][^\W_]+|\([^()]*\)|\[[^\]]*\]|#?\{[^}]*\}|"[^"]*"|`[^`]*`)+(?: = \w+\b(?![.(]);?)?|[=!<>+*]=?|\?\?/;
+  /\w*(?:[._][^\W_]+|\([^()]*\)|\[[^\]]*\]|#?\{(?:[^{}]|\{[^{}]*\})*\}|"[^"]*"|`[^`]*`)+(?: = \w+\b(?![.(]);?)?|[=!<>+*]=?|\?\?/;
 
 /**
  * Chooses the fonts of a message that does not say what is code in it. Returns prose and code in turn.

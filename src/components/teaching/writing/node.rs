@@ -76,6 +76,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
         Some(memory) => (&memory.values, &memory.tables[..]),
         None => (&node.variables, &[][..]),
     };
+    let has_maps = !tables.is_empty();
     let tab_button = |label: &'static str, tab: NodeTab| {
         let aria_pressed = (*current_tab == tab).to_string();
         html! {
@@ -90,7 +91,10 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
         }
     };
     html! {
-        <section class={classes!("node-pane", colour)} aria-label={format!("Node {}", node.name)}>
+        <section
+            class={classes!("node-pane", colour, has_maps.then_some("has-maps"))}
+            aria-label={format!("Node {}", node.name)}
+        >
             <Toolbar class="node-top" label="Node">
                 <h2>
                     <span class="avatar" aria-hidden="true" data-initial={initial(&node.name)} />
@@ -118,7 +122,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
             >
                 if let Some(node_answer) = &card.answer {
                     <RequestButton {dispatch} node_name={Rc::clone(&node.name)} />
-                    { card_answer(node_answer, false) }
+                    { card_answer(node_answer, has_maps && !shows_log) }
                 }
                 if shows_log {
                     <ol class="node-log">{ for card.log.iter().map(|line| log_line(dispatch, line)) }</ol>
