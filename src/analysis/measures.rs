@@ -123,7 +123,7 @@ pub const MEASURES: [Measure; COUNT] = [
         "the number of newest favourites that nodes did not know at the end, added up over all nodes",
         |of| { let (known, all) = of.run.coverage().pairs(); of.run.script_question().is_none().then_some(all - known) }),
     measure(MeasureId::HeardByAll, "heard_by_all_s", "Time until all have heard a rumor", Unit::Seconds,
-        "the median time from the first message about a favourite until all knew it",
+        "the median time from the first message about a favourite until all knew it; news that never reached everyone is left out",
         |of| of.run.coverage().latency().map(|(median, _)| median.as_micros())),
     measure(MeasureId::RepeatsPerNews, "repeats_per_news", "Repeats per useful message", Unit::Rate,
         "the number of rumors that told a node nothing new, for each that did",

@@ -65,7 +65,7 @@ impl Evidence {
         match self {
             Self::Measured(program) => format!("model measured against {program}"),
             Self::Modelled => "modelled from the source code".to_owned(),
-            Self::MistakesOnly => "known mistakes only".to_owned(),
+            Self::MistakesOnly => "known errors only".to_owned(),
         }
     }
 }

@@ -399,7 +399,7 @@ impl fmt::Display for Configuration {
             let kind = match mistake.severity {
                 Severity::Caution => "Caution",
                 Severity::Unsettled => continue,
-                Severity::Failure | Severity::Refusal => "Mistake",
+                Severity::Failure | Severity::Refusal => "Error",
             };
             let Warning { sentence, source } = mistake.warning;
             write!(f, "\n{kind}: {sentence}.\n  {source}\n")?;

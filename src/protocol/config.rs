@@ -82,7 +82,7 @@ impl ProtocolOption {
     }
 
     /// Returns the possible values for the help: `push|pull|push-pull`.
-    fn choices(&self) -> String {
+    pub(crate) fn choices(&self) -> String {
         let number = if self.number.is_some() { " K" } else { "" };
         self.after_label(&self.words.join(&format!("{number}|"))) + number
     }

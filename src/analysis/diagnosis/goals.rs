@@ -113,7 +113,7 @@ fn unreachable(run: &Simulation, goal: Goal) -> Option<Explanation> {
         ),
         Obstacle::ScriptMistake => (
             format!(
-                "the script has a mistake: {}",
+                "the script has an error: {}",
                 run.answer_mistake()?.mistake.text_with_script_place()
             ),
             None,

@@ -185,6 +185,9 @@ impl<'a> Wording<'a> {
                 tenths(*at)
             ),
             Cause::LostInterest { .. } => format!("{cause} before {who} had heard"),
+            Cause::PassedOver if self.run.choice().about().chooses_links => format!(
+                "{cause} {who}: nodes forward only over the links that they have chosen by then, and this protocol does not repeat it"
+            ),
             Cause::PassedOver => format!("{cause} {who}, and this protocol does not repeat it"),
             Cause::NeverSent(Silence::Since(at)) => format!(
                 "{cause} to {who}: no message has come since {}",

@@ -147,9 +147,44 @@ impl<'a> Values<'a> {
                 (Time(it) | Number(it), ..) if is_plain => format!("{option} {}", it.round()),
                 _ => return Err(format!("the value of {name} is no number")),
             };
+            if is_plain {
+                self.check_range(room, concept.map_or("", |it| it.option), name)?;
+            }
             self.add(room, &option, name)?;
         }
         Ok(())
+    }
+
+    /// Refuses a setting, in its own words and unit, if the option that stands for it cannot have its value.
+    fn check_range(&self, room: &Room, option: &str, name: &str) -> Result<(), String> {
+        let config = ProtocolConfig::read(&Vec::from_iter(room.protocol.split(' ')))
+            .map_err(|why| why.sentence)?;
+        let mut options = config
+            .about_membership()
+            .options
+            .iter()
+            .chain(config.about().options);
+        let Some((least, most, _)) = options
+            .find(|it| it.words == [option])
+            .and_then(|it| it.number)
+        else {
+            return Ok(());
+        };
+
+        let (amount, range) = (self.amount(name), f64::from(least)..=f64::from(most));
+        if amount
+            .number()
+            .is_none_or(|number| range.contains(&number.round()))
+        {
+            return Ok(());
+        }
+        let [least, most] = [*range.start(), *range.end()].map(|end| match amount {
+            Amount::Time(_) => Amount::Time(end),
+            _ => Amount::Number(end),
+        });
+        Err(format!(
+            "{name} is {amount}, and the simulation can have {least} to {most}; check its value and its unit"
+        ))
     }
 
     /// Returns a ladder of times on which the time `other` stays below a `share` of each, in whole `step`s of milliseconds.
@@ -258,6 +293,11 @@ impl Setup {
     pub(crate) fn counting(mut self, what: impl Into<String>) -> Self {
         self.traffic = Traffic::Counts(what.into());
         self
+    }
+
+    pub(crate) fn has_slow_gossip(&self) -> bool {
+        self.updates
+            .is_some_and(|updates| updates.is_slow(self.given.nodes))
     }
 
     pub(crate) fn noting(mut self, note: impl Into<String>) -> Self {

@@ -81,6 +81,8 @@ pub(crate) struct Sizes {
     pub(crate) message: f64,
     /// Those that exchanges of full lists add in a second, among the real number of nodes.
     pub(crate) lists: f64,
+    /// The messages in a second of those exchanges that a run leaves out, because it has at most one in a round.
+    pub(crate) left_out: f64,
 }
 
 /// The commands of a run, and the beginning and the end of its fault.
@@ -140,8 +142,8 @@ impl Room {
         let (room, _) = self.size(nodes, Fault::Outage);
         let lasts = time(self.rounds(CALM + AFTERMATH));
         format!(
-            "runs in which each of {room} nodes publishes two short messages in about {lasts}, as JSON without headers. Your cluster's \
-            traffic is not given: it depends on what you publish"
+            "runs in which each of {room} nodes publishes two short messages in about {lasts}, as JSON without headers. Longer rounds \
+            make these runs longer, and so the rate lower. Your cluster's traffic is not given: it depends on what you publish"
         )
     }
 
@@ -428,9 +430,13 @@ impl RoomRun {
             Fault::Calm => outcome.exposure = exposure,
             Fault::Crash => {
                 outcome.exposure = exposure;
-                let sent = outcome.messages.zip(probes.and_then(|probes| probes.sizes));
-                outcome.bytes =
-                    sent.map(|(messages, sizes)| (messages * sizes.message + sizes.lists).round());
+                if let (Some(messages), Some(sizes)) = (
+                    &mut outcome.messages,
+                    probes.and_then(|probes| probes.sizes),
+                ) {
+                    *messages += sizes.left_out;
+                    outcome.bytes = Some((*messages * sizes.message + sizes.lists).round());
+                }
                 for one in &self.watched {
                     // An objection needs as long to spread as the news of a death, but those who heard the suspicion late wait longer.
                     let spread =

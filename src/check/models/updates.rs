@@ -44,6 +44,36 @@ pub(crate) struct Update {
 }
 
 impl Updates {
+    /// The seconds from which an update that has to reach all nodes counts as slow.
+    pub(crate) const SLOW: f64 = 15.0;
+
+    /// Returns roughly the time until an update has reached all of that many nodes, without a run.
+    pub(crate) fn guess(&self, nodes: u32) -> f64 {
+        if self.interval == 0.0 || self.fanout == 0.0 {
+            return f64::INFINITY;
+        }
+
+        // The rounds of push gossip until all have heard (Pittel 1987).
+        let log = libm::log(nodes.into());
+        let rounds = log / libm::log(1.0 + self.fanout) + log / self.fanout;
+        // A node that gossip misses gets the update with the next exchange of the full state.
+        let wait = if self.often_misses(nodes) {
+            self.exchange
+        } else {
+            0.0
+        };
+        rounds * self.interval + wait
+    }
+
+    /// Returns whether a node sends so few copies that gossip often misses a given one among that many.
+    pub(crate) fn often_misses(&self, nodes: u32) -> bool {
+        libm::exp(-self.copies * f64::from(nodes.ilog10() + 1)) > 0.15
+    }
+
+    pub(crate) fn is_slow(&self, nodes: u32) -> bool {
+        self.guess(nodes) > Self::SLOW
+    }
+
     /// Returns the time between two exchanges of a node among that many; `None` if there are none.
     pub(crate) fn exchange_among(&self, nodes: u32) -> Option<f64> {
         let factor = 1.0 + libm::log2(f64::from(nodes) / CROWD).ceil().max(0.0);

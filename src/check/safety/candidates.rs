@@ -1,6 +1,7 @@
 //! The values that are tried as advice, if the user's values fail. A guess chooses them, and runs decide.
 
-use crate::check::configuration::setup::{Changes, Values};
+use crate::check::amount::Amount;
+use crate::check::configuration::setup::{Changes, Setting, Values};
 use crate::check::models::Guess;
 
 /// The most candidates.
@@ -9,9 +10,50 @@ pub(super) const COUNT_MAX: usize = 4;
 pub(super) const MARGIN: f64 = 1.5;
 /// The factors by which the candidates go further than the first one.
 const FURTHER: [f64; COUNT_MAX] = [1.0, 1.1, 1.6, 3.0];
+/// The settings that decide how fast updates spread.
+const GOSSIP: [Setting; 4] = ["gossip-interval", "fanout", "retransmit-mult", "push-pull"];
 
 /// Returns the changes to try on top of `base`, the most promising first. Crashes should be noticed `within` that many seconds.
 pub(super) fn of(values: Values<'_>, base: &Changes, within: Option<f64>) -> Vec<Changes> {
+    let restored = usual_gossip(values.with(base));
+    if restored.is_empty() {
+        return timers(values, base, within);
+    }
+
+    // A timeout that outlasts slow gossip would only hide it.
+    let further = timers(values, &[&base[..], &restored].concat(), within);
+    let further = further
+        .into_iter()
+        .map(|changes| [restored.clone(), changes].concat());
+    std::iter::once(restored.clone())
+        .chain(further)
+        .take(COUNT_MAX)
+        .collect()
+}
+
+/// Returns the defaults of the settings that make the gossip slow; nothing if it is not.
+fn usual_gossip(values: Values<'_>) -> Changes {
+    if !values.setup().is_ok_and(|setup| setup.has_slow_gossip()) {
+        return Changes::new();
+    }
+
+    let is_slower = |name: &Setting| match (values.amount(name), values.config.default_amount(name))
+    {
+        (Amount::Time(yours), Amount::Time(usual)) => yours > usual || yours == 0.0,
+        (Amount::Number(yours), Amount::Number(usual)) => yours < usual,
+        _ => false,
+    };
+    let settable = GOSSIP
+        .into_iter()
+        .filter(|name| values.config.setting(name).is_some_and(|key| !key.is_fixed));
+    settable
+        .filter(is_slower)
+        .map(|name| (name, values.config.default_amount(name)))
+        .collect()
+}
+
+/// Returns other timeouts and intervals, from the ladders of the system.
+fn timers(values: Values<'_>, base: &Changes, within: Option<f64>) -> Vec<Changes> {
     let guess = |changes: &Changes| {
         let setup = values.with(&[&base[..], changes].concat()).setup().ok()?;
         let guess = setup.model.guess(values.given);

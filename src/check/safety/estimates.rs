@@ -93,6 +93,8 @@ pub struct Figures {
     pub(super) most_noticed: Option<f64>,
     /// The seconds within which nine of ten updates reach all nodes; infinity if they never do.
     pub(super) most_updated: Option<f64>,
+    /// The same for all of them.
+    pub(super) slowest_update: Option<f64>,
     /// The number of updates with which gossip missed a node, and of all.
     pub(super) patchy: (usize, usize),
     /// The seconds within which all splits healed.
@@ -175,6 +177,7 @@ impl Figures {
             splits: (splits - healings.len(), splits),
             most_noticed: firsts.get(firsts.len() * 9 / 10).copied(),
             most_updated: updated.get(updated.len() * 9 / 10).copied(),
+            slowest_update: updated.last().copied(),
             patchy: (updates().filter(|one| one.is_patchy).count(), updated.len()),
             slowest_healing: healings.last().copied(),
             split_stays: matches!(setup.split, Split::Stays(_)) || healings.len() * 2 < splits,
@@ -251,6 +254,11 @@ impl Figures {
             _ => self.harmed = (limits.partition_point(|limit| *limit < pause), limits.len()),
         }
         self.longest_pause = Some(longest);
+        // Nodes are declared dead without any pause.
+        if limits.iter().all(|limit| *limit <= 0.0) {
+            return;
+        }
+
         self.curve = vec![(0.0, 0.0), (longest, 0.0)];
         self.curve.extend(points);
         if longest < pause && self.harmed.1 > 0 {

@@ -117,7 +117,7 @@ impl<'a> Planner<'a> {
             let paste = config.paste(name, amount);
             base.push((name, paste.amount.clone()));
             // The answer lists the mistake itself.
-            fixes.push(Advice::new(paste, "This mends a known mistake."));
+            fixes.push(Advice::new(paste, "This mends a known error."));
         }
         let cures = values.with(&base).setup().map(|it| it.cures);
         for cure in cures.unwrap_or_default() {

@@ -10,14 +10,14 @@ use crate::base::text::joined;
 use crate::check::answer::{Advice, Answer, Headline, Pool, Verdict};
 use crate::check::configuration::Warning;
 use crate::check::configuration::setup::{Split, Traffic};
-use crate::check::models::Model;
+use crate::check::models::{Model, Updates};
 use crate::check::words::{limit, number, time};
 
 /// The seconds from which noticing a crash, and healing a split, get a caution.
 const SLOW_DETECTION: f64 = 900.0;
 const SLOW_HEALING: f64 = 3_600.0;
-/// The same for an update that has to reach all nodes.
-const SLOW_UPDATE: f64 = 15.0;
+/// The same for the slowest update.
+const SLOW_STRAGGLER: f64 = 600.0;
 
 const DEFAULTS: &str = "These are the defaults: none of the simulated timers is set. ";
 
@@ -93,14 +93,20 @@ impl Tried<'_> {
         crash.into_iter().chain(split).chain(self.slow_updates())
     }
 
-    /// Returns a caution if most updates take long to reach everyone, or never do.
+    /// Returns a caution if most updates take long to reach everyone, or some take very long.
     fn slow_updates(self) -> Option<Warning> {
-        self.figures.most_updated?;
+        let slowest = self.figures.slowest_update?;
         let median = self.figures.middle(Figure::UpdateReachedAll);
         let slowness = match median {
-            Some(seconds) if seconds <= SLOW_UPDATE => return None,
-            Some(seconds) => format!("an update reaches everyone only after {}", time(seconds)),
             None => "most updates never reach everyone".to_owned(),
+            Some(seconds) if seconds > Updates::SLOW => {
+                format!("an update reaches everyone only after {}", time(seconds))
+            }
+            Some(_) if slowest.is_infinite() => "some updates never reach everyone".to_owned(),
+            Some(_) if slowest > SLOW_STRAGGLER => {
+                format!("some updates reach everyone only after {}", time(slowest))
+            }
+            Some(_) => return None,
         };
 
         let effect = match &self.setup.model {
@@ -167,7 +173,13 @@ impl Tried<'_> {
         let (patchy @ 1.., all) = self.figures.patchy else {
             return None;
         };
-        let then = match self.setup.updates?.exchange_among(self.setup.given.nodes) {
+        let updates = self.setup.updates?;
+        let then = match updates.exchange_among(self.setup.given.nodes) {
+            Some(period) if period > updates.exchange => format!(
+                "Such a node waits for an exchange of the full state, which each starts every {}: memberlist stretches the \
+                 interval above 32 nodes",
+                time(period)
+            ),
             Some(period) => format!(
                 "Such a node waits for an exchange of the full state, which each starts every {}",
                 time(period)
@@ -217,7 +229,7 @@ impl Tried<'_> {
         }
         if let (missed @ 1.., all) = (figures.missed, figures.harmed.1) {
             notes.push(format!(
-                "After {missed} of {all} pauses a few nodes missed the objection, and listed the paused node as dead for a while. The \
+                "After {missed} of {all} pauses a few nodes missed the refutation, and listed the paused node as dead for a while. The \
                  others did not follow them."
             ));
         }
@@ -239,8 +251,8 @@ impl Tried<'_> {
         notes
     }
 
-    /// Returns what advised values achieve, in sentences.
-    fn effect(&self) -> String {
+    /// Returns what advised values achieve, in sentences. They may bring back the usual gossip.
+    fn effect(&self, restores_gossip: bool) -> String {
         let given = self.setup.given;
         let crash = self.figures.middle(Figure::FirstDetection);
         let (Some(longest), Some(crash)) = (self.figures.longest_pause, crash.map(time)) else {
@@ -248,13 +260,19 @@ impl Tried<'_> {
         };
         let times = number(longest / given.pause.as_secs_f64());
         let margin = match self.check.detect_within {
-            _ if given.pause.as_micros() == 0 => String::new(),
+            _ if given.pause.as_micros() == 0 || restores_gossip => String::new(),
             Some(_) => format!(", {times} times your longest: as much margin as the speed allows"),
             None => format!(
                 ", {times} times your longest, because the next pause may be longer than those that you have seen"
             ),
         };
         let mut effect = format!("Then a pause of {} is survived{margin}.", limit(longest));
+        if restores_gossip {
+            effect.insert_str(
+                0,
+                "Your gossip is too slow to tell the others in time that a node is alive. ",
+            );
+        }
         if given.loss > 0 {
             effect += " A node has less than one false death a day.";
         }
@@ -394,9 +412,13 @@ impl SafetyCheck {
         let mut all = plan.findings.fixes.clone();
         let point = self.advised(plan).filter(|_| !plan.findings.times_in_doubt);
         if let Some((point, tried)) = point.zip(self.tried(point)) {
+            let was_slow = self
+                .tried(plan.yours)
+                .is_some_and(|yours| yours.setup.has_slow_gossip());
+            let effect = tried.effect(was_slow && !tried.setup.has_slow_gossip());
             for paste in &self.variants[point].changes {
                 all.retain(|fix| fix.paste.name != paste.name);
-                all.push(Advice::new(paste.clone(), &tried.effect()));
+                all.push(Advice::new(paste.clone(), &effect));
             }
         }
         all

@@ -1,7 +1,6 @@
 //! gossipsub in Go, Rust and JavaScript, and as Ethereum and Lotus set it. Its nodes only spread news.
 
 use super::prelude::*;
-use crate::check::words::time;
 
 const GO: &[Row] = keys! {
     Modelled "D, GossipSubD" = "6", "D";
@@ -103,9 +102,11 @@ const LOTUS: &[Row] = keys! {
 
 /// The peers of a node in the topic. With links to all, a publisher that floods would reach everyone without a mesh.
 const PEERS: u32 = 20;
-/// The longest heartbeat that gets no note.
+/// The longest heartbeat that gets no caution.
 const SLOW_HEARTBEAT_MS: f64 = 10e3;
 
+const SPECIFICATION: &str =
+    "github.com/libp2p/specs/blob/master/pubsub/gossipsub/gossipsub-v1.0.md";
 const IN_GO: Release = Release {
     program: "go-libp2p-pubsub since 0.14.3",
     source: "github.com/libp2p/go-libp2p-pubsub/blob/v0.14.3/gossipsub.go",
@@ -133,7 +134,7 @@ pub(super) enum Gossipsub {
 impl Vendor for Gossipsub {
     fn info(&self) -> Info {
         let common = Info {
-            rules: &[scores, mesh, outbound, history],
+            rules: &[scores, mesh, outbound, history, slow_heartbeat],
             form: Form::Code,
             ..Info::default()
         };
@@ -216,12 +217,6 @@ impl Vendor for Gossipsub {
                 "A mesh of {mesh} was not simulated, because a node has {PEERS} peers here. Yours sends more repeats."
             ));
         }
-        if round > SLOW_HEARTBEAT_MS {
-            setup = setup.noting(format!(
-                "Meshes are repaired and missed messages announced only every {}, so a message that the mesh misses waits that long.",
-                time(round / 1e3)
-            ));
-        }
         Ok(setup)
     }
 
@@ -294,9 +289,14 @@ fn outbound(config: &Configuration) -> Option<Mistake> {
     Some(mistake.fixed_by(name, value))
 }
 
+fn slow_heartbeat(config: &Configuration) -> Option<Mistake> {
+    let [heartbeat] = config.effective(["mesh-heartbeat"])?;
+    let effect = "meshes are repaired and missed messages announced only once in that time";
+    let sentence = format!("{heartbeat} is very long: {effect}; check the value and its unit");
+    (heartbeat.number > SLOW_HEARTBEAT_MS).then(|| caution(sentence, SPECIFICATION))
+}
+
 fn history(config: &Configuration) -> Option<Mistake> {
-    const SPECIFICATION: &str =
-        "github.com/libp2p/specs/blob/master/pubsub/gossipsub/gossipsub-v1.0.md";
     let [announced, kept] = config.effective(["history-gossip", "history-length"])?;
     let cause = format!("{announced} is more than {kept}");
     let effect = "nodes announce messages that can no longer be fetched";

@@ -96,33 +96,30 @@ impl Vendor for Loki {
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
         let period = values.positive("ring-heartbeat")?;
         let timeout = values.positive("ring-timeout")?;
-        let interval = values.positive("gossip-interval")?;
-        let fanout = values.positive("fanout")?;
-        // The rounds of push gossip until all have heard (Pittel 1987).
-        let log = libm::log(values.given.nodes.into());
-        let rounds = log / libm::log(1.0 + fanout) + log / fanout;
-        // A node that gossip misses gets the heartbeat with the next exchange of the whole ring.
-        let copies = values.number("retransmit-mult") * f64::from(values.given.nodes.ilog10() + 1);
-        let (exchange, is_patchy) = (values.positive("push-pull"), libm::exp(-copies) > 0.15);
+        let updates = Updates {
+            interval: values.positive("gossip-interval")?,
+            fanout: values.positive("fanout")?,
+            copies: values.number("retransmit-mult"),
+            probe: values.number("probe-interval"),
+            exchange: values.number("push-pull"),
+            is_over_tcp: true,
+        };
+        if updates.often_misses(values.given.nodes) {
+            values.positive("push-pull")?;
+        }
+
         let deadline = Deadline {
             period,
             grace: timeout - period,
             watchers: 1,
             // Heartbeats have whole seconds.
-            recovery: 1.0 + rounds * interval + if is_patchy { exchange? } else { 0.0 },
+            recovery: 1.0 + updates.guess(values.given.nodes),
             ..Deadline::default()
         };
         let model = Model::Deadline(deadline);
         let mut setup = Setup::new(values, model, "marked unhealthy in the ring");
         setup.flaw = paused_in_other_ring(values);
-        setup.updates = Some(Updates {
-            interval,
-            fanout,
-            copies: values.number("retransmit-mult"),
-            probe: values.number("probe-interval"),
-            exchange: values.number("push-pull"),
-            is_over_tcp: true,
-        });
+        setup.updates = Some(updates);
         let why = "most of it is the rings, whose size depends on tokens and components that the check does not read";
         setup.traffic = Traffic::Unknown(why.to_owned());
         let why = "without a rejoin_interval above 0, no instance calls one that it has declared dead (the default configurations in the \

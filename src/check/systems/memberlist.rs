@@ -176,6 +176,7 @@ pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
 
     let (updates, nodes) = (updates_of(&room), values.given.nodes);
     let list = LIST_BYTES.0 + LIST_BYTES.1 * f64::from(nodes);
+    let exchanges = updates.exchange_among(nodes).map_or(0.0, f64::recip);
     room.probes = Some(Probes {
         suspicion: values.number_or("suspicion-mult", 4.0) * round / 1e3,
         longest: values.number_or("max-suspicion-mult", 6.0),
@@ -183,9 +184,8 @@ pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
         reconnect: None,
         sizes: Some(Sizes {
             message: MESSAGE_BYTES,
-            lists: updates
-                .exchange_among(nodes)
-                .map_or(0.0, |period| (list / period).round()),
+            lists: (list * exchanges).round(),
+            left_out: (2.0 * (exchanges - 1e3 / round)).max(0.0).round(),
         }),
     });
     let mut setup = Setup::new(values, Model::Room(room), "declared dead").counting(TRAFFIC);

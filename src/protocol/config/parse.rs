@@ -144,7 +144,14 @@ impl ProtocolConfig {
         let (name, version) = split_version(words.first().copied().unwrap_or_default());
         let Some(which) = named(Dissemination::EVERY, name) else {
             let all = names(Dissemination::ALL);
-            let why = format!("there is no protocol {name}; there are {all}");
+            let why = if named(Membership::ALL, name).is_some() {
+                let example = Dissemination::ALL[0].name;
+                format!(
+                    "{name} is a membership protocol, and follows one for news, as in protocol {example} over {name}; there are {all}"
+                )
+            } else {
+                format!("there is no protocol {name}; there are {all}")
+            };
             return Err(wrong(0, why));
         };
         let mut choice = Self::of(which);

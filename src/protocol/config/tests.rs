@@ -262,6 +262,10 @@ fn an_invalid_word_is_refused_at_its_position() {
             .sentence
             .starts_with("there is no protocol telepathy; there are ")
     }));
+    assert!(
+        read("memberlist")
+            .is_err_and(|error| error.sentence.contains("protocol flooding over memberlist"))
+    );
 }
 
 #[test]

@@ -116,7 +116,12 @@ fn what_a_verdict_leaves_out_is_said_beside_it() {
         (
             "HeartbeatInterval = 1m",
             "gossipsub (Go)",
-            "waits that long",
+            "check the value and its unit",
+        ),
+        (
+            "config.GossipInterval = 10 * time.Minute\nconfig.RetransmitMult = 2\nconfig.PushPullInterval = time.Hour",
+            "memberlist",
+            "some updates reach everyone only after",
         ),
     ] {
         let said = |text| {
@@ -286,4 +291,61 @@ fn traffic_is_that_of_the_size_that_was_asked_for() {
         other => panic!("{other:?}"),
     };
     assert!(lists(5_000) > 5.0 * lists(10));
+}
+
+#[test]
+fn exchanges_count_as_messages_however_often_they_come() {
+    let text = "--cluster.pushpull-interval=10ms";
+    let messages = first_outcome(&asked(text, "Alertmanager", among(3, 2.0))).messages;
+    assert!(
+        messages.is_some_and(|rate| (200.0..205.0).contains(&rate)),
+        "{messages:?}"
+    );
+}
+
+#[test]
+fn slow_gossip_is_restored_and_not_outwaited() {
+    let ring = "memberlist.rejoin_interval: 1m\nmemberlist.gossip_interval: 2m\nmemberlist.gossip_nodes: 1";
+    let pool = "gossip_lan { gossip_interval = \"30s\", gossip_nodes = 1, retransmit_mult = 1 }";
+
+    for (text, system, restored) in [(ring, "Loki", 2), (pool, "Consul", 3)] {
+        let answer = begun(asked(text, system, among(20, 3.0))).report();
+        let [advice] = &answer.advice[..] else {
+            panic!("{:?}", answer.advice)
+        };
+        let names: Vec<_> = advice.pastes().map(|paste| &paste.name).collect();
+        assert!(
+            names.len() >= restored && names[0].ends_with("gossip_interval"),
+            "{names:?}"
+        );
+        assert!(
+            advice.reason.starts_with("Your gossip is too slow"),
+            "{}",
+            advice.reason
+        );
+    }
+
+    let ring = begun(asked(ring, "Loki", among(20, 3.0))).report();
+    assert_eq!(
+        ring.pools[0].curve,
+        [],
+        "no pause is needed, so there is no chart of pauses"
+    );
+}
+
+#[test]
+fn a_value_beyond_the_simulation_is_refused_in_the_words_of_its_system() {
+    let answer = begun(asked(
+        "--cluster.gossip-interval=1h",
+        "Alertmanager",
+        among(3, 2.0),
+    ))
+    .report();
+    assert!(
+        answer
+            .sentence
+            .contains("gossip-interval is 1h, and the simulation can have 0ms to"),
+        "{}",
+        answer.sentence
+    );
 }
