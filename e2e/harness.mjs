@@ -57,6 +57,7 @@ const MIME = {
  * Serves dist/, or another built site, on a free port. Each rule changes the responses to the paths that its `match` fits:
  * `hold` (a promise to await before the response), `pause` (a promise to await after half of the body), `delay` (ms),
  * `status`, `body`, `headers`, `gzip: true`, `cut: true` (the connection breaks after half of the body).
+ * `file` maps the path to that of another file, `rewrite` changes the text, and `redirect` maps the path to that of a 308.
  * Assigning another `dist` updates the site.
  */
 export async function serve(rules = [], dist = DIST) {
@@ -67,9 +68,13 @@ export async function serve(rules = [], dist = DIST) {
     if (rule.delay || LAG) await sleep((rule.delay ?? 0) + Math.random() * LAG);
     await rule.hold;
 
-    const file = pathname.startsWith(BASE) && fileOf(site.dist, pathname.slice(BASE.length));
+    if (rule.redirect) return response.writeHead(308, { location: rule.redirect(pathname) }).end();
+
+    const path = rule.file?.(pathname) ?? pathname;
+    const file = path.startsWith(BASE) && fileOf(site.dist, path.slice(BASE.length));
     if (!file || rule.status >= 400) return response.writeHead(rule.status ?? 404).end();
     let body = rule.body ?? readFileSync(file);
+    if (rule.rewrite) body = Buffer.from(rule.rewrite(body.toString()));
     const headers = { "content-type": MIME[extname(file)] ?? "application/octet-stream", ...rule.headers };
     if (rule.gzip) {
       body = gzipSync(body);

@@ -86,6 +86,26 @@ test("loading: a stalled download says so, and goes on or can be tried again", a
   }
 });
 
+test("loading: a stall before the loader runs is reported too, and the page goes on", async ({ newPage, serve }) => {
+  for (const match of [/\.css$/, /boot-\w+\.js$/]) {
+    const rest = gate();
+    const site = await serve([{ match, hold: rest.promise }]);
+    const page = await newPage({ site, path: null });
+    await page.clock.install();
+    await page.goto(`${site.url}?explore`, { waitUntil: "commit" });
+    await becomes(async () => {
+      await page.clock.fastForward(15_000);
+      return page.evaluate(() => document.getElementById("loading")?.innerText ?? "");
+    }, /has stalled/);
+    // A browser that still waits for the style sheet takes no picture.
+    await page.screenshot();
+    assert.equal(await page.locator("#app > .app").count(), 0);
+
+    rest.open();
+    await page.locator("#loading").waitFor({ state: "detached" });
+  }
+});
+
 test("loading: trying again without a connection keeps the page and its button", async ({ newPage, serve }) => {
   const site = await serve([{ match: WASM, cut: true }]);
   const page = await newPage({ site, allow: [/./] });

@@ -85,3 +85,33 @@ test("manual: without a connection it opens and is searched, with the pictures t
   await becomes(() => title(page), "For teachers");
   await find(page, "fingerprint", "Glossary › Fingerprint");
 });
+
+/** The habits of two hosts, by their documentation. Both answer for a page without its ".html". */
+const SHORT = { match: /\/manual[\w-]*$/, file: (path) => `${path}.html` };
+const HOSTS = {
+  "Cloudflare Pages": [SHORT, { match: /manual.*\.html$/, redirect: (path) => path.replace(".html", "") }],
+  Netlify: [
+    SHORT,
+    {
+      match: /\/(manual[\w-]*(\.html)?)?$/,
+      rewrite: (html) => html.replace(/<a href="\.\/([\w-]+)\.html([^"]*)"/g, "<a href='$1$2'"),
+    },
+  ],
+};
+
+for (const [host, rules] of Object.entries(HOSTS)) {
+  test(`manual: all of it opens without a connection on a host like ${host}`, async ({ newPage, serve }) => {
+    const site = await serve(rules);
+    const page = await open(newPage, { site, isKept: true, allow: [/ERR_CONNECTION_REFUSED|ERR_FAILED/] });
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    await page.goto(`${site.url}manual.html`);
+    await page.getByRole("link", { name: "Glossary" }).click();
+    await becomes(() => title(page), "Glossary");
+
+    site.close();
+    await page.reload();
+    await becomes(() => title(page), "Glossary");
+    await page.locator(".contents").getByRole("link", { name: "References" }).click();
+    await becomes(() => title(page), "References");
+  });
+}

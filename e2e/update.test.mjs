@@ -11,6 +11,8 @@ import { becomes, open } from "./page.mjs";
 
 const DIST = new URL("../dist/", import.meta.url);
 
+const RELEASED_WORKER = readFileSync(new URL("../tests/released/d166828/offline.js", import.meta.url));
+
 /** The caching headers of GitHub Pages. */
 const KEPT = { "last-modified": new Date("2020-02-02").toUTCString(), etag: '"5e36"', "cache-control": "max-age=600" };
 
@@ -43,7 +45,7 @@ function testUpdate(name, rules, act) {
     const next = nextVersion();
     try {
       const site = await serve(rules);
-      await act({ newPage, site, update: () => (site.dist = next.dist) });
+      await act({ newPage, site, rules, update: () => (site.dist = next.dist) });
     } finally {
       next.remove();
     }
@@ -117,6 +119,53 @@ for (const [what, match] of [
     assert.notEqual(await version(page), before);
   });
 }
+
+test("update: where the host sends its page for a missing loader, the page reloads once, and says so", async ({
+  newPage,
+  serve,
+}) => {
+  const site = await serve([{ match: /boot-\w+\.js$/, file: (path) => path.replace(/boot.*/, "") }]);
+  const page = await newPage({ site, allow: [/SyntaxError|Unexpected token|MIME/] });
+  await page.getByText("A part of Watercooler is missing.").waitFor();
+  assert.ok(await isReloaded(page));
+  assert.equal(await page.getByRole("alertdialog").count(), 0);
+});
+
+testUpdate(
+  "two workers that store a release at once keep the one before",
+  [],
+  async ({ newPage, site, update, rules }) => {
+    rules.push({ match: /offline\.js$/, body: RELEASED_WORKER });
+    const page = await newPage({ site, isKept: true });
+    const first = await version(page);
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+
+    // Both workers wait halfway for a page of the manual.
+    const waiting = [];
+    rules[0] = {
+      match: /manual-glossary/,
+      get hold() {
+        return new Promise((resolve) => waiting.push(resolve));
+      },
+      headers: { "cache-control": "no-store" },
+    };
+    update();
+    await page.reload();
+    await version(page);
+    await page.evaluate(async () => void (await navigator.serviceWorker.getRegistration()).update());
+    await becomes(() => waiting.length, 2);
+    rules.pop();
+    for (const release of waiting) release();
+
+    await becomes(
+      () => page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration()).waiting)),
+      true,
+    );
+    await becomes(() => page.evaluate(async () => (await caches.keys()).length), 2);
+    await becomes(() => storedVersions(page, site), 2);
+    assert.ok(await page.evaluate(async (url) => Boolean(await caches.match(url)), first));
+  },
+);
 
 test("update: a page without its files says so, and reloads only once", async ({ newPage, serve }) => {
   let release;

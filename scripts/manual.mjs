@@ -145,5 +145,7 @@ for (const [name, content] of files) {
   writeFileSync(join(site, name), content);
   checksum.update(content);
 }
-const help = `<link rel="help" href="./${START}" data-edition="${checksum.digest("hex").slice(0, 8)}">`;
+const pages = [...files.keys()].filter((name) => name.endsWith(".html") && name !== RELEASED);
+const [edition, stems] = [checksum.digest("hex").slice(0, 8), pages.map((name) => posix.basename(name, ".html"))];
+const help = `<link rel="help" href="./${START}" data-edition="${edition}" data-pages="${stems.join(" ")}">`;
 writeFileSync(join(site, "index.html"), app.replace(/(<link rel="help"[^>]*>)?(?=<link rel="license")/, help));

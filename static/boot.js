@@ -89,7 +89,7 @@ function showProgress(bytes) {
   }
 
   const stalled = "The download has stalled. It goes on when the connection is back.";
-  hideProblem();
+  if (bytes > 0) hideProblem();
   clearTimeout(stallTimer);
   stallTimer = setTimeout(showProblem, STALLED_AFTER, stalled, retryButton());
 }
@@ -118,6 +118,12 @@ async function download() {
 
   if (received < size) throw new Error(`The download ended after ${received} of ${size} bytes.`);
   return { program };
+}
+
+/** Waits for the style sheets that index.html has stopped waiting for. */
+function styles() {
+  const late = [...document.querySelectorAll("[rel=stylesheet]")].filter((link) => !link.sheet);
+  return Promise.all(late.map((link) => new Promise((loaded) => link.addEventListener("load", loaded))));
 }
 
 /** Starts a web worker with the program of this page, which is already compiled. */
@@ -176,7 +182,7 @@ async function boot() {
 
   let glue, app;
   try {
-    [glue, app] = await Promise.all([import(fromPage(js)), download()]);
+    [glue, app] = await Promise.all([import(fromPage(js)), download(), styles()]);
   } catch (cause) {
     if ((await isOutdated()) && window.renew()) return undefined;
     // A TypeError means that no response could be read. Any response, even an error, shows that the page may read its files.

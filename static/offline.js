@@ -10,7 +10,7 @@ const PAGE = registration.scope;
 /** The caches of this page: other pages of the same site have theirs. */
 const PREFIX = `watercooler ${PAGE} `;
 const NAMED = /[\w.-]+-[0-9a-f]{16}\w*\.\w+/g;
-/** The first page of the manual, which links to the others. */
+/** The first page of the manual. */
 const MANUAL = `${PAGE}manual.html`;
 /** The files that a page of the manual links to. Its text can name others, which need not exist. */
 const LINKED = /(?<="\.\/)[\w-]+\.\w+/g;
@@ -51,40 +51,66 @@ async function kept(url) {
 
 const asPage = (text) => new Response(text, { headers: { "content-type": "text/html; charset=utf-8" } });
 
-/** Stores a file, and returns the names of those that it refers to. */
-async function store(cache, url) {
+/** Fetches a file whole; returns it, and the names of those that it refers to. */
+async function load(url) {
   const isPage = url.endsWith(".html");
   const content = await (isPage ? fetch(url, { cache: "no-cache" }) : ((await caches.match(url)) ?? download(url)));
   if (!content.ok || (await isStandIn(url, content))) throw new Error(`The host lacks ${url}`);
   const text = /\.(js|css|html)$/.test(url) ? await content.clone().text() : "";
   // Some hosts redirect to the address without ".html", and browsers refuse a redirected response for a visit.
-  await cache.put(url, isPage ? asPage(text) : content);
-  return text.match(isPage ? LINKED : NAMED) ?? [];
+  return { file: isPage ? asPage(text) : content, names: text.match(isPage ? LINKED : NAMED) ?? [] };
 }
 
-/** Stores the page with the manual and all files that they refer to. It comes last: a version without it is incomplete. */
+/** Returns the pages of the manual, which the build lists in the app's page: some hosts rewrite the links between them. */
+const manualPages = (page) =>
+  (/ data-pages="([^"]*)"/.exec(page)?.[1] ?? "manual").split(" ").map((name) => `${name}.html`);
+
+/** Returns whether a page is the newest that is kept, with all of its manual. An earlier release of this worker may have kept less. */
+async function isKept(page) {
+  const manual = await Promise.all(manualPages(page).map((name) => kept(PAGE + name)));
+  return page === (await (await kept(PAGE))?.text()) && manual.every(Boolean);
+}
+
+/** Deletes half copies, second copies, and all but the last versions. The page comes last, so a copy without it is not whole. */
+async function dropOld() {
+  const pages = new Set();
+  for (const name of (await versions()).reverse()) {
+    const page = await (await (await caches.open(name)).match(PAGE))?.text();
+    if (!page || pages.has(page) || pages.size === VERSIONS) await caches.delete(name);
+    else pages.add(page);
+  }
+}
+
+/**
+ * Stores the page with the manual and all files that they refer to. Nothing is written before all have arrived: an earlier release of this
+ * worker may run meanwhile, and would count half a copy as a version. If one is missing, the next visit tries again.
+ */
 async function keep(page) {
   // Something else has moved to this address.
   if (!isApp(page)) return registration.unregister();
-  // An earlier release of this worker may have kept the same page without the manual.
-  if (page === (await (await kept(PAGE))?.text()) && (await kept(MANUAL))) return undefined;
+  if (await isKept(page)) return undefined;
 
-  const name = PREFIX + Date.now();
-  const cache = await caches.open(name);
-  try {
-    // The loop also comes to the files that it adds.
-    const files = new Set([...(page.match(NAMED) ?? []), "manual.html"]);
-    for (const file of files) {
-      // Pictures are not worth the download: those of the manual are kept once they are seen.
-      if (file.startsWith("picture-")) continue;
-      for (const other of await store(cache, PAGE + file)) files.add(other);
-    }
-    await cache.put(PAGE, asPage(page));
-  } catch {
-    // The connection was lost, or the site is being updated: the next visit tries again.
-    return caches.delete(name);
+  // The loop also comes to the names that it adds.
+  const [names, files] = [new Set([...(page.match(NAMED) ?? []), ...manualPages(page)]), new Map()];
+  for (const name of names) {
+    // Pictures are not worth the download: those of the manual are kept once they are seen.
+    if (name.startsWith("picture-")) continue;
+    const loaded = await load(PAGE + name);
+    files.set(PAGE + name, loaded.file);
+    for (const other of loaded.names) names.add(other);
   }
-  return Promise.all((await versions()).slice(0, -VERSIONS).map((old) => caches.delete(old)));
+  files.set(PAGE, asPage(page));
+
+  return navigator.locks.request(PREFIX, async () => {
+    if (await isKept(page)) return;
+    await dropOld();
+    try {
+      const cache = await caches.open(PREFIX + Date.now());
+      for (const [url, file] of files) await cache.put(url, file);
+    } finally {
+      await dropOld();
+    }
+  });
 }
 
 /** Deletes the versions in which an earlier release of this worker has kept a stand-in. */
@@ -125,9 +151,9 @@ async function visitApp(event) {
   return answerOr(answer, await kept(PAGE));
 }
 
-/** The first page stands in for a released address, whose anchors it knows. */
+/** The first page stands in for a released address, whose anchors it knows. Some hosts leave out ".html". */
 async function visitManual(url, request) {
-  const page = (await kept(url)) ?? (await kept(MANUAL));
+  const page = (await kept(url.replace(/(\.html)?$/, ".html"))) ?? (await kept(MANUAL));
   return answerOr(fetch(request), page);
 }
 
@@ -151,7 +177,7 @@ addEventListener("fetch", (event) => {
   if (method !== "GET" || !path.startsWith(PAGE)) return;
   if (mode === "navigate" && [PAGE, `${PAGE}index.html`].includes(path)) {
     event.respondWith(visitApp(event));
-  } else if (path.startsWith(`${PAGE}manual`) && path.endsWith(".html")) {
+  } else if (/^manual[\w-]*(\.html)?$/.test(path.slice(PAGE.length))) {
     event.respondWith(visitManual(path, event.request));
   } else if (path.match(NAMED)) {
     event.respondWith(caches.match(path).then((file) => file ?? fetchFile(path, event)));
