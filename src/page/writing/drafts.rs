@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Writing;
 use super::assignment::{Assignment, beginning};
-use super::protocol_script::ProtocolScript;
+use super::protocol_script::{ProtocolScript, is_unedited};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::protocol::script::{EXAMPLES, Program};
@@ -92,6 +92,27 @@ impl Draft {
     /// Returns whether it is the script of the built-in exercise's optional step.
     fn is_puzzle(&self) -> bool {
         self.exercise == Assignment::BuiltIn && self.stem() == PUZZLE_NAME
+    }
+
+    /// Returns the built-in protocol whose script it began as.
+    fn protocol(&self) -> Option<ProtocolScript> {
+        ProtocolScript::all()
+            .find(|it| self.exercise == Assignment::Free && it.draft_name() == self.stem())
+    }
+
+    /// Returns it with today's text, if it is a copy of an example or of a protocol's script that was never edited.
+    fn renewed(mut self) -> Self {
+        let example = EXAMPLES
+            .iter()
+            .find(|(name, _)| *name == self.name)
+            .map(|(_, code)| *code);
+        let current = example.or(self.protocol().map(ProtocolScript::code));
+        if let Some(current) =
+            current.filter(|it| self.code.trim() != it.trim() && is_unedited(&self.code, it))
+        {
+            current.clone_into(&mut self.code);
+        }
+        self
     }
 
     /// Returns the name without the number of a copy.
@@ -272,9 +293,7 @@ impl Drafts {
 
     /// Returns the built-in protocol whose script the open draft began as.
     pub(crate) fn protocol(&self) -> Option<ProtocolScript> {
-        let draft = &self.open.draft;
-        ProtocolScript::all()
-            .find(|it| draft.exercise == Assignment::Free && it.draft_name() == draft.stem())
+        self.open.draft.protocol()
     }
 
     /// Opens the script of the optional step, with the changes that the user has made to it, or goes back to the draft before.
@@ -500,7 +519,7 @@ impl Drafts {
     /// Returns the draft at a key; `None` also if it is damaged or of a later version.
     fn stored(&self, key: &str) -> Option<Draft> {
         let draft: Draft = serde_json::from_str(&self.shared.get(key)?).ok()?;
-        (draft.version == VERSION && draft.key() == key).then_some(draft)
+        (draft.version == VERSION && draft.key() == key).then(|| draft.renewed())
     }
 
     /// Returns the drafts that wait to be stored.

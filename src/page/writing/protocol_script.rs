@@ -1,11 +1,29 @@
 //! A built-in protocol as a script to read and to change: its draft, its room, and the faults that it is searched with.
 
+use crate::base::rng::{Fingerprint, Seed};
 use crate::command::Command;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, TeachingScript, entries};
 use crate::scenario::showcase::Showcase;
 use crate::search::Faults;
 use crate::teaching::exercise::PROTOCOL_NAME;
+
+/// A line for each script: its file, and the hash of each text that it has had in a release or has now.
+const RELEASED: &str = include_str!("released_scripts.txt");
+
+fn hash(code: &str) -> String {
+    let mut hash = Fingerprint::new(Seed(0));
+    hash.add_text(code.trim());
+    hash.to_string()
+}
+
+/// Returns whether some code is a released text of the script whose text is now `current`.
+pub(super) fn is_unedited(code: &str, current: &str) -> bool {
+    let hashes = [hash(code), hash(current)];
+    RELEASED
+        .lines()
+        .any(|line| hashes.iter().all(|hash| line.contains(hash)))
+}
 
 /// A built-in protocol that has a script.
 #[derive(Clone, Copy, Debug)]

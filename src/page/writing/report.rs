@@ -133,7 +133,7 @@ fn common_failure(grading: &Grading) -> Option<Row> {
     } else if grading.reason_nothing_runs().is_some() {
         "The script has another question"
     } else if report.mistake.is_some() && is_common() {
-        "The code has a mistake"
+        "The code has an error"
     } else {
         return None;
     };

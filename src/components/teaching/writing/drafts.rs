@@ -83,8 +83,11 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
                 >
                     { "Delete" }
                 </button>
-                { paragraph("group", "Change a protocol that works") }
-                { for examples }
+                // They would solve an exercise.
+                if view.assignment == Assignment::Free {
+                    { paragraph("group", "Change a protocol that works") }
+                    { for examples }
+                }
             </Popover>
         </>
     }

@@ -377,3 +377,26 @@ fn the_script_of_a_protocol_keeps_its_changes_and_its_room() {
     tab.drafts.open_example(0);
     assert_eq!(tab.drafts.protocol(), None);
 }
+
+#[test]
+fn a_copy_that_was_never_edited_gives_way_to_the_current_script() {
+    let released = include_str!("../../../../tests/released/c190ec9/infect-and-die.rhai");
+    let protocol = ProtocolScript::all()
+        .find(|it| it.code() == EXAMPLES[1].1)
+        .unwrap();
+    let opened = |code: &str| {
+        let mut tab = Tab::new(&Memory::default());
+        tab.drafts
+            .add(Draft::main(Assignment::Free).beside(&protocol.draft_name(), code));
+        tab.reload();
+        tab.drafts.open_protocol(protocol);
+        let view = tab.drafts.view();
+        (view.code, view.notice.is_some())
+    };
+
+    assert_ne!(released, protocol.code());
+    assert_eq!(opened(released), (protocol.code().to_owned(), false));
+    for edited in [&format!("{released}// mine"), EXAMPLES[0].1] {
+        assert_eq!(opened(edited), (edited.to_owned(), true));
+    }
+}

@@ -334,3 +334,16 @@ fn the_detectors_do_not_solve_the_challenge() {
         );
     }
 }
+
+#[test]
+fn the_text_of_each_script_is_listed_for_later_releases() {
+    for script in ProtocolScript::all() {
+        let code = script.code();
+        assert!(
+            is_unedited(code, code),
+            "add {} to the line of {} in released_scripts.txt",
+            hash(code),
+            script.title()
+        );
+    }
+}
