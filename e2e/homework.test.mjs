@@ -67,10 +67,72 @@ test("homework: a student plays without a solution, and the wins come back with 
   await name.fill("s1043");
   assert.equal(await total(page), "0 of 2 solved");
   await page.reload();
+  await button(page, "S 1042 (1 solved)").click();
+  assert.equal(await name.inputValue(), "S 1042");
   await name.fill("s1042");
   assert.equal(await total(page), "1 of 2 solved");
   await look(page, "list");
   assert.equal(await download(page, "Download to hand in"), FILE);
+});
+
+/** Opens the homework's first puzzle under the name of `FILE`. */
+async function begin(page) {
+  await page.getByLabel("Your name or number").fill("s1042");
+  await page.getByRole("button", { name: "One pair of scissors" }).click();
+}
+
+test("homework: a tab shows and downloads what another has won", async ({ newPage }) => {
+  const page = await open(newPage, { path: LINK });
+  await page.getByLabel("Your name or number").fill("s1042");
+  const [other, deaf] = [await page.context().newPage(), await page.context().newPage()];
+  // Like a tab that sleeps, it hears of no change.
+  await deaf.addInitScript(() => addEventListener("storage", (event) => event.stopImmediatePropagation()));
+  for (const tab of [deaf, other]) await tab.goto(page.url());
+  assert.equal(await total(deaf), "0 of 2 solved");
+
+  await begin(other);
+  await win(other);
+  await becomes(() => total(page), "1 of 2 solved");
+  assert.equal(await download(deaf, "Download to hand in"), FILE);
+});
+
+test("homework: without storage the page warns before play, and asks before a win is lost", async ({ newPage }) => {
+  const page = await open(newPage, {
+    path: LINK,
+    init: () => Object.defineProperty(window, "localStorage", { value: null }),
+  });
+  const warning = page.getByText("This browser does not store your wins.");
+  const asks = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  await warning.waitFor();
+
+  await begin(page);
+  await warning.waitFor();
+  assert.equal(await asks(), false);
+  await win(page);
+  assert.equal(await asks(), true);
+  await button(page, "Back to the list").click();
+  assert.equal(await download(page, "Download to hand in"), FILE);
+  assert.equal(await asks(), false);
+});
+
+test("homework: marking has its own view, which takes a zip and leads back", async ({ newPage }) => {
+  const page = await open(newPage, { path: LINK });
+  assert.equal(await button(page, "Add files…").count(), 0);
+  await button(page, "Mark this homework").click();
+  await page.reload();
+  await button(page, "Add files…").waitFor();
+  await look(page, "marking");
+
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Add files…").click()]);
+  await chooser.setFiles(fileURLToPath(new URL("../tests/homework/week-3.zip", import.meta.url)));
+  await page.getByText("Left out 2 files from the course site").waitFor();
+  assert.match(await page.locator("tbody").innerText(), /^s1042\s+1 of 2/);
+  await look(page, "zip");
+
+  await button(page, "Back to the homework").click();
+  await button(page, "Download to hand in").waitFor();
+  await page.goBack();
+  await page.getByText("1 student.").waitFor();
 });
 
 test("homework: a dropped folder gives a table, a CSV and replays", async ({ newPage }) => {

@@ -1,5 +1,6 @@
 //! Access to the browser: clock, storage, address, files, focus and entropy.
 
+use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, JsString, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -200,6 +201,13 @@ fn try_focus(id: String, retries: u32) {
         }
     })
     .forget();
+}
+
+/// Makes the browser ask before the page is closed. Keep it only while there is something to lose: browsers keep no page with such a
+/// listener for the Back button.
+pub(super) fn ask_before_leaving() -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default)
 }
 
 /// Draws a random seed.

@@ -1,5 +1,6 @@
 //! Leads a student through a homework, and keeps the moves of all wins.
 
+use gloo_events::EventListener;
 use yew::prelude::*;
 
 use super::App;
@@ -8,7 +9,7 @@ use super::marking::MarkingDesk;
 use crate::components::teaching::homework::HomeworkPage;
 use crate::page::action::HomeworkAction;
 use crate::page::route::Route;
-use crate::page::wins::{STUDENT_KEY, Wins, play_key};
+use crate::page::wins::{STUDENT_KEY, Wins, can_store, play_key};
 use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::homework::{Homework, Student};
 
@@ -16,6 +17,10 @@ pub(super) struct HomeworkState {
     /// The text in the field for the student's name.
     typed_name: String,
     wins: Wins,
+    /// Whether the storage took a trial when the screen was opened.
+    is_storage_usable: bool,
+    /// Makes the browser ask before the page is closed, while a win is neither stored nor downloaded.
+    leave_guard: Option<EventListener>,
 }
 
 impl HomeworkState {
@@ -26,7 +31,20 @@ impl HomeworkState {
                 .or_else(|| Area::Shared.get(STUDENT_KEY))
                 .unwrap_or_default(),
             wins: Wins::default(),
+            is_storage_usable: true,
+            leave_guard: None,
         }
+    }
+
+    pub(super) fn try_storage(&mut self) {
+        self.is_storage_usable = can_store(&Area::Shared);
+    }
+
+    /// Returns a warning if wins are lost with the page.
+    pub(super) fn warning(&self) -> Option<&'static str> {
+        let warning = "This browser does not store your wins. Press Download to hand in, below the list, before you close \
+            or reload the page.";
+        (!self.is_storage_usable || !self.wins.are_all_stored()).then_some(warning)
     }
 
     pub(super) fn student(&self) -> Option<Student> {
@@ -50,12 +68,27 @@ impl App {
             }
             HomeworkAction::Play(index) => self.go(Route::Homework(homework, Some(index))),
             HomeworkAction::List => self.go(Route::Homework(homework, None)),
+            HomeworkAction::HandIn => self.download_wins(&homework),
+            HomeworkAction::Mark => self.go(Route::Marking(homework)),
             HomeworkAction::Download {
                 name,
                 media_type,
                 text,
             } => self.saved(&name, browser::download(&name, media_type, &text)),
         }
+    }
+
+    fn download_wins(&mut self, homework: &Homework) {
+        let Some(student) = self.homework.student() else {
+            return;
+        };
+
+        let hand_in = self.homework.wins.hand_in(&Area::Shared, homework, student);
+        let outcome = browser::download(&hand_in.file_name(), "text/plain", &hand_in.text());
+        if outcome.is_ok() {
+            self.homework.leave_guard = None;
+        }
+        self.saved(&hand_in.file_name(), outcome);
     }
 
     /// Returns the key of the user's play in the open puzzle, in the tab's storage.
@@ -75,6 +108,12 @@ impl App {
                 room,
                 moves,
             );
+        }
+
+        if self.route.homework().is_some() && !self.homework.wins.are_all_stored() {
+            self.homework
+                .leave_guard
+                .get_or_insert_with(browser::ask_before_leaving);
         }
     }
 
@@ -96,14 +135,16 @@ impl App {
         let HomeworkState {
             typed_name, wins, ..
         } = &self.homework;
+        let is_open = matches!(self.route, Route::Marking(_));
         html! {
-            <MarkingDesk key={homework.options()} dispatch={&self.dispatch} homework={homework.clone()}>
+            <MarkingDesk key={homework.options()} dispatch={&self.dispatch} homework={homework.clone()} {is_open}>
                 <HomeworkPage
                     dispatch={&self.dispatch}
                     homework={homework.clone()}
                     typed_name={typed_name.clone()}
                     hand_in={Student::named(typed_name).map(|student| wins.hand_in(&Area::Shared, homework, student))}
-                    are_wins_stored={wins.are_all_stored()}
+                    on_device={wins.of_all(&Area::Shared, homework)}
+                    warning={self.homework.warning()}
                 />
             </MarkingDesk>
         }

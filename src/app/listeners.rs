@@ -8,6 +8,8 @@ use yew::prelude::*;
 use super::browser::window;
 use super::{App, Msg, browser};
 use crate::page::action::{Action, BarAction};
+use crate::page::lesson::progress;
+use crate::page::wins::is_of_win;
 
 pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener> {
     let (link, options) = (
@@ -57,6 +59,7 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
             app.leave_link_for_reload();
         }
     }));
+    listeners.push(listen_for_wins(ctx));
     let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> Msg| {
         let link = ctx.link().clone();
         let send = move |event: &Event| link.send_message(message(event));
@@ -92,6 +95,19 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         }
     }
     listeners
+}
+
+/// Draws the page again when another tab has stored a win. Other keys are ignored, or two tabs would keep each other storing their runs.
+fn listen_for_wins(ctx: &Context<App>) -> EventListener {
+    let link = ctx.link().clone();
+    EventListener::new(&window(), "storage", move |event| {
+        let key = js_sys::Reflect::get(event, &"key".into())
+            .ok()
+            .and_then(|key| key.as_string());
+        if key.is_none_or(|key| is_of_win(&key) || key == progress::KEY) {
+            link.send_message(Msg::System);
+        }
+    })
 }
 
 /// Accepts files dropped anywhere on the page.

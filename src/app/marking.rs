@@ -3,12 +3,15 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::File;
+use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::components::teaching::homework::marking::{before_marking, marks_page};
-use crate::page::action::Action;
+use super::browser::document;
+use crate::components::teaching::homework::marking::{marks_page, students_page};
+use crate::page::action::{Action, HomeworkAction};
 use crate::page::marking::Marking;
 use crate::teaching::homework::Homework;
+use crate::teaching::homework::files::{GivenFile, unpacked};
 
 use files::Source;
 
@@ -18,7 +21,8 @@ mod files;
 pub(super) struct MarkingDeskProps {
     pub dispatch: Callback<Action>,
     pub homework: Homework,
-    /// The student's side, which is shown until there are files.
+    pub is_open: bool,
+    /// The student's side, which is shown otherwise.
     pub children: Html,
 }
 
@@ -26,10 +30,7 @@ pub(super) enum MarkingMsg {
     Given(Vec<Source>),
     /// So many files were found in what was given.
     Found(usize),
-    Read {
-        path: String,
-        bytes: Option<Vec<u8>>,
-    },
+    Read(GivenFile),
 }
 
 pub(super) struct MarkingDesk {
@@ -73,26 +74,18 @@ impl Component for MarkingDesk {
     fn update(&mut self, ctx: &Context<Self>, msg: MarkingMsg) -> bool {
         match msg {
             MarkingMsg::Given(sources) => {
-                let link = ctx.link().clone();
-                // The browser draws and takes input while it reads the next file.
-                wasm_bindgen_futures::spawn_local(async move {
-                    let files = files::unfolded(sources).await;
-                    link.send_message(MarkingMsg::Found(files.len()));
-                    for file in files {
-                        link.send_message(MarkingMsg::Read {
-                            path: file.path(),
-                            bytes: file.bytes().await,
-                        });
-                    }
-                });
+                ctx.props()
+                    .dispatch
+                    .emit(Action::Homework(HomeworkAction::Mark));
+                wasm_bindgen_futures::spawn_local(read(sources, ctx.link().clone()));
             }
             MarkingMsg::Found(count) => {
                 let new = || Marking::new(ctx.props().homework.clone());
                 self.marking.get_or_insert_with(new).found += count;
             }
-            MarkingMsg::Read { path, bytes } => {
+            MarkingMsg::Read(file) => {
                 if let Some(marking) = &mut self.marking {
-                    marking.mark(&path, bytes.as_deref());
+                    marking.mark(file);
                 }
             }
         }
@@ -104,9 +97,33 @@ impl Component for MarkingDesk {
             |files: Vec<File>| MarkingMsg::Given(files.into_iter().map(Source::File).collect());
         let (props, on_files) = (ctx.props(), ctx.link().callback(give));
 
-        match &self.marking {
-            Some(marking) => marks_page(&props.dispatch, marking, &on_files),
-            None => before_marking(props.children.clone(), &on_files),
+        if props.is_open {
+            marks_page(
+                &props.dispatch,
+                &props.homework,
+                self.marking.as_ref(),
+                &on_files,
+            )
+        } else {
+            students_page(&props.dispatch, props.children.clone())
+        }
+    }
+}
+
+/// Sends the files to the desk, one by one.
+async fn read(sources: Vec<Source>, desk: Scope<MarkingDesk>) {
+    let sources = files::unfolded(sources).await;
+    desk.send_message(MarkingMsg::Found(sources.len()));
+
+    for source in sources {
+        let inside = unpacked(&source.path(), source.bytes().await);
+        desk.send_message(MarkingMsg::Found(inside.len() - 1));
+        for (index, file) in inside.into_iter().enumerate() {
+            // Timers are slow in a tab that is out of sight.
+            if index > 0 && !document().hidden() {
+                files::pause().await;
+            }
+            desk.send_message(MarkingMsg::Read(file));
         }
     }
 }

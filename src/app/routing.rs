@@ -113,6 +113,9 @@ impl App {
     }
 
     fn open_screen(&mut self) {
+        if self.route.homework().is_some() {
+            self.homework.try_storage();
+        }
         if let Some(lesson) = self.route.lesson(self.homework.student().as_ref()) {
             return self.open_lesson(lesson);
         }
@@ -131,6 +134,7 @@ impl App {
         }
         self.say(match &self.route {
             Route::Homework(homework, _) => format!("{}.", homework.title()),
+            Route::Marking(homework) => format!("Marks for {}.", homework.title()),
             Route::PlanEnd(_) => "That was the last part.".to_owned(),
             _ => format!("{}.", place.label()),
         });

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use gloo_events::{EventListener, EventListenerOptions};
+use gloo_events::EventListener;
 use yew::prelude::*;
 
 use super::browser::Area;
@@ -80,18 +80,11 @@ impl WritingState {
         }
     }
 
-    /// Listens only while there is something to lose: browsers keep no page with such a listener for the Back button.
     fn guard_unsaved_drafts(&mut self) {
-        let ask = || {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(
-                &browser::window(),
-                "beforeunload",
-                options,
-                Event::prevent_default,
-            )
-        };
-        self.leave_guard = self.drafts.unsaved_names().map(|_| ask());
+        self.leave_guard = self
+            .drafts
+            .unsaved_names()
+            .map(|_| browser::ask_before_leaving());
     }
 
     /// Forgets what belonged to the run that is being replaced.
@@ -414,7 +407,7 @@ impl App {
         self.trace(None);
         match self.writing_in_room() {
             Some(writing) => writing.note_error(mistake),
-            None => self.refuse(format!("the script has a mistake: {mistake}")),
+            None => self.refuse(format!("the script has an error: {mistake}")),
         }
     }
 

@@ -5,16 +5,25 @@ use super::text::printable;
 /// The characters with which a formula begins, also in their wide forms.
 const FORMULA_SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
-/// Writes a cell on one line. A text that a spreadsheet would compute gets an apostrophe in front; a negative number stays a number.
-fn cell(text: &str) -> String {
-    let text = printable(text);
+/// Puts an apostrophe before a text that a spreadsheet would compute; a negative number stays a number.
+fn guarded(text: &str) -> String {
     let is_negative = text.starts_with('-') && text.parse().is_ok_and(f64::is_finite);
-    let is_formula = text.trim_start().starts_with(FORMULA_SIGNS) && !is_negative;
-    let guard = if is_formula { "'" } else { "" };
-    if text.contains([',', '"']) {
-        format!("\"{guard}{}\"", text.replace('"', "\"\""))
+    let start = text.trim_start_matches(|it: char| it == '"' || it.is_whitespace());
+    if start.starts_with(FORMULA_SIGNS) && !is_negative {
+        format!("'{text}")
     } else {
-        format!("{guard}{text}")
+        text.to_owned()
+    }
+}
+
+/// Writes a cell on one line. Some spreadsheets begin a new cell at each semicolon.
+fn cell(text: &str) -> String {
+    let parts: Vec<String> = printable(text).split(';').map(guarded).collect();
+    let text = parts.join(";");
+    if text.contains([',', '"']) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text
     }
 }
 
@@ -32,6 +41,14 @@ pub(crate) fn row(texts: &[impl AsRef<str>]) -> String {
 /// Writes a heading and the rows below it.
 pub(crate) fn table(heading: &[&str], rows: impl Iterator<Item = impl AsRef<[String]>>) -> String {
     rows.fold(row(heading), |text, cells| text + &row(cells.as_ref()))
+}
+
+/// Returns whether a text begins with these headings, also after a spreadsheet has saved it.
+pub(crate) fn begins_with(text: &str, headings: &[&str]) -> bool {
+    let cells = text
+        .split([',', ';', '\t'])
+        .map(|cell| cell.trim_matches('"'));
+    cells.take(headings.len()).eq(headings.iter().copied())
 }
 
 #[cfg(test)]
@@ -53,6 +70,9 @@ mod tests {
             ("\t=1", "' =1"),
             ("\u{200b}=1", "'=1"),
             ("＝1", "'＝1"),
+            ("x;=1+1", "x;'=1+1"),
+            ("a; @b;c", "a;' @b;c"),
+            ("x;\"=1", "\"x;'\"\"=1\""),
             ("-3", "-3"),
             ("-0.25", "-0.25"),
             ("-1e-7", "-1e-7"),

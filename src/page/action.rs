@@ -193,9 +193,13 @@ pub enum HomeworkAction {
     Name(String),
     /// Opens a puzzle in the student's room, by its index in the homework.
     Play(usize),
-    /// Leaves a puzzle for the list.
+    /// Leaves a puzzle or the marks for the list.
     List,
-    /// Saves a file: the one to hand in, or the marks.
+    /// Saves the file to hand in, with the wins that are stored now.
+    HandIn,
+    /// Opens the teacher's view.
+    Mark,
+    /// Saves a file, such as the marks.
     Download {
         /// The file's name.
         name: String,

@@ -2,6 +2,7 @@
 
 use crate::page::action::HomeworkAction;
 use crate::teaching::homework::Homework;
+use crate::teaching::homework::files::GivenFile;
 use crate::teaching::homework::marks::Marks;
 
 /// The marks so far.
@@ -21,9 +22,9 @@ impl Marking {
         }
     }
 
-    /// Plays the solutions in a file again; `None` stands for one that cannot be read.
-    pub(crate) fn mark(&mut self, path: &str, bytes: Option<&[u8]>) {
-        self.marks.add(path, bytes);
+    /// Plays the solutions in a file again.
+    pub(crate) fn mark(&mut self, file: GivenFile) {
+        self.marks.add(file);
         self.done += 1;
     }
 

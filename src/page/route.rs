@@ -26,6 +26,8 @@ pub(crate) enum Route {
     File(Rc<[Lesson]>),
     /// A homework's list, or its puzzle with this index.
     Homework(Homework, Option<usize>),
+    /// The teacher's view of a homework.
+    Marking(Homework),
     /// The open part of a plan.
     Plan(LessonPlan),
     /// The screen after the last part.
@@ -74,7 +76,7 @@ impl Route {
 
     pub(crate) fn homework(&self) -> Option<&Homework> {
         match self {
-            Self::Homework(homework, _) => Some(homework),
+            Self::Homework(homework, _) | Self::Marking(homework) => Some(homework),
             _ => None,
         }
     }
@@ -146,6 +148,7 @@ impl Route {
             Self::Homework(homework, Some(index)) => {
                 format!("{}&part={}", homework.options(), index + 1)
             }
+            Self::Marking(homework) => format!("{}&marking", homework.options()),
             Self::Plan(plan) => plan.options(plan.at),
         }
     }
@@ -154,7 +157,7 @@ impl Route {
     /// it names that one.
     pub(crate) fn query(&self, scenario: Option<usize>, query: &str) -> String {
         let is_replaced = |option: &str| match name_of(option) {
-            "moves" | "room" | "part" => true,
+            "moves" | "room" | "part" | "marking" => true,
             "scenario" => scenario.is_some(),
             name => place_named(name).is_some(),
         };
@@ -228,6 +231,9 @@ fn teaching_in(query: &str, slug: Option<&'static str>) -> (Option<Route>, Optio
     let index = value("part").and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
 
     match Homework::of_address(query) {
+        Ok(Some(homework)) if options(query).any(|option| name_of(option) == "marking") => {
+            return (Some(Route::Marking(homework)), None);
+        }
         Ok(Some(homework)) => {
             let index = index.filter(|index| *index < homework.puzzles.len());
             return (Some(Route::Homework(homework, index)), None);

@@ -7,6 +7,7 @@ use crate::base::rng::mix;
 use crate::base::text::{composed, is_blank, is_joiner, is_of_name, nearest, quoted};
 use crate::scenario::link::query_value;
 
+pub(crate) mod files;
 pub(crate) mod hand_in;
 pub(crate) mod marks;
 

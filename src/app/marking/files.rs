@@ -1,11 +1,12 @@
 //! The files that a teacher picks or drops, also in folders.
 
+use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
-use crate::teaching::homework::marks::{FILE_BYTES_MAX, is_system_file};
+use crate::teaching::homework::files::{bytes_to_read, is_system_file};
 
 /// A file, or a dropped file or folder.
 pub(in crate::app) enum Source {
@@ -69,7 +70,7 @@ impl Source {
         };
 
         let beginning = file
-            .slice_with_i32_and_i32(0, FILE_BYTES_MAX as i32 + 1)
+            .slice_with_i32_and_i32(0, bytes_to_read(&self.path()) as i32)
             .ok()?;
         let buffer = JsFuture::from(beginning.array_buffer()).await.ok()?;
         Some(Uint8Array::new(&buffer).to_vec())
@@ -106,6 +107,14 @@ impl Source {
             );
         }
     }
+}
+
+/// Lets the browser draw and take input.
+pub(super) async fn pause() {
+    let later = |done: Function, _| {
+        Timeout::new(0, move || drop(done.call0(&JsValue::NULL))).forget();
+    };
+    answer(later).await;
 }
 
 /// Waits for a call that takes one callback for its result and one for an error.

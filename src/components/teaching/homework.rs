@@ -24,7 +24,10 @@ pub(crate) struct HomeworkPageProps {
     pub typed_name: String,
     /// The student's wins, or what is wrong with the name.
     pub hand_in: Result<HandIn, String>,
-    pub are_wins_stored: bool,
+    /// The wins of all names on this device.
+    pub on_device: Vec<HandIn>,
+    /// Why wins may be lost.
+    pub warning: Option<&'static str>,
 }
 
 /// The page.
@@ -57,17 +60,20 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
 
     let oninput = dispatch
         .reform(|event: InputEvent| Action::Homework(HomeworkAction::Name(target_value(&event))));
-    let on_download = hand_in.map(|hand_in| {
-        let (name, text) = (hand_in.file_name(), hand_in.text());
-        send_on_click(
-            dispatch,
-            Action::Homework(HomeworkAction::Download {
-                name,
-                media_type: "text/plain",
-                text,
-            }),
-        )
+    let on_download = send_on_click(dispatch, Action::Homework(HomeworkAction::HandIn));
+
+    let is_other = |other: &&HandIn| hand_in.is_none_or(|it| it.student.key != other.student.key);
+    let others = props.on_device.iter().filter(is_other).map(|other| {
+        let name = &other.student.name;
+        let action = Action::Homework(HomeworkAction::Name(name.clone()));
+        html! {
+            <button type="button" onclick={send_on_click(dispatch, action)}>
+                <span translate="no">{ name }</span>
+                { format!(" ({} solved)", other.moves.len()) }
+            </button>
+        }
     });
+    let others: Vec<Html> = others.collect();
 
     html! {
         <>
@@ -88,17 +94,12 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
                 { "Your rooms and your wins belong to this name, so check its spelling first. " }
                 { "Nothing leaves your device until you hand in the file." }
             </p>
+            if !others.is_empty() { <p class="homework-names">{ "Wins on this device:" }{ for others }</p> }
+            if let Some(warning) = props.warning { <p class="trouble">{ warning }</p> }
             <ul class="homework-puzzles">{ for puzzles }</ul>
-            if !props.are_wins_stored {
-                <p class="trouble">
-                    { "This browser does not store your wins. Download them before you close the page." }
-                </p>
-            }
-            <div
-                class="homework-total"
-            >
+            <div class="homework-total">
                 <p>{ format!("{solved_count} of {} solved", homework.puzzles.len()) }</p>
-                <button type="button" class="primary" disabled={on_download.is_none()} onclick={on_download}>
+                <button type="button" class="primary" disabled={hand_in.is_none()} onclick={on_download}>
                     { "Download to hand in" }
                 </button>
             </div>

@@ -6,7 +6,7 @@ use crate::scenario::storage::backend::Storage;
 use crate::teaching::lesson::LESSONS;
 
 /// The storage key of the names of the finished lessons.
-const KEY: &str = "watercooler.lessons";
+pub(crate) const KEY: &str = "watercooler.lessons";
 
 /// The names of the crowd and of the built-in exercise among them.
 pub(crate) const CROWD: &str = "crowd";

@@ -37,6 +37,7 @@ fn shown(address: &Address) -> String {
         Route::Homework(homework, Some(index)) => {
             format!("homework {}, part {}", homework.name, index + 1)
         }
+        Route::Marking(homework) => format!("marking {}", homework.name),
         Route::Plan(plan) => format!("plan, part {} of {}", plan.at + 1, plan.parts.len()),
         Route::PlanEnd(_) => unreachable!("no address leads there"),
     }];

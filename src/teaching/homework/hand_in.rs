@@ -10,6 +10,8 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 const HEADING: &str = "Watercooler homework, version ";
 const VERSION: &str = "1";
 const END: &str = "end";
+const LINE_ENDS_LOST: &str =
+    "is damaged: its lines have run together or have other text in them; ask for it again";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct HandIn {
@@ -18,6 +20,11 @@ pub(crate) struct HandIn {
     pub student: Student,
     /// The moves, by the name of their puzzle.
     pub moves: BTreeMap<&'static str, String>,
+}
+
+/// Returns whether a text is meant as a homework file, whole or not.
+pub(super) fn has_heading(text: &str) -> bool {
+    text.replace('\u{a0}', " ").contains(HEADING)
 }
 
 impl HandIn {
@@ -59,12 +66,14 @@ impl HandIn {
         let mut lines = (1..).zip(lines).filter(|(_, line)| !line.is_empty());
 
         match lines.find_map(|(_, line)| line.strip_prefix(HEADING)) {
+            None if has_heading(&text) => return Err(LINE_ENDS_LOST.to_owned()),
             None => {
                 return Err(
                     "is no homework file; ask for the file from Download to hand in".to_owned(),
                 );
             }
             Some(VERSION) => {}
+            Some(other) if other.parse::<u32>().is_err() => return Err(LINE_ENDS_LOST.to_owned()),
             Some(other) => {
                 return Err(format!(
                     "has version {}; mark it with a newer Watercooler",

@@ -3,23 +3,18 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::hand_in::HandIn;
+use super::files::GivenFile;
+use super::hand_in::{HandIn, has_heading};
 use super::{Homework, Student, title_of};
+use crate::base::english::counted;
 use crate::base::text::{joined, printable};
 use crate::base::{csv, encoding, sort};
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::notation;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 
-/// The most bytes of a file. Callers need to read only one more.
-pub(crate) const FILE_BYTES_MAX: usize = 100_000;
 /// The headings of the CSV before those of the puzzles.
 pub(crate) const FIRST_COLUMNS: [&str; 3] = ["student", "points", "of"];
-
-/// Returns whether a file or a folder belongs to a tool or an operating system, and to no student.
-pub(crate) fn is_system_file(name: &str) -> bool {
-    name.starts_with('.') || name == "__MACOSX"
-}
 
 /// The result of one puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,6 +59,7 @@ impl Mark {
 /// A marked file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Row {
+    /// Empty in the row of a student with several files.
     pub file: String,
     pub student: Student,
     /// A mark for each puzzle of the homework.
@@ -78,14 +74,30 @@ impl Row {
     }
 }
 
+/// A file that was not marked.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Unmarked {
+    file: String,
+    why: String,
+    /// It has the heading of a homework file.
+    has_heading: bool,
+}
+
+impl Unmarked {
+    fn note(&self) -> String {
+        format!("Not marked: {} {}.", self.file, self.why)
+    }
+}
+
 /// The marks of the files so far. Their order does not matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Marks {
     pub homework: Homework,
     /// The files of each student, the best first.
     by_student: BTreeMap<String, Vec<Row>>,
-    /// The other files, each with the reason.
-    unmarked: BTreeSet<(String, String)>,
+    unmarked: BTreeSet<Unmarked>,
+    /// The names of all files.
+    names: BTreeSet<String>,
 }
 
 impl Marks {
@@ -94,16 +106,31 @@ impl Marks {
             homework,
             by_student: BTreeMap::new(),
             unmarked: BTreeSet::new(),
+            names: BTreeSet::new(),
         }
     }
 
-    /// Marks a file; it has no bytes if it could not be read. Adding it again changes nothing.
-    pub(crate) fn add(&mut self, file: &str, bytes: Option<&[u8]>) {
-        let file = printable(file).into_owned();
-        let mut hand_in = match self.read(bytes) {
+    /// Marks a file, unless it has earlier marks. Adding it again changes nothing.
+    pub(crate) fn add(&mut self, given: GivenFile) {
+        let text = given.content.and_then(|bytes| text_of(&bytes));
+        if text
+            .as_ref()
+            .is_ok_and(|text| csv::begins_with(text, &FIRST_COLUMNS))
+        {
+            return;
+        }
+
+        let file = printable(&given.name).into_owned();
+        self.names.insert(file.clone());
+        let has_heading = text.as_deref().is_ok_and(has_heading);
+        let mut hand_in = match text.and_then(|text| self.read(&text)) {
             Ok(hand_in) => hand_in,
             Err(why) => {
-                self.unmarked.insert((file, why));
+                self.unmarked.insert(Unmarked {
+                    file,
+                    why,
+                    has_heading,
+                });
                 return;
             }
         };
@@ -129,21 +156,8 @@ impl Marks {
         }
     }
 
-    fn read(&self, bytes: Option<&[u8]>) -> Result<HandIn, String> {
-        let bytes = bytes.ok_or("cannot be read; check that you can open it")?;
-        if bytes.starts_with(b"PK\x03\x04") {
-            return Err(
-                "is an archive or an office document; unpack it, or ask for the text file"
-                    .to_owned(),
-            );
-        }
-        if bytes.len() > FILE_BYTES_MAX {
-            return Err("is too large for a homework file, which has a few lines".to_owned());
-        }
-
-        let text = encoding::text(bytes)
-            .map_err(|_| "is no readable text; ask for the file from Download to hand in")?;
-        let hand_in = HandIn::read(&text.text)?;
+    fn read(&self, text: &str) -> Result<HandIn, String> {
+        let hand_in = HandIn::read(text)?;
         if hand_in.homework != self.homework.name {
             return Err(format!("belongs to {}", title_of(&hand_in.homework)));
         }
@@ -161,14 +175,43 @@ impl Marks {
             .map(|puzzle| self.rows().filter(|row| row.marks[puzzle].is_won()).count())
     }
 
+    /// Returns whether a course site has added a file: Blackboard's receipt for another file, or an index page beside other files. A
+    /// receipt without a file is all that its student has handed in.
+    fn is_from_site(&self, unmarked: &Unmarked) -> bool {
+        let name = &unmarked.file;
+        let beside = match name.strip_suffix("index.html") {
+            _ if unmarked.has_heading => return false,
+            Some(folder) if folder.is_empty() || folder.ends_with('/') => folder.to_owned(),
+            _ if let Some(stem) = receipt_stem(name) => format!("{stem}_"),
+            _ => return false,
+        };
+        self.names
+            .iter()
+            .any(|other| other != name && other.starts_with(&beside))
+    }
+
+    /// Returns the unmarked files that may be a student's.
+    fn wrong_files(&self) -> impl Iterator<Item = &Unmarked> {
+        self.unmarked.iter().filter(|it| !self.is_from_site(it))
+    }
+
+    /// Returns a sentence that counts the course site's own files, and their names; `None` if there are none.
+    pub(crate) fn left_out(&self) -> Option<(String, Vec<&str>)> {
+        let all = self.unmarked.iter().filter(|it| self.is_from_site(it));
+        let names: Vec<&str> = all.map(|it| &*it.file).collect();
+        let sentence = format!(
+            "Left out {} from the course site: receipts and index pages.",
+            counted(names.len() as u64, "file")
+        );
+        (!names.is_empty()).then_some((sentence, names))
+    }
+
     /// Returns the sentences about files that the teacher should look at.
     pub(crate) fn notes(&self) -> Vec<String> {
-        let unmarked = self
-            .unmarked
-            .iter()
-            .map(|(file, why)| not_marked(file, why));
-        unmarked
-            .chain(self.by_student.values().flat_map(|rows| notes_on(rows)))
+        let of_students = self.by_student.values().flat_map(|rows| notes_on(rows));
+        self.wrong_files()
+            .map(Unmarked::note)
+            .chain(of_students)
             .collect()
     }
 
@@ -196,9 +239,9 @@ impl Marks {
             cells.extend([row.file.clone(), notes_on(rows).join(" ")]);
             cells
         });
-        let unmarked = self.unmarked.iter().map(|(file, why)| {
+        let unmarked = self.wrong_files().map(|wrong| {
             let mut cells = vec![String::new(); FIRST_COLUMNS.len() + slugs.len()];
-            cells.extend([file.clone(), not_marked(file, why)]);
+            cells.extend([wrong.file.clone(), wrong.note()]);
             cells
         });
 
@@ -214,19 +257,42 @@ impl Marks {
     }
 }
 
-/// Returns a student's best file with the wins of the others, which may be from another device.
+fn text_of(bytes: &[u8]) -> Result<String, String> {
+    if bytes.starts_with(b"PK\x03\x04") {
+        return Err(
+            "is an archive or an office document; unpack it, or ask for the text file".to_owned(),
+        );
+    }
+
+    let text = encoding::text(bytes)
+        .map_err(|_| "is no readable text; ask for the file from Download to hand in")?;
+    Ok(text.text)
+}
+
+/// Returns the name of a receipt without its ending: `Title_user_attempt_2026-12-20-10-15-00`.
+fn receipt_stem(name: &str) -> Option<&str> {
+    let stem = name.strip_suffix(".txt")?;
+    let (_, time) = stem.rsplit_once('_')?;
+    let is_time = time
+        .split('-')
+        .map(|part| part.parse::<u16>().is_ok())
+        .eq([true; 6]);
+    is_time.then_some(stem)
+}
+
+/// Returns a student's best file with the wins of the others, which may be from another device. Nothing shows which is the student's own.
 fn merged(rows: &[Row]) -> Row {
     let mut best = rows[0].clone();
+    if rows.len() > 1 {
+        best.file.clear();
+    }
+
     for (puzzle, mark) in best.marks.iter_mut().enumerate() {
         if let Some(winner) = rows.iter().find(|row| row.marks[puzzle].is_won()) {
             mark.clone_from(&winner.marks[puzzle]);
         }
     }
     best
-}
-
-fn not_marked(file: &str, why: &str) -> String {
-    format!("Not marked: {file} {why}.")
 }
 
 /// Returns the sentences about one student's files.
@@ -238,7 +304,8 @@ fn notes_on(rows: &[Row]) -> Vec<String> {
             .map(|row| format!("{} ({} of {})", row.file, row.points(), row.marks.len()))
             .collect();
         notes.push(format!(
-            "{} has {} files: {}. A win in any of them counts.",
+            "{} is the name in {} files: {}. A win in any of them counts. They may come from different people, so check who handed \
+             in each.",
             rows[0].student.name,
             rows.len(),
             files.join(", ")

@@ -1,5 +1,10 @@
 //! Tests of homework: its link, its rooms, its files and their marks.
 
+use std::io::Write as _;
+
+use rawzip::{CompressionMethod, ZipArchiveWriter};
+
+use super::files::unpacked;
 use super::hand_in::HandIn;
 use super::marks::{Mark, Marks};
 use super::*;
@@ -39,10 +44,36 @@ fn file(name: &str, solved: usize) -> String {
     .text()
 }
 
+impl Marks {
+    fn give(&mut self, name: &str, bytes: &[u8]) {
+        for file in unpacked(name, Some(bytes.to_vec())) {
+            self.add(file);
+        }
+    }
+}
+
+fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
+    for (name, bytes) in files {
+        let (mut entry, config) = archive
+            .new_file(*name)
+            .compression_method(CompressionMethod::DEFLATE)
+            .start()
+            .unwrap();
+        let mut counter = config.wrap(std::io::sink());
+        counter.write_all(bytes).unwrap();
+        entry
+            .write_all(&miniz_oxide::deflate::compress_to_vec(bytes, 1))
+            .unwrap();
+        entry.finish(counter.finish().unwrap().1).unwrap();
+    }
+    archive.finish().unwrap()
+}
+
 fn marked(files: &[(&str, &str)]) -> Marks {
     let mut marks = Marks::new(week_3());
     for (name, text) in files {
-        marks.add(name, Some(text.as_bytes()));
+        marks.give(name, text.as_bytes());
     }
     marks
 }
@@ -139,7 +170,7 @@ fn a_file_is_read_as_editors_and_mail_leave_it() {
         mail.into(),
     ] {
         let mut marks = Marks::new(week_3());
-        marks.add("a", Some(&bytes));
+        marks.give("a", &bytes);
         assert_eq!(marks.csv().lines().nth(1), Some("Zoë: <b>,3,3,1,1,1,a,"));
     }
 }
@@ -160,6 +191,14 @@ fn a_file_that_cannot_be_marked_is_named_and_stops_nothing() {
         ),
         (text.replace(" ada", ""), "is damaged: the name is missing"),
         (text.replace("version 1", "version 2"), "has version"),
+        (
+            text.replace('\n', ""),
+            "is damaged: its lines have run together",
+        ),
+        (
+            format!("Hello {}", text.replace('\n', " ")),
+            "is damaged: its lines have run together",
+        ),
         (
             format!("Content-Transfer-Encoding: quoted-printable\n\n{text}"),
             "is an encoded mail",
@@ -192,11 +231,14 @@ fn the_wins_of_two_files_of_a_student_count_in_any_order() {
     assert_eq!(marks, marked(&[("b", &second), ("a", &first)]));
     assert_eq!(
         marks.notes(),
-        ["=ada l has 2 files: b (2 of 3), a (1 of 3). A win in any of them counts."]
+        [
+            "=ada l is the name in 2 files: b (2 of 3), a (1 of 3). A win in any of them counts. They may come from different people, so \
+          check who handed in each."
+        ]
     );
     assert!(
         marks.csv().starts_with(
-            "student,points,of,bridge,narrow,zombie,file,note\n'=ada l,3,3,1,1,1,b,\"'="
+            "student,points,of,bridge,narrow,zombie,file,note\n'=ada l,3,3,1,1,1,,\"'="
         )
     );
 }
@@ -205,12 +247,114 @@ fn the_wins_of_two_files_of_a_student_count_in_any_order() {
 fn a_file_of_version_1_keeps_its_points() {
     let link = "?lesson=bridge,narrow,shortcut,tree,detour,late,echo,suspect&homework=week-3";
     let mut marks = Marks::new(Homework::of_address(link).unwrap().unwrap());
-    marks.add(
+    marks.give(
         "a",
-        Some(include_bytes!(
-            "../../../tests/released/c3e9dc5/homework.txt"
-        )),
+        include_bytes!("../../../tests/released/c3e9dc5/homework.txt"),
     );
 
     assert_eq!(marks.solved_by().collect::<Vec<_>>(), [1; 8]);
+}
+
+#[test]
+fn what_a_course_site_adds_has_no_row_unless_it_is_all_that_a_student_gave() {
+    const RECEIPT: &str = "Name: Student\nAssignment: Week 3";
+    let name = |student: &str, rest: &str| {
+        format!("Week 3_{student}_attempt_2026-12-20-10-15-00{rest}.txt")
+    };
+    let (own, earlier_marks) = (file("s1", 1), marked(&[("a", &file("s9", 1))]).csv_file());
+
+    let marks = marked(&[
+        (&name("s1", ""), RECEIPT),
+        (&name("s1", "_week-3-s1"), &own),
+        (&name("s2", ""), RECEIPT),
+        (&name("s2", "_essay"), "Gossip is fast."),
+        (&name("s3", ""), RECEIPT),
+        ("index.html", "<html>"),
+        ("Cyd_7_assignsubmission_file/index.html", "<html>"),
+        ("marks.csv", &earlier_marks),
+    ]);
+
+    assert_eq!(
+        marks.left_out().unwrap().1,
+        [&name("s1", ""), &name("s2", ""), "index.html"]
+    );
+    let csv = marks.csv();
+    let files = Vec::from_iter(
+        csv.lines()
+            .skip(2)
+            .map(|row| row.split(',').nth(6).unwrap()),
+    );
+    assert_eq!(
+        files,
+        [
+            "Cyd_7_assignsubmission_file/index.html",
+            &name("s2", "_essay"),
+            &name("s3", "")
+        ]
+    );
+    assert_eq!(marks.notes().len(), 3);
+}
+
+#[test]
+fn an_archive_is_marked_with_the_archives_in_it() {
+    let [ada, bob] = ["ada", "bob"].map(|name| file(name, 1));
+    let archive = zipped(&[
+        ("Zoë_1_assignsubmission_file/a.txt", ada.as_bytes()),
+        ("__MACOSX/._a.txt", b"\0"),
+        ("bob.ZIP", &zipped(&[("b.txt", bob.as_bytes())])),
+        ("cyd.jpg", &[0; 200_000]),
+        ("dan.zip", &zipped(&[])),
+    ]);
+    let mut marks = Marks::new(week_3());
+    marks.give("all.zip", &archive);
+
+    let files = Vec::from_iter(marks.rows().map(|row| row.file));
+    assert_eq!(
+        files,
+        [
+            "all.zip/Zoë_1_assignsubmission_file/a.txt",
+            "all.zip/bob.ZIP/b.txt"
+        ]
+    );
+    assert_eq!(
+        marks.notes(),
+        [
+            "Not marked: all.zip/cyd.jpg is too large for a homework file, which has a few lines.",
+            "Not marked: all.zip/dan.zip is an archive without files."
+        ]
+    );
+}
+
+#[test]
+fn an_archive_beyond_the_limits_is_refused_whole() {
+    let large = [0; 100_000];
+    for (count, bytes, why) in [
+        (10_001, &[][..], "has more than 10,000 files"),
+        (501, &large[..], "unpacks to more than 50 MB"),
+    ] {
+        let files = unpacked("a.zip", Some(zipped(&vec![("a.txt", bytes); count])));
+        assert_eq!(files.len(), 1);
+        assert!(files[0].content.as_ref().unwrap_err().starts_with(why));
+    }
+}
+
+#[test]
+fn a_damaged_archive_gives_its_file_whole_or_a_reason() {
+    let text = file("ada", 1).into_bytes();
+    let archive = zipped(&[("a.txt", &text)]);
+
+    for at in 0..archive.len() {
+        let mut changed = archive.clone();
+        changed[at] ^= 0x55;
+        for bytes in [changed, archive[..at].to_vec()] {
+            let files = unpacked("a.zip", Some(bytes));
+            assert!(
+                !files.is_empty()
+                    && files
+                        .into_iter()
+                        .all(|file| file.content.ok().is_none_or(|it| it == text)),
+                "{at}"
+            );
+        }
+    }
 }

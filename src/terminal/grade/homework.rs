@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use unicode_width::UnicodeWidthStr as _;
 
@@ -11,7 +11,8 @@ use super::report::is_grades;
 use super::submissions::{self, Entry, entries};
 use super::{check_output, csv_file};
 use crate::teaching::homework::Homework;
-use crate::teaching::homework::marks::{FILE_BYTES_MAX, Marks};
+use crate::teaching::homework::files::{bytes_to_read, unpacked};
+use crate::teaching::homework::marks::Marks;
 use crate::terminal::arguments::GradeArguments;
 use crate::terminal::output::print;
 
@@ -38,13 +39,15 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
     }
     if files.is_empty() {
         return Err(
-            "there are no files to mark; name the folder with the students' files".to_owned(),
+            "there are no files to mark; name the folder or the zip archive with the students' files".to_owned(),
         );
     }
 
     let mut marks = Marks::new(homework);
     for file in &files {
-        marks.add(&file.name, read(&file.path).as_deref());
+        for given in unpacked(&file.name, read(file)) {
+            marks.add(given);
+        }
     }
 
     if let Some(output) = &arguments.output {
@@ -57,7 +60,10 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
         table(&marks)
     });
 
-    Ok(marks.notes().is_empty() && marks.rows().all(|row| row.points() == row.marks.len()))
+    let has_students = marks.rows().next().is_some();
+    Ok(has_students
+        && marks.notes().is_empty()
+        && marks.rows().all(|row| row.points() == row.marks.len()))
 }
 
 /// Adds a file, or all files below a folder, without earlier marks. A folder that cannot be read counts as such a file.
@@ -85,7 +91,7 @@ fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>
     }
 }
 
-fn read(path: &Path) -> Option<Vec<u8>> {
+fn read(Entry { name, path }: &Entry) -> Option<Vec<u8>> {
     // Reading a pipe would wait for ever.
     if !path.is_file() {
         return None;
@@ -94,7 +100,7 @@ fn read(path: &Path) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     fs::File::open(path)
         .ok()?
-        .take(FILE_BYTES_MAX as u64 + 1)
+        .take(bytes_to_read(name) as u64)
         .read_to_end(&mut bytes)
         .ok()?;
     Some(bytes)
@@ -148,7 +154,8 @@ fn table(marks: &Marks) -> String {
         text += &format!("{}\n", padded.trim_end());
     }
 
-    let notes = marks.notes();
+    let mut notes = marks.notes();
+    notes.extend(marks.left_out().map(|(sentence, _)| sentence));
     if !notes.is_empty() {
         text += &format!("\n{}\n", notes.join("\n"));
     }

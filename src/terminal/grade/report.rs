@@ -75,12 +75,7 @@ const FIRST_COLUMNS: [&str; 3] = ["submission", "points", "points_max"];
 
 /// Returns whether a text is a CSV of grades, also after a spreadsheet has saved it.
 pub(super) fn is_grades(text: &str) -> bool {
-    let cells = text
-        .split([',', ';', '\t'])
-        .map(|cell| cell.trim_matches('"'));
-    [&FIRST_COLUMNS[..], &marks::FIRST_COLUMNS]
-        .iter()
-        .any(|first| cells.clone().take(first.len()).eq(first.iter().copied()))
+    csv::begins_with(text, &FIRST_COLUMNS) || csv::begins_with(text, &marks::FIRST_COLUMNS)
 }
 
 /// Returns the sentence about code that does not compile.

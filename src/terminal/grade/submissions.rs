@@ -10,7 +10,7 @@ use crate::base::encoding;
 use crate::base::english::{counted, listed};
 use crate::scenario::loader::{is_script, is_script_name};
 use crate::teaching::exercise::is_exercise;
-use crate::teaching::homework::marks::is_system_file;
+use crate::teaching::homework::files::is_system_file;
 
 /// The endings of files that a teacher or a learning platform keeps beside the submissions.
 const BOOKKEEPING: [&str; 8] = ["csv", "tsv", "xlsx", "ods", "json", "log", "ini", "db"];

@@ -275,3 +275,20 @@ fn homework_is_marked_in_folders_and_no_file_is_overwritten() {
         )
     );
 }
+
+#[test]
+fn the_zip_of_a_course_site_is_marked_and_its_receipts_change_no_status() {
+    folder(
+        "course",
+        &[("week-3.zip", include_bytes!("../../homework/week-3.zip"))],
+    );
+    let (status, said) =
+        graded("grade course/week-3.zip --homework ?lesson=bridge&homework=week-3");
+
+    assert_eq!(status, Some(0));
+    assert!(
+        said.contains("s1042      1 of 1")
+            && said.ends_with("Left out 2 files from the course site: receipts and index pages.\n"),
+        "{said}"
+    );
+}

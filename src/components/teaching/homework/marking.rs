@@ -7,63 +7,85 @@ use crate::base::english::counted;
 use crate::components::share::address_with;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::Action;
+use crate::page::action::{Action, HomeworkAction};
 use crate::page::marking::Marking;
+use crate::teaching::homework::Homework;
 use crate::teaching::homework::marks::{Mark, Marks};
 
-/// The student's side, with a word for the teacher below it.
-pub(crate) fn before_marking(students_side: Html, on_files: &Callback<Vec<File>>) -> Html {
+/// The student's side, with the way to marking below it.
+pub(crate) fn students_page(dispatch: &Callback<Action>, students_side: Html) -> Html {
     html! {
         <div class="homework">
             { students_side }
-            <section class="homework-teacher" aria-label="For the teacher">
-                <p>
-                    { "For the teacher: drop the students' files on this page to mark them. Nothing is handed in here." }
-                </p>
-                { pickers(on_files) }
-            </section>
+            <p class="homework-teacher">
+                { "Are you the teacher? " }
+                { button(dispatch, "inline", "Mark this homework", Action::Homework(HomeworkAction::Mark)) }
+            </p>
         </div>
     }
 }
 
-/// The progress of marking, and then the table.
+/// The request for files, the progress of marking, and then the table.
 pub(crate) fn marks_page(
     dispatch: &Callback<Action>,
-    marking: &Marking,
+    homework: &Homework,
+    marking: Option<&Marking>,
     on_files: &Callback<Vec<File>>,
 ) -> Html {
-    let Marking { marks, found, done } = marking;
-    let is_done = done == found;
+    let status = match marking {
+        None => {
+            "For the teacher. Nothing is handed in here, and no file leaves this device.".to_owned()
+        }
+        Some(Marking { marks, found, done }) if done == found => format!(
+            "{}. Every solution was played again in its student's room. The table is not stored.",
+            counted(marks.rows().count() as u64, "student")
+        ),
+        Some(_) => "Playing the solutions again…".to_owned(),
+    };
 
     html! {
         <>
             <div class="place-top">
-                <div>
-                    <h2>{ format!("Marks for {}", marks.homework.title()) }</h2>
-                    <p role="status">
-                        if is_done {
-                            { counted(marks.rows().count() as u64, "student") }
-                            { ". Every solution was played again in its student's room. The table is not stored." }
-                        } else {
-                            { "Playing the solutions again…" }
-                        }
-                    </p>
-                </div>
+                <div><h2>{ format!("Marks for {}", homework.title()) }</h2><p role="status">{ status }</p></div>
                 <div class="learn-actions">
+                    { button(dispatch, "quiet", "Back to the homework", Action::Homework(HomeworkAction::List)) }
                     { pickers(on_files) }
-                    if let Some(download) = marking.download() {
+                    if let Some(download) = marking.and_then(Marking::download) {
                         { button(dispatch, "primary", "Download CSV", Action::Homework(download)) }
                     }
                 </div>
             </div>
-            if is_done {
-                <ul class="marks-notes">{ for marks.notes().into_iter().map(|note| html! { <li>{ note }</li> }) }</ul>
-                { table(marks) }
-            } else {
-                <label class="marks-progress">
-                    <progress max={found.to_string()} value={done.to_string()} />
-                    { format!("{done} of {found} files") }
-                </label>
+            { match marking {
+                None => html! {
+                    <p class="marks-drop">{ "Drop the students' files here: the zip from your course site, a folder, or single files." }</p>
+                },
+                Some(Marking { marks, found, done }) if done == found => html! { <>{ notes(marks) }{ table(marks) }</> },
+                Some(Marking { found, done, .. }) => html! {
+                    <label class="marks-progress">
+                        <progress max={found.to_string()} value={done.to_string()} />
+                        { format!("{done} of {found} files") }
+                    </label>
+                },
+            } }
+        </>
+    }
+}
+
+/// The files that need a look, and those of the course site, folded.
+fn notes(marks: &Marks) -> Html {
+    let notes = marks.notes();
+    html! {
+        <>
+            if !notes.is_empty() {
+                <div class="marks-notes" role="region" aria-label="Files to look at" tabindex="0">
+                    <ul>{ for notes.into_iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+                </div>
+            }
+            if let Some((sentence, names)) = marks.left_out() {
+                <details class="marks-left-out">
+                    <summary>{ sentence }</summary>
+                    <ul translate="no">{ for names.into_iter().map(|name| html! { <li>{ name }</li> }) }</ul>
+                </details>
             }
         </>
     }
