@@ -6,7 +6,7 @@ import { axe, shot, test } from "./harness.mjs";
 import { becomes, button, go, must } from "./page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-const [ADA, GRACE, BARBARA, LESLIE, FRANCES, TONY, DONALD] = [8001, 8002, 8004, 8005, 8006, 8007, 8008];
+const [ADA, GRACE, EDSGER, BARBARA, LESLIE, FRANCES, TONY, DONALD] = [8001, 8002, 8003, 8004, 8005, 8006, 8007, 8008];
 
 const says = (page, words) => becomes(() => page.locator(".puzzle-caption").innerText(), words);
 const action = (page, name) => button(page.locator(".thing-actions"), name);
@@ -135,6 +135,8 @@ test("puzzles: a finger heals a link between people who think each other dead", 
     await button(page, "Next turn").tap();
     await becomes(() => page.locator(".puzzle-turn").textContent(), `Turn ${turn} of 3`);
   }
+  await says(page, /Grace thinks Barbara dead\./);
+  await button(page, "Link between ada and grace, cut").waitFor({ state: "attached" });
   await move("Heal");
   await button(page, "Play to the end").tap();
   await says(page, /^Solved!/);
@@ -165,6 +167,36 @@ test("puzzles: two hints, a solution, and the real failure, on a projector", asy
   await button(page, "Play on").click();
   await button(page, "Restart with amnesia").click();
   await page.locator(".lesson-lead", { hasText: "You are on call" }).waitFor();
+});
+
+test("puzzles: no button turns into another under the pointer or the focus", async ({ newPage }) => {
+  const page = await puzzle(newPage, "?lesson=exile");
+  await button(page, "Hint").dblclick();
+  await button(page, "Next turn").click();
+  await becomes(() => page.locator(".puzzle-turn").innerText(), "Turn 2 of 3");
+  await button(page, "Next turn").click();
+  await button(page.locator(".puzzle-caption"), "Skip ahead").click();
+  await becomes(() => page.locator(".puzzle-turn").innerText(), "Turn 3 of 3");
+
+  await button(page, "Begin again").press("Enter");
+  await becomes(() => page.evaluate(() => document.activeElement.textContent), "Next turn");
+});
+
+test("puzzles: a question of life and death shows no books, and every link can be picked", async ({ newPage }) => {
+  const queue = await puzzle(newPage, "?lesson=queue");
+  await queue.getByRole("heading", { name: "A fixed timeout: the rules" }).waitFor();
+  assert.doesNotMatch(await queue.locator(".puzzle-room .card").first().innerText(), /φ|not heard yet/);
+  assert.equal(await queue.locator(".ring-part:visible").count(), 0);
+
+  const page = await puzzle(newPage, "?lesson=hearsay");
+  for (const [from, to] of [
+    [FRANCES, GRACE],
+    [LESLIE, EDSGER],
+  ]) {
+    await page.mouse.click(...(await point(page, from, to)));
+    await action(page, "Cut").click();
+  }
+  await says(page, /^You cut/);
 });
 
 test("puzzles: a teacher's file is checked", async ({ newPage }) => {

@@ -90,11 +90,11 @@ impl App {
             || running(run.choice(), layer),
             |exchange| exchange.protocol,
         );
-        room.rules = protocol.filter(|entry| !entry.guide.rules.is_empty());
         let config = exchange.map_or(run.choice(), |exchange| &exchange.acts[0].config);
-        room.rule_texts = protocol
-            .map(|entry| entry.rules(config))
-            .unwrap_or_default();
+        room.set_rules(
+            protocol.filter(|entry| !entry.guide.rules.is_empty()),
+            config,
+        );
         room.shows_rules = room.rules.is_some()
             && self.story.wants_rules.unwrap_or(showcase.is_some())
             && self.stage.view == View::Both

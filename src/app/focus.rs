@@ -15,6 +15,8 @@ const PRESSED: &str = "button:not([disabled]), summary, a[href]";
 
 /// The attribute that identifies a button's place in a list, whatever its label.
 const PLACE: &str = "data-place";
+/// The attribute that names the place to which the focus goes from a button that has none.
+const THEN: &str = "data-then";
 
 /// The last focused element.
 struct LastFocused {
@@ -130,7 +132,7 @@ fn note(element: Element) -> LastFocused {
     });
     LastFocused {
         around: around.collect(),
-        place: element.get_attribute(PLACE),
+        place: element.get_attribute(PLACE).or(element.get_attribute(THEN)),
         is_seen: element.matches(":focus-visible").unwrap_or(true),
         element,
     }

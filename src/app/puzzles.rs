@@ -17,7 +17,6 @@ use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
-use crate::page::room::suspicions::suspicions;
 use crate::page::route::Route;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
@@ -189,7 +188,7 @@ impl App {
             room.allowed_actions.get_or_insert_default(),
             puzzle.actions(),
         );
-        keep_if_equal(&mut room.suspicions, suspicions(run));
+        keep_if_equal(&mut room.suspicions, puzzle.suspicions(run));
         keep_if_equal(&mut room.implied_links, implied_links(run));
         keep_if_equal(&mut room.cuts, CutLinks::of(run));
         if let Some(seats) = room
@@ -208,12 +207,12 @@ impl App {
         }
         room.followed_news = puzzle.followed(run).map(Rc::new);
         room.has_books = room.followed_news.is_some();
-        room.rules = running(run.choice(), deciding_layer(puzzle.game().goal()))
-            .filter(|entry| !entry.guide.rules.is_empty());
-        room.rule_texts = room
-            .rules
-            .map(|entry| entry.rules(run.choice()))
-            .unwrap_or_default();
+        let rules = running(run.choice(), deciding_layer(puzzle.game().goal()));
+        room.set_rules(
+            rules.filter(|entry| !entry.guide.rules.is_empty()),
+            run.choice(),
+        );
+        room.opened_links = puzzle.opened_links();
         room.shows_rules = true;
         room.lit_rules = puzzle.lit_rules();
 
@@ -326,7 +325,7 @@ impl App {
                 has_rules={self.story.room.rules.is_some()}
                 is_over={self.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !self.session.is_moving()}
                 file_errors={&self.lesson.problems}
-                refusal={self.bar.echo.refused().map(str::to_owned)}
+                refusal={self.bar.echo.refused().or(self.route.homework().and(self.homework.warning())).map(str::to_owned)}
             >
                 { stage(&self.dispatch, scene) }
             </PuzzlePage>

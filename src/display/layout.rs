@@ -184,6 +184,9 @@ pub(crate) fn clear_ring(n: usize, size: Size, text: f64, is_wide: bool) -> Seat
                 .clamp(9.0, READABLE_DISC + 2.0)
                 .min(ring.disc()),
         );
+    } else if is_wide {
+        // A click on a link has to miss the halo too.
+        ring.set_disc((clear(&ring) / HALO).max(READABLE_DISC).min(ring.disc()));
     }
     ring
 }

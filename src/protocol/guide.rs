@@ -112,6 +112,8 @@ pub struct Guide {
     pub rules: &'static [&'static str],
     /// Returns the rule with a number as it is under some options, if they change it or add it.
     pub(crate) varied_rule: fn(u8, Options<'_>) -> Option<&'static str>,
+    /// Returns the title of its rules under some options, if they make it another protocol.
+    pub(crate) varied_title: fn(Options<'_>) -> Option<&'static str>,
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
     /// it is about, `{news}` for its first opinion, and `{weight}` for the weight of a sum.
     pub(crate) arrows: &'static [&'static str],
@@ -139,6 +141,7 @@ impl Guide {
         scenario: "",
         rules: &[],
         varied_rule: |_, _| None,
+        varied_title: |_| None,
         arrows: &[],
         unit: |_| VERSION,
         compares: false,
@@ -185,6 +188,13 @@ impl Entry {
             layer: self.layer,
         };
         (self.guide.varied_rule)(number, options).or(usual.copied())
+    }
+
+    /// Returns the title of its rules, under the options of a configuration that runs it.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn title(&self, config: &ProtocolConfig) -> &'static str {
+        let layer = self.layer;
+        (self.guide.varied_title)(Options { config, layer }).unwrap_or(self.guide.title)
     }
 
     /// Returns all its [rules](Self::rule), in order.

@@ -115,6 +115,9 @@ impl Protocol for State {
             "A heartbeat from a dead node brings it back.",
         ],
         varied_rule,
+        varied_title: |options| {
+            (options.word(DISTRIBUTION) == DEADLINE).then_some("A fixed timeout")
+        },
         arrows: &["heartbeat"],
         labels: &["Threshold", "Distribution", "Acceptable pause"],
         ..Guide::USUAL
@@ -238,6 +241,11 @@ impl Protocol for State {
         choice: &ProtocolConfig,
         round: Span,
     ) -> Option<String> {
+        // Against a fixed timeout, phi plays no part.
+        if choice.option(Layer::Membership, DISTRIBUTION).0 == DEADLINE {
+            return None;
+        }
+
         let heard = &self.heard[self.place(about).ok()?];
         let distribution = heard
             .window

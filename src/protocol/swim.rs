@@ -24,6 +24,8 @@
 //! - If a message comes from a node that is thought dead, the receiver tells it so, as foca can. A node that hears an accusation again
 //!   after refuting it replies with its current incarnation. memberlist ignores such an accusation, and repairs the accuser's list by
 //!   exchanging full lists.
+//! - A node believes the deaths in a list of members that it is sent. So a node that was cut off can bring its verdicts back. memberlist
+//!   takes such a death only as a suspicion, which the member can refute.
 //! - Two nodes that think each other dead never talk again, in the paper too. `retry` changes that.
 //! - memberlist's gossip every 200 ms, its exchange of lists and its pings over TCP are left out: the protocol `memberlist` has
 //!   them.

@@ -14,6 +14,7 @@ use crate::page::room::shade::Shade;
 use crate::page::room::suspicions::Suspicion;
 use crate::page::things::ThingAction;
 use crate::page::things::person::Features;
+use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 use crate::scenario::showcase::Timing;
 
@@ -26,6 +27,8 @@ pub(crate) struct RoomContext {
     pub allowed_actions: Option<Rc<Vec<ThingAction>>>,
     /// A puzzle waits for a move, or is over: its messages stand still.
     pub is_puzzle_waiting: bool,
+    /// The legend's words for the links that a puzzle's moves have opened.
+    pub opened_links: Option<&'static str>,
     /// The protocol spreads favourite books.
     pub has_books: bool,
     /// The user's choice of the news to follow.
@@ -38,7 +41,8 @@ pub(crate) struct RoomContext {
     pub exchange: Option<Rc<ExchangeView>>,
     /// The protocol whose rules the room is about; `None` for a script.
     pub rules: Option<Entry>,
-    /// Its rules, under the options with which it runs.
+    /// Its title and its rules, under the options with which it runs.
+    pub rules_title: &'static str,
     pub rule_texts: Vec<&'static str>,
     /// The rules stand beside the picture, above fewer cards.
     pub shows_rules: bool,
@@ -98,6 +102,13 @@ impl RoomContext {
         let answers = cards.question().and_then(|view| view.answers.as_ref());
         let verdicts = answers.map(|answers| answers.verdicts.clone());
         keep_if_equal(&mut self.verdicts, verdicts.unwrap_or_default());
+    }
+
+    /// Sets the protocol whose rules the room is about.
+    pub(crate) fn set_rules(&mut self, entry: Option<Entry>, config: &ProtocolConfig) {
+        self.rules = entry;
+        self.rules_title = entry.map_or("", |entry| entry.title(config));
+        self.rule_texts = entry.map(|entry| entry.rules(config)).unwrap_or_default();
     }
 
     /// Returns the rules that have decided a puzzle, each with its number.

@@ -36,7 +36,7 @@ pub(crate) fn BelowRules(props: &BelowRulesProps) -> Html {
         <div class="beside-picture">
             <section class="rules" aria-labelledby="rules-title">
                 <header>
-                    <h2 id="rules-title">{ format!("{}: the rules", entry.guide.title) }</h2>
+                    <h2 id="rules-title">{ format!("{}: the rules", room.rules_title) }</h2>
                     { read_the_code(&props.dispatch, &entry) }
                     { button(&props.dispatch, "inline hide-rules", "Hide", Action::Room(RoomAction::ShowRules(false))) }
                 </header>

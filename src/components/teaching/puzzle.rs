@@ -100,7 +100,7 @@ pub(crate) fn PuzzlePage(props: &PuzzlePageProps) -> Html {
                 </p>
             </section>
             if !props.file_errors.is_empty() { { file_error_list(&props.file_errors) } }
-            <div class={classes!("puzzle-room", pane_class)}>
+            <div class={classes!("puzzle-room", pane_class, view.is_about_members.then_some("without-books"))}>
                 { props.children.clone() }
                 { caption(props, is_hint_newest) }
             </div>
@@ -126,6 +126,17 @@ fn caption(props: &PuzzlePageProps, is_hint_newest: bool) -> Html {
                 <strong>{ sentence(&view.lead) }</strong>
                 { " " }
                 <span class="puzzle-reason">{ rich_text(&view.text, None) }</span>
+                // Not among the buttons below: another could take its place just before a click.
+                if view.is_running {
+                    <button
+                        type="button"
+                        class="inline puzzle-skip"
+                        data-place="play"
+                        onclick={send_on_click(dispatch, Action::Lesson(LessonAction::Next))}
+                    >
+                        { "Skip ahead" }
+                    </button>
+                }
             </p>
             { for props.quoted_rules.iter().map(|rule| html! { <p class="puzzle-rule">{ rule }</p> }) }
             <div class="puzzle-hints">{ for hints }</div>
@@ -150,7 +161,8 @@ fn button_bar(dispatch: &Callback<Action>, view: &PuzzleView) -> Html {
     let quiet_button = |icon_path, label: &'static str, is_usable: bool, action| {
         let onclick = send_on_click(dispatch, Action::Lesson(action));
         html! {
-            <button type="button" class="quiet" disabled={!is_usable} {onclick}>
+            // If a press disables it, the focus goes to the main button, and not to a solution.
+            <button type="button" class="quiet" data-then="play" disabled={!is_usable} {onclick}>
                 { icon(icon_path) }
                 <span>{ label }</span>
             </button>
@@ -175,7 +187,8 @@ fn button_bar(dispatch: &Callback<Action>, view: &PuzzleView) -> Html {
                     type="button"
                     class="primary"
                     data-place="play"
-                    onclick={send_once(LessonAction::Next)}
+                    aria-disabled={view.is_running.then_some("true")}
+                    onclick={(!view.is_running).then(|| send_once(LessonAction::Next))}
                 >
                     { view.main_label }
                 </button>

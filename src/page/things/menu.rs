@@ -115,7 +115,14 @@ impl Things<'_> {
 
         Some(match thing {
             Thing::Person(id) => name(id)?.to_string(),
-            Thing::Link(a, b) => format!("Link between {} and {}", name(a)?, name(b)?),
+            Thing::Link(a, b) => {
+                let by_hand = &self.cuts.by_hand;
+                let is_cut = by_hand.is_cut(a, b)
+                    || by_hand.is_cut(b, a)
+                    || self.cuts.schedule_between(a, b).is_some();
+                let state = if is_cut { ", cut" } else { "" };
+                format!("Link between {} and {}{state}", name(a)?, name(b)?)
+            }
             Thing::Message(number) => {
                 let dot = self.message(number)?;
                 let label = self.labels.iter().find(|(labelled, _)| *labelled == number);

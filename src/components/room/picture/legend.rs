@@ -6,6 +6,7 @@ use super::canvas_room::link_stride;
 use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
 use crate::components::room::context::RoomContext;
+use crate::display::people::shortened;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::prospect::Stop;
@@ -49,6 +50,9 @@ const MESSAGE_ENTRIES: [MessageEntry; 5] = [
 ];
 /// The number of entries at the start of [`MESSAGE_ENTRIES`] that explain shapes. They are not needed while messages carry their titles.
 const SHAPE_ENTRY_COUNT: usize = 3;
+
+/// The most letters of a title in an entry.
+const TITLE_LETTERS_MAX: usize = 16;
 
 /// The CSS class of an entry, and its label if there is such a thing on the screen.
 type Entry = (&'static str, Option<&'static str>);
@@ -100,9 +104,10 @@ impl Legend<'_> {
             .message_entries()
             .into_iter()
             .chain(self.link_entries())
+            .chain(self.puzzle_entries())
             .chain(self.node_entries());
         let entries = entries.filter_map(|(class, label)| {
-            Some(html! { <span key={class} class={classes!("key", class)}>{ label? }</span> })
+            Some(html! { <span key={class} class={classes!("key", class)}>{ self.worded(class, label?) }</span> })
         });
         let faults = if self.has_nodes_on_canvas {
             fault_names(self.snapshot)
@@ -121,6 +126,43 @@ impl Legend<'_> {
                 if stride > 1 { <span class="key none">{ format!("1 of {stride} links shown") }</span> }
             </p>
         }
+    }
+
+    /// Returns the label of an entry. A puzzle has no menu that names the followed book, and its people can lose the book again.
+    fn worded(&self, class: &str, label: &'static str) -> AttrValue {
+        match &self.room_context.followed_news {
+            Some(followed) if class == "key-heard" && self.is_in_puzzle() => format!(
+                "has {}",
+                shortened(&followed.audience.title, TITLE_LETTERS_MAX)
+            )
+            .into(),
+            _ if class == "key-unheard" && self.is_in_puzzle() => "lacks it".into(),
+            _ => label.into(),
+        }
+    }
+
+    fn is_in_puzzle(&self) -> bool {
+        self.room_context.allowed_actions.is_some()
+    }
+
+    /// Returns the entries for the lines that stand out in a puzzle.
+    fn puzzle_entries(&self) -> [Entry; 3] {
+        let doubt = self
+            .room_context
+            .suspicions
+            .first()
+            .filter(|_| self.is_in_puzzle());
+        [
+            ("key-opened", self.room_context.opened_links),
+            (
+                "key-verdict",
+                doubt.filter(|it| it.is_final).map(|_| "the verdict"),
+            ),
+            (
+                "key-verdict open",
+                doubt.filter(|it| !it.is_final).map(|_| "the suspicion"),
+            ),
+        ]
     }
 
     fn is_following(&self) -> bool {

@@ -12,15 +12,18 @@ use crate::display::news::{Audience, Hearing, News};
 use crate::display::people::{colours, shortened};
 use crate::display::snapshot::titles::{Titles, titles};
 use crate::display::snapshot::{Dot, Frame};
-use crate::message::{BookId, Mass, NodeId, Packet};
+use crate::message::{BookId, Liveness, Mass, NodeId, Packet};
 use crate::page::action::{Action, LessonAction};
 use crate::page::room::following::Followed;
+use crate::page::room::suspicions::Suspicion;
 use crate::page::things::{Effect, Icon, Thing, ThingAction};
 use crate::protocol::{Layer, PacketMark, Source};
 use crate::simulation::Simulation;
-use crate::teaching::lesson::puzzle::goal::PuzzleGoal;
-use crate::teaching::lesson::puzzle::moves::{MoveKind, Subject};
-use crate::teaching::lesson::puzzle::review::{deciding_layer, first_ttls, may_run_out};
+use crate::teaching::lesson::puzzle::goal::{PuzzleGoal, opinion};
+use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, Subject};
+use crate::teaching::lesson::puzzle::review::{
+    deciding_layer, first_ttls, may_run_out, second_copy,
+};
 
 /// The most letters of a title beside a person.
 const TITLE_LETTERS_MAX: usize = 16;
@@ -164,6 +167,30 @@ impl OpenPuzzle {
         })
     }
 
+    /// Returns the legend's words for the links that moves have opened, while those stand out.
+    pub(crate) fn opened_links(&self) -> Option<&'static str> {
+        let mut moves = self.game.moves().iter().filter(|_| self.way().is_empty());
+        moves.find_map(|it| match it.kind {
+            MoveKind::Heal => Some("healed"),
+            MoveKind::Link => Some("new link"),
+            _ => None,
+        })
+    }
+
+    /// Returns the line of the doubt that the goal is about. Those of other people would look like a win, and hide the links.
+    pub(crate) fn suspicions(&self, run: &Simulation) -> Vec<Suspicion> {
+        let line = || {
+            let [who, whom] = self.game.goal().people(run).try_into().ok()?;
+            let opinion = opinion(run, who, whom).filter(|it| *it != Liveness::Alive)?;
+            Some(Suspicion {
+                from: run.members().place(who)?,
+                about: run.members().place(whom)?,
+                is_final: opinion == Liveness::Dead,
+            })
+        };
+        Vec::from_iter(line())
+    }
+
     /// Returns the people of the task, the added links or the way that decided, and the moves that are about to be made for the user.
     pub(crate) fn highlights(&self, run: &Simulation) -> Highlights {
         let mut lit = Highlights {
@@ -191,6 +218,10 @@ impl OpenPuzzle {
             lit.links
                 .extend(added.map(|it| <(NodeId, NodeId)>::from(it.subject.ends())));
         }
+        lit.links.extend(
+            self.second_copy()
+                .map(|copy| <(NodeId, NodeId)>::from(copy.ends())),
+        );
         for due in self.due_moves(&self.game) {
             match due.subject {
                 Subject::Person(node) => lit.nodes.push(node),
@@ -207,8 +238,38 @@ impl OpenPuzzle {
         lit
     }
 
-    /// Returns the words beside a person: a guess that does not fit into the disc, or their row where versions matter.
+    /// Returns the words beside a person.
     fn note(&self, run: &Simulation, node: NodeId) -> Option<String> {
+        let is_restart = |it: &Move| {
+            matches!(it.kind, MoveKind::Restart { .. }) && it.subject == Subject::Person(node)
+        };
+        let restart = || {
+            self.game
+                .moves()
+                .iter()
+                .any(is_restart)
+                .then(|| "restarted".to_owned())
+        };
+
+        self.value_note(run, node)
+            .or_else(|| self.other_book(run, node))
+            .or_else(restart)
+    }
+
+    /// Returns the book of another goal, if a person has it. The discs show only one book.
+    fn other_book(&self, run: &Simulation, node: NodeId) -> Option<String> {
+        let mut others = self
+            .game
+            .puzzle()
+            .goals
+            .iter()
+            .filter(|goal| goal.title() != self.game.goal().title());
+        let title = others.find(|goal| goal.is_known_by(run, node))?.title()?;
+        Some(shortened(title, TITLE_LETTERS_MAX).to_string())
+    }
+
+    /// Returns a guess that does not fit into the disc, or a person's row where versions matter.
+    fn value_note(&self, run: &Simulation, node: NodeId) -> Option<String> {
         if matches!(self.game.goal(), PuzzleGoal::AllGuessAbove(_)) {
             let poll = run.poll(run.news_question());
             let reply = poll.replies.iter().find(|reply| reply.node == node)?;
@@ -235,7 +296,12 @@ impl OpenPuzzle {
         ))
     }
 
-    /// Returns the labels that stay after the outcome: the moves, and the TTLs along the way of the news.
+    /// Returns the copy that has won the puzzle, if the goal is that a person hears a book twice.
+    fn second_copy(&self) -> Option<Subject> {
+        second_copy(&self.game).filter(|_| self.is_won())
+    }
+
+    /// Returns the labels that stay after the outcome: the moves, a second copy, and the TTLs along the way of the news.
     pub(super) fn final_labels(&self) -> Vec<(Subject, String)> {
         let mut moves = self.game.moves().to_vec();
         // A message has one label: that of its last move.
@@ -253,26 +319,46 @@ impl OpenPuzzle {
                 labels.push((subject, format!("TTL {ttl}")));
             }
         }
+        let second = self
+            .second_copy()
+            .filter(|copy| labels.iter().all(|(other, _)| other != copy));
+        labels.extend(second.map(|copy| (copy, "second copy".to_owned())));
         labels
     }
 
-    /// Makes the messages of a frame stand out alike, and returns their titles. After the outcome only the final labels are shown.
+    /// Gives a frame its messages, those in queues too, and returns their titles. After the outcome only the final labels are shown.
     pub(crate) fn label_messages(&self, run: &Simulation, frame: &mut Frame) -> Titles {
+        let (mut titles, mut labels) = (Titles::new(), queued(run));
         if self.review.is_some() {
-            let mut titles = Titles::new();
             frame.dots.clear();
-            for (subject, label) in self.final_labels() {
-                if let Some(dot) = marker(run, subject) {
-                    titles.push((dot.number, label));
-                    frame.dots.push(dot);
-                }
-            }
-            sort::sort_by_key(&mut titles, |(number, _)| *number);
-            return titles;
+            labels.extend(self.final_labels());
+        } else {
+            titles = self.label_moving(run, frame);
         }
 
+        for (subject, label) in labels {
+            if let Some(dot) = marker(run, subject) {
+                frame.dots.retain(|other| other.number != dot.number);
+                titles.retain(|(number, _)| *number != dot.number);
+                titles.push((dot.number, label));
+                frame.dots.push(dot);
+            }
+        }
+        sort::sort_by_key(&mut titles, |(number, _)| *number);
+        titles
+    }
+
+    /// Makes the messages in flight stand out, unless they carry another book than that of the goal, and returns their titles.
+    fn label_moving(&self, run: &Simulation, frame: &mut Frame) -> Titles {
+        let goal = self.game.goal();
         for dot in &mut frame.dots {
-            dot.origin = Some(dot.from);
+            let rumor = run
+                .network()
+                .find(dot.number)
+                .and_then(|(_, flight)| flight.packet.rumor());
+            let is_other = goal.title().is_some()
+                && rumor.is_some_and(|rumor| Some(rumor.book) != goal.book(run));
+            dot.origin = (!is_other).then_some(dot.from);
         }
 
         // Against a timeout, a delay is a matter of arithmetic.
@@ -323,6 +409,24 @@ fn thing(subject: Subject) -> Thing {
         Subject::Pair(a, b) => Thing::link(a, b),
         Subject::Message { number, .. } => Thing::Message(number),
     }
+}
+
+/// Returns the messages that slow people have not yet read, each with its place in the queue.
+fn queued(run: &Simulation) -> Vec<(Subject, String)> {
+    let lines = run
+        .members()
+        .ids()
+        .iter()
+        .flat_map(|id| (1..).zip(run.network().line(*id)));
+    let labels = lines.filter_map(|(place, flight): (u32, _)| {
+        let subject = Subject::Message {
+            number: flight.number,
+            from: flight.from?,
+            to: flight.to,
+        };
+        Some((subject, format!("no. {place} in queue")))
+    });
+    labels.collect()
 }
 
 /// Returns a dot in the middle of the way of a message.

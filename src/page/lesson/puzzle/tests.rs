@@ -3,12 +3,16 @@
 use super::view::PuzzleView;
 use super::*;
 use crate::base::rng::mix;
+use crate::base::time::Span;
+use crate::display::snapshot::frame;
+use crate::journal::{Entry, EventKind};
+use crate::message::Liveness;
 use crate::page::action::LessonAction::{Back, Finish, Hint, Next};
 use crate::page::route::Address;
 use crate::simulation::Goal;
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::find_built_in;
-use crate::test_support::cases;
+use crate::test_support::{cases, played};
 
 fn open(slug: &str) -> OpenPuzzle {
     let (series, index) = find_built_in(slug).unwrap();
@@ -432,4 +436,170 @@ fn watched_moves_are_no_play_and_a_damaged_play_is_ignored() {
     puzzle.watch("1.8006_1.8007").unwrap();
     puzzle.press(Next);
     assert_eq!(puzzle.play_so_far(), None);
+}
+
+/// Returns a puzzle at the end of its solution.
+fn won(slug: &str) -> OpenPuzzle {
+    let mut puzzle = open(slug);
+    while puzzle.watched.is_none() {
+        puzzle.press(Hint);
+    }
+    while puzzle.review.is_none() {
+        puzzle.press(Next);
+    }
+    puzzle
+}
+
+impl OpenPuzzle {
+    /// Returns the titles of the messages in the picture, each with whether it has the colour of the goal's book.
+    fn messages(&self) -> Vec<(String, bool)> {
+        let run = self.game.run();
+        let mut frame = frame(run, run.now());
+        let titles = self.label_messages(run, &mut frame);
+        let is_coloured = |number| {
+            frame
+                .dots
+                .iter()
+                .any(|dot| dot.number == number && dot.origin.is_some())
+        };
+        titles
+            .into_iter()
+            .map(|(number, title)| (title, is_coloured(number)))
+            .collect()
+    }
+
+    /// Returns the words beside people, each after the name.
+    fn notes(&self) -> Vec<String> {
+        let run = self.game.run();
+        let notes = self.highlights(run).notes.into_iter();
+        notes
+            .map(|(node, note)| format!("{} {note}", run.directory().label(node)))
+            .collect()
+    }
+}
+
+#[test]
+fn only_a_win_draws_the_verdict_and_doubts_are_spoken_between_turns() {
+    let (won, mut lost) = (won("exile"), open("exile"));
+    assert_eq!(
+        (won.suspicions(won.game.run()).len(), won.opened_links()),
+        (1, Some("healed"))
+    );
+
+    lost.choose("Ada and Grace");
+    lost.press(Next);
+    lost.press(Next);
+    assert!(
+        lost.shown()
+            .text
+            .starts_with("Grace thinks Barbara dead. Pick"),
+        "{}",
+        lost.shown().text
+    );
+    lost.press(Finish);
+    assert!(!lost.is_won() && lost.suspicions(lost.game.run()).is_empty());
+}
+
+#[test]
+fn a_second_copy_and_restarts_are_marked() {
+    let puzzle = won("reboot");
+    assert_eq!(puzzle.messages(), [("second copy".to_owned(), true)]);
+    assert_eq!(puzzle.notes(), ["grace restarted", "leslie restarted"]);
+    assert_eq!(
+        puzzle.highlights(puzzle.game.run()).links,
+        [(NodeId(8005), NodeId(8002))]
+    );
+}
+
+#[test]
+fn another_book_has_another_colour_and_stands_beside_those_who_have_it() {
+    let puzzle = open("window");
+    let messages = puzzle.messages();
+    assert!(
+        messages.len() == 4
+            && messages
+                .iter()
+                .all(|(title, is_coloured)| *is_coloured == (title == "Solaris")),
+        "{messages:?}"
+    );
+    assert_eq!(puzzle.notes(), ["ken Dune"]);
+}
+
+#[test]
+fn a_queue_is_drawn_in_its_order() {
+    let puzzle = open("queue");
+    let mut run = puzzle
+        .start
+        .replayed(won("queue").game.moves(), 4)
+        .run()
+        .clone();
+    let _ = run.run_until(run.now() + Span::from_millis(1_100), u64::MAX);
+
+    let titles = puzzle.label_messages(&run, &mut frame(&run, run.now()));
+    let places = titles
+        .iter()
+        .filter(|(_, title)| title.ends_with(" in queue"));
+    assert_eq!(places.count(), 4, "{titles:?}");
+}
+
+#[test]
+fn a_puzzle_refers_to_no_other_since_a_homework_may_have_it_alone() {
+    for puzzle in PUZZLES {
+        let lesson = puzzle.lesson();
+        let ends_with_again = lesson
+            .question
+            .split(". ")
+            .next()
+            .unwrap()
+            .ends_with("again");
+        assert!(
+            !ends_with_again && !lesson.why.contains("fix"),
+            "{}",
+            puzzle.slug
+        );
+    }
+}
+
+#[test]
+fn the_closing_words_of_exile_and_ghost_hold() {
+    let exile = open("exile")
+        .lesson
+        .text
+        .replace("swim suspicion 8 retry 1", "memberlist");
+    let moves = "at 0.9s cut ada <-> grace\nat 16.9s heal ada <-> grace\nrun 28s";
+    let run = played(&exile.replace("run 28s", moves));
+    let says_dead = |entry: &Entry| {
+        matches!(
+            entry.what,
+            EventKind::Believes {
+                about: NodeId(8004),
+                is: Liveness::Dead,
+                ..
+            }
+        )
+    };
+    let believers = Vec::from_iter(
+        run.journal()
+            .entries()
+            .filter(|entry| says_dead(entry))
+            .map(|entry| entry.node),
+    );
+    assert!(
+        believers.contains(&NodeId(8002)) && !believers.contains(&NodeId(8001)),
+        "{believers:?}"
+    );
+
+    // All who knew of the deletion have forgotten it, or are dead.
+    let ghost = open("ghost");
+    for (last, is_back) in [("restart tony", false), ("restart tony amnesia", true)] {
+        let moves = format!(
+            "at 14.7s restart grace amnesia\nat 14.7s restart barbara amnesia\nat 14.7s restart frances\nat 30s {last}\nrun 50s"
+        );
+        let run = played(&ghost.lesson.text.replace("run 30s", &moves));
+        assert_eq!(
+            ghost.game.goal().is_known_by(&run, NodeId(8003)),
+            is_back,
+            "{last}"
+        );
+    }
 }

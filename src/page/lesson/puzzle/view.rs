@@ -3,11 +3,14 @@
 use super::{OpenPuzzle, Source};
 use crate::base::english::{capital, listed, whole};
 use crate::base::time::{SimTime, tenths};
+use crate::message::{Liveness, NodeId};
 use crate::page::action::LessonAction;
+use crate::protocol::Layer;
 use crate::teaching::lesson::FAILURE_LESSONS;
 use crate::teaching::lesson::built_in::named_in_line;
+use crate::teaching::lesson::puzzle::goal::opinion;
 use crate::teaching::lesson::puzzle::moves::{Move, MoveKind};
-use crate::teaching::lesson::puzzle::review::names;
+use crate::teaching::lesson::puzzle::review::{deciding_layer, names};
 use crate::teaching::lesson::puzzle::solver::Solver;
 
 /// The puzzle as the page shows it.
@@ -26,6 +29,10 @@ pub(crate) struct PuzzleView {
     pub text: String,
     pub hints: Vec<String>,
     pub is_won: bool,
+    /// Time runs towards a turn or the outcome.
+    pub is_running: bool,
+    /// The goal is about who is thought dead, so books play no part.
+    pub is_about_members: bool,
     /// After a win: the index and the title of the real failure.
     pub failure: Option<(usize, String)>,
     /// The check, if the puzzle is from a file.
@@ -72,6 +79,8 @@ impl OpenPuzzle {
             text,
             hints: puzzle.hints[..if is_helped { 0 } else { self.hints_shown }].to_vec(),
             is_won,
+            is_running: self.towards.is_some(),
+            is_about_members: deciding_layer(self.game.goal()) == Layer::Membership,
             failure: is_won
                 .then(|| named_in_line(&self.lesson, "failure", FAILURE_LESSONS))
                 .flatten(),
@@ -114,7 +123,7 @@ impl OpenPuzzle {
         let replay = Some(("Watch it again", LessonAction::Replay));
 
         if self.towards.is_some() {
-            (None, "Skip ahead")
+            (None, "Playing…")
         } else if self.is_solved() {
             (replay, onward)
         } else if self.is_won() {
@@ -180,13 +189,44 @@ impl OpenPuzzle {
             .filter(|it| it.turn == self.game.turn())
             .collect();
         if made.is_empty() {
-            ("Time waits for you.".to_owned(), self.prompt())
+            (
+                "Time waits for you.".to_owned(),
+                self.doubts() + &self.prompt(),
+            )
         } else {
             (
                 format!("You {}.", self.described(&made, MoveKind::past_tense)),
                 self.prompt(),
             )
         }
+    }
+
+    /// Returns who doubts the person that the goal is about, in sentences that each end with a space.
+    fn doubts(&self) -> String {
+        let run = self.game.run();
+        let &[_, whom] = self.game.goal().people(run).as_slice() else {
+            return String::new();
+        };
+
+        let sentence = |(is, verb, ending)| {
+            let everyone = run.members().ids().iter().copied();
+            let doubters: Vec<NodeId> = everyone
+                .filter(|who| opinion(run, *who, whom) == Some(is))
+                .collect();
+            let s = if doubters.len() == 1 { "s" } else { "" };
+            (!doubters.is_empty()).then(|| {
+                format!(
+                    "{} {verb}{s} {}{ending}. ",
+                    names(run, &doubters),
+                    names(run, &[whom])
+                )
+            })
+        };
+        let kinds = [
+            (Liveness::Dead, "think", " dead"),
+            (Liveness::Suspect, "suspect", ""),
+        ];
+        kinds.into_iter().filter_map(sentence).collect()
     }
 
     /// Returns moves in words, with one verb for each kind.

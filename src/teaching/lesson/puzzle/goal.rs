@@ -171,12 +171,7 @@ impl PuzzleGoal {
             }
             (Self::HearsTwice { .. }, &[who]) => self.times_heard(run, who) >= 2,
             (Self::Suspects { .. } | Self::ThinksDead { .. }, &[who, whom]) => {
-                let view = run
-                    .members()
-                    .get(who)
-                    .and_then(|member| member.node.membership().members());
-                view.and_then(|view| view.get(whom))
-                    .is_some_and(|belief| self.is_met_by(belief.said.is))
+                opinion(run, who, whom).is_some_and(|opinion| self.is_met_by(opinion))
             }
             (Self::AllGuessAbove(limit), _) => run
                 .poll(run.news_question())
@@ -249,6 +244,12 @@ impl PuzzleGoal {
             .filter(|(_, entry)| is_hearing(&entry.what))
             .count()
     }
+}
+
+/// Returns what one person thinks of another; `None` without a failure detector, or if it does not list the other.
+pub(crate) fn opinion(run: &Simulation, who: NodeId, whom: NodeId) -> Option<Liveness> {
+    let view = run.members().get(who)?.node.membership().members()?;
+    Some(view.get(whom)?.said.is)
 }
 
 /// Returns the nodes that are not dead.

@@ -76,6 +76,32 @@ pub(crate) fn first_ttls(game: &Game) -> Vec<(Subject, u8)> {
     run.members().ids().iter().filter_map(first_ttl).collect()
 }
 
+/// Returns the message that a person took for new although it was the second with the book, if that is the goal.
+pub(crate) fn second_copy(game: &Game) -> Option<Subject> {
+    let (run, goal @ PuzzleGoal::HearsTwice { .. }) = (game.run(), game.goal()) else {
+        return None;
+    };
+
+    let to = *goal.people(run).first()?;
+    let is_new = |entry: &Entry| {
+        !matches!(
+            entry.what,
+            EventKind::Heard {
+                verdict: Verdict::Duplicate,
+                ..
+            }
+        )
+    };
+    let mut copies =
+        hearings(run, goal.book(run)?).filter(|(entry, _)| entry.node == to && is_new(entry));
+    let transit = copies.nth(1)?.0.what.arrival()?;
+    Some(Subject::Message {
+        number: transit.number,
+        from: transit.from?,
+        to,
+    })
+}
+
 impl Review {
     /// Reviews a play that began as `start`.
     pub(crate) fn of(game: &Game, start: &Game) -> Self {
