@@ -281,7 +281,7 @@ test("keyboard: Home, End and space control the run outside fields and buttons",
     page.locator("#panel"),
     playButton(page),
     page
-      .getByRole("toolbar", { name: /^Commands on the strip/ })
+      .getByRole("toolbar", { name: /^Commands on the timeline/ })
       .getByRole("button")
       .first(),
     card(page, "grace").locator(".card-name"),
@@ -409,7 +409,7 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
   await run(page, "3s");
   await card(page, "ada").locator(".card-name").click();
   for (const [view, names] of [
-    ["Room", ["Run", "View", "Page", "Play and step", "Everyone", /^Commands on the strip/]],
+    ["Room", ["Run", "View", "Page", "Play and step", "Everyone", /^Commands on the timeline/]],
     ["Messages", ["Messages"]],
   ]) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();

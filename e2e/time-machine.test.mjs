@@ -198,7 +198,7 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await button(page, "Go to Run A").click();
   await becomes(() => runName(page), "run A");
 
-  const stops = page.getByRole("toolbar", { name: "Commands on the strip" }).getByRole("button");
+  const stops = page.getByRole("toolbar", { name: "Commands on the timeline" }).getByRole("button");
   const names = [
     "0.0 s: the beginning",
     "6.0 s: kill edsger",

@@ -24,7 +24,7 @@ import {
 
 const stops = (page) =>
   page
-    .getByRole("toolbar", { name: "Commands on the strip" })
+    .getByRole("toolbar", { name: "Commands on the timeline" })
     .getByRole("button")
     .evaluateAll((all) => all.map((stop) => stop.ariaLabel));
 const planned = async (page) => {

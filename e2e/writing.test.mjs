@@ -119,7 +119,7 @@ test("writing: from the first step to a protocol that runs in the room", async (
   await button(page, "Run it here").click();
   await becomes(() => isPlaying(page), false, "time stops at the mistake");
   assert.match(await hint.innerText(), /top.*\(line 26/);
-  await becomes(async () => /'s protocol stopped at a mistake in line 26/.test(await caption(page)), true);
+  await becomes(async () => /'s protocol stopped at an error in line 26/.test(await caption(page)), true);
   await becomes(
     async () => (await page.locator("code-editor .cm-line.ran").count()) > 0,
     true,
@@ -165,9 +165,13 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
 }) => {
   const page = await newPage({ path: "?write", permissions: ["clipboard-read", "clipboard-write"] });
   await write(page, "// mine");
+  const example = page.locator(".drafts-menu button", { hasText: "Flooding" });
+  assert.equal(await example.count(), 0, "it would solve the exercise");
+  await page.getByLabel("What to write").selectOption({ label: "Free writing" });
   await inMenu(page, "Flooding");
   await becomes(() => code(page), /^\/\/ Flooding/);
   await page.reload();
+  await page.getByLabel("What to write").selectOption({ index: 0 });
   await becomes(() => code(page), "// mine");
   await write(page, "// mine, later");
   await go(page, "Learn");

@@ -395,7 +395,7 @@ impl Session {
         let run = self.run();
         let error = run.latest_error().filter(|_| run.is_reached(mistake))?;
         Some(format!(
-            "stopped at {}, because the script has a mistake: {error}",
+            "stopped at {}, because the script has an error: {error}",
             tenths(run.now())
         ))
     }

@@ -73,7 +73,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     },
     GlossaryEntry {
         word: "Live edge and replay",
-        meaning: "The live edge is the latest instant of the run; drag the strip back to replay the past. A command given in the \
+        meaning: "The live edge is the latest instant of the run; drag the timeline back to replay the past. A command given in the \
             past starts a new run, and the old one stays.",
         slug: Some("ten-cities"),
     },
@@ -294,7 +294,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     },
     GlossaryEntry {
         word: "Strip",
-        meaning: "The strip at the bottom of the page is the run from its start to now. Drag its handle to go back in time.",
+        meaning: "The bar at the bottom of the page is the run from its start to now. Drag its handle to go back in time.",
         slug: None,
     },
     GlossaryEntry {

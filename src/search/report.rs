@@ -60,7 +60,7 @@ pub enum BugKind {
     OlderVersion,
     /// Messages cause ever more messages.
     EndlessMessages,
-    /// The script makes a mistake.
+    /// The script has an error.
     Mistake,
     /// A protocol in Rust panics.
     Panic,
@@ -84,7 +84,7 @@ impl BugKind {
             Self::Disagreement => "The nodes never agree",
             Self::OlderVersion => "A node goes back to an older version",
             Self::EndlessMessages => "Messages multiply or never end",
-            Self::Mistake => "The script makes a mistake",
+            Self::Mistake => "The script has an error",
             Self::Panic => "The protocol panics",
             Self::Invariant => "Your rule is broken",
             Self::BusyTimers => "Timers fire without a pause",

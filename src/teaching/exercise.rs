@@ -126,7 +126,7 @@ pub struct TestRoom {
 /// Why a check failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// The code has a mistake.
+    /// The code has an error.
     Mistake(Mistake),
     /// A result is not as expected.
     Unmet {

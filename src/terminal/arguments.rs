@@ -311,7 +311,7 @@ pub(super) struct CheckArguments {
 #[command(
     after_help = "A bug is: connected nodes that never agree, a node that goes back to an older version, messages that \
         multiply or never end,
-a mistake of the script, or a broken fn invariant().\n
+an error of the script, or a broken fn invariant().\n
 Exit status: 0 if no bug was found, 1 if one was, 2 after an error or if it cannot tell.\n
 Examples:
   watercooler find-bug mine.rhai

@@ -4,7 +4,8 @@ use std::io::IsTerminal as _;
 
 use super::arguments::CheckArguments;
 use super::input;
-use super::output::print;
+use super::knowledge_table::Screen;
+use super::output::{print, print_coloured};
 use super::parallel;
 use super::progress::Progress;
 use crate::base::text::printable;
@@ -66,7 +67,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
         print(&text::report(&answer, safety.given));
         // On a screen, the error below is the last line.
         if !is_open || !std::io::stdout().is_terminal() {
-            print(&format!("{}\n", answer.conclusion()));
+            print_coloured(&text::verdict(&answer, Screen::found()));
         }
     }
     if is_open {

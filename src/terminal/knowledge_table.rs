@@ -31,7 +31,7 @@ pub(super) struct Screen {
 
 /// A colour of the terminal.
 #[derive(Clone, Copy, Debug)]
-enum Colour {
+pub(super) enum Colour {
     Red = 31,
     Green = 32,
     Blue = 34,
@@ -50,7 +50,7 @@ impl Screen {
         }
     }
 
-    fn paint(self, colour: Option<Colour>, text: &str) -> String {
+    pub(super) fn paint(self, colour: Option<Colour>, text: &str) -> String {
         match colour.filter(|_| self.has_colours) {
             Some(colour) => format!("\u{1b}[{}m{text}\u{1b}[0m", colour as u8),
             None => text.to_owned(),

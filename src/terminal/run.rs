@@ -149,7 +149,7 @@ pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
         run.latest_error()?.text_with_script_place(),
         seconds(run.now()),
     );
-    Some(format!("the script has a mistake at {at}: {mistake}"))
+    Some(format!("the script has an error at {at}: {mistake}"))
 }
 
 /// Returns the sentence for a warning about a script.

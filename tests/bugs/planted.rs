@@ -52,7 +52,7 @@ pub(crate) const PLANTED: &[Planted] = &[
     script!("gives-up", NEVER, 2, "new 2; message 1..25 of 8001 <-> 8002 drop; run 2min"),
     script!("complains-for-ever", "Messages multiply or never end", 2, "new 2; message 1 of 8001 -> 8002 duplicate; run 1min"),
     script!("resends-for-ever", "Messages multiply or never end", 2, "new 2; message 2 of 8002 -> 8001 drop; run 2min"),
-    script!("late-answer", "The script makes a mistake", 2, "new 2; message 1 of 8001 -> 8002 delay 7s; run 10s"),
+    script!("late-answer", "The script has an error", 2, "new 2; message 1 of 8001 -> 8002 delay 7s; run 10s"),
     script!("eight-rows", NEVER, 9, "set topology line; new 9; run 1min"),
     Planted {
         name: "ack-without-version",

@@ -327,10 +327,10 @@ impl Writer<'_> {
         };
         let stop = if text.ends_with('?') { "" } else { "." };
         let sentence = format!(
-            "{node}'s protocol stopped at a mistake in line {}: {text}{stop}",
+            "{node}'s protocol stopped at an error in line {}: {text}{stop}",
             place.line
         );
-        self.alone("mistake", Sentence::Named(sentence))
+        self.alone("error", Sentence::Named(sentence))
             .saying(place.to_string())
             .toned(Tone::Lost)
     }

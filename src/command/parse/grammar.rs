@@ -128,7 +128,7 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("sweep", |r| Ok(Statement::Sweep(r.sweep()?)), "sweep NAME VALUE, VALUE … | FROM..TO [by STEP] [, NAME …] [, seeds COUNT]", "runs this room with all combinations of settings, each with several seeds, and compares the results; n is the number of nodes", "sweep loss 0%..50% by 10%, ttl 2..8 by 2, seeds 20"),
     form("at", |r| { r.next -= 1; r.trouble("one at is enough") }, "at TIME COMMAND", "plans a command for a later time; Undo removes it", "at 5s kill grace"),
     form("seed", |r| Ok(Statement::Seed(Seed(r.number("the seed, a whole number", 0, u64::MAX)?))), "seed NUMBER", "sets the seed of a file's random draws; allowed only in its first line", "seed 42"),
-    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]", "explains the commands, or one of them", "help new"),
+    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]", "explains the commands, one of them, or a protocol", "help new"),
 ];
 
 /// Words from other tools, with the command that does the same here.
@@ -252,7 +252,7 @@ pub fn help(verb: Option<&str>) -> Option<String> {
         }
     }
     if text.is_empty() {
-        return None;
+        return help_on_protocol(verb?);
     }
     let explained = LINK_SETTINGS.iter().filter(|(v, _)| verb == Some(*v));
     for (_, explanation) in explained {
@@ -280,10 +280,38 @@ pub fn help(verb: Option<&str>) -> Option<String> {
     Some(text)
 }
 
+/// Explains a built-in protocol: its rules and its options.
+fn help_on_protocol(name: &str) -> Option<String> {
+    let mut all = protocol::forms().zip(protocol::guide::entries());
+    let ((usage, is), entry) = all.find(|(_, entry)| entry.about.name == name)?;
+
+    let mut text = format!("{usage}\n    {is}\n");
+    for rule in entry.guide.numbered_rules() {
+        let _ = writeln!(text, "    {rule}");
+    }
+    for option in entry.about.options {
+        let _ = writeln!(text, "{}\n    {}", option.choices(), option.is);
+    }
+    Some(text)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::command::parse;
+
+    #[test]
+    fn each_protocol_has_its_help() {
+        for entry in protocol::guide::entries() {
+            let name = entry.about.name;
+            assert!(parse(&format!("help {name}")).is_ok(), "{name}");
+            assert!(
+                help(Some(name)).is_some_and(|text| text.contains(entry.about.is)),
+                "{name}"
+            );
+        }
+        assert!(help(Some("memberlist")).unwrap().contains("\nfanout"));
+    }
 
     #[test]
     fn every_example_is_a_command_and_begins_with_its_verb() {

@@ -308,8 +308,9 @@ impl Reader<'_> {
         if self.peek().is_none() {
             return Ok(None);
         }
-        let verbs: Vec<&'static str> = verbs().collect();
-        let verb = self.choose("a command", &verbs, no_command)?;
-        Ok(Some(verbs[verb]))
+        let protocols = crate::protocol::guide::entries().map(|entry| entry.about.name);
+        let topics: Vec<&'static str> = verbs().chain(protocols).collect();
+        let topic = self.choose("a command", &topics, no_command)?;
+        Ok(Some(topics[topic]))
     }
 }

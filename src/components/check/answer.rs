@@ -120,7 +120,7 @@ fn problem_items(answer: &Answer) -> Vec<Html> {
     let mistakes = answer
         .mistakes
         .iter()
-        .map(|mistake| warning_item("mistake", "Known mistake", mistake));
+        .map(|mistake| warning_item("mistake", "Known error", mistake));
     let cautions = answer
         .cautions
         .iter()

@@ -82,7 +82,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let shows_reference = use_state_eq(|| false);
     let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
     let problem_button = report.problem.map(|Problem { is_mistake, line }| {
-        let severity = if is_mistake { "Mistake" } else { "Warning" };
+        let severity = if is_mistake { "Error" } else { "Warning" };
         let editor_ref = editor_ref.clone();
         let onclick = move |_| scroll_to_lines(&editor_ref, line, line);
         html! {

@@ -163,7 +163,7 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
             >
                 <polygon points={area_points(&curve_points)} />
             </svg>
-            <Toolbar class="stops" label="Commands on the strip">{ for buttons }</Toolbar>
+            <Toolbar class="stops" label="Commands on the timeline">{ for buttons }</Toolbar>
         </div>
     }
 }

@@ -16,7 +16,7 @@ const FIRST_STEPS: [&str; 4] = [
     "Watch the cards: each node tells its peers its favourite book, and they pass it on.",
     "Click a node's own favourite to change it, or any other book to follow it.",
     "Break something: freeze or kill a node, split the room, or lose messages in the Network menu.",
-    "Drag the strip at the bottom to go back in time. Every button shows its command, which you can type too.",
+    "Drag the timeline at the bottom to go back in time. Every button shows its command, which you can type too.",
 ];
 
 /// The first steps and the keys, or the help for one command.
@@ -60,9 +60,11 @@ pub(crate) fn commands_dialog(
     let settings = settings().filter(|_| matches_command("set"));
     let settings =
         settings.map(|(name, values, meaning)| code_row(format!("set {name} {values}"), meaning));
-    let protocols = protocol::forms().filter(|_| command_name == Some("protocol"));
-    let protocols = protocols
+    let protocols = protocol::forms()
         .zip(protocol::guide::entries())
+        .filter(|(_, entry)| {
+            command_name.is_some_and(|name| name == "protocol" || name == entry.about.name)
+        })
         .map(|((usage, meaning), entry)| {
             let rules = entry.guide.numbered_rules();
             code_row(
@@ -70,6 +72,10 @@ pub(crate) fn commands_dialog(
                 rules.fold(meaning.to_owned(), |text, rule| text + " " + &rule),
             )
         });
+    let named = protocol::guide::entries().filter(|entry| command_name == Some(entry.about.name));
+    let options = named
+        .flat_map(|entry| entry.about.options)
+        .map(|option| code_row(option.choices(), option.is));
     let placeholders = PLACEHOLDERS
         .into_iter()
         .filter(|(word, _)| command_syntaxes().any(|syntax| syntax.usage.contains(word)));
@@ -77,6 +83,7 @@ pub(crate) fn commands_dialog(
     let rows = commands
         .chain(settings)
         .chain(protocols)
+        .chain(options)
         .chain(placeholders);
     html! {
         <ModalDialog {dispatch} title="Help">

@@ -550,7 +550,7 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
         .map(|(_, latest)| latest);
     assert_eq!(latest.map(|latest| latest.at), Some(run.now()));
     let said = crate::display::caption::mistake(run).expect("a mistake");
-    let what = "protocol stopped at a mistake in line 2: there is no function nobody.";
+    let what = "protocol stopped at an error in line 2: there is no function nobody.";
     assert!(run.mistakes() == 1 && said.ends_with(what), "{said}");
 }
 
@@ -564,7 +564,7 @@ fn a_seek_that_the_user_has_asked_for_stops_at_a_mistake_of_the_script() {
 
         let progress = session.advance(NEVER_LATE);
         assert!(
-            matches!(&progress, Progress::Stuck(why) if why.contains("the script has a mistake: no (line 1")),
+            matches!(&progress, Progress::Stuck(why) if why.contains("the script has an error: no (line 1")),
             "{progress:?}"
         );
         assert!(line != "run 5s" || session.run().now() == ms(1_200));

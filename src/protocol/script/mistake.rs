@@ -40,8 +40,8 @@ pub(crate) struct Diagnostic {
     /// The sentence that is shown.
     pub(crate) sentence: String,
     /// The sentence that a run logs, if something was added to it.
-    logged_sentence: Option<String>,
-    pub(super) idiom: Option<Idiom>,
+    logged_sentence: Option<Box<str>>,
+    pub(super) idiom: Option<Box<Idiom>>,
 }
 
 /// An idiom of another language in a script.
@@ -66,13 +66,13 @@ impl Diagnostic {
     /// Adds a clause that is shown, and stays out of the log and the fingerprint.
     pub(super) fn add(&mut self, clause: &str) {
         self.logged_sentence
-            .get_or_insert_with(|| self.sentence.clone());
+            .get_or_insert_with(|| self.sentence.as_str().into());
         self.sentence += &continuation(&self.sentence, &one_line(clause, CLAUSE_CHARS_MAX));
     }
 
     /// Returns the sentence that a run logs.
     pub(super) fn logged_sentence(&self) -> &str {
-        self.logged_sentence.as_ref().unwrap_or(&self.sentence)
+        self.logged_sentence.as_deref().unwrap_or(&self.sentence)
     }
 
     /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.

@@ -124,7 +124,7 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
 fn compile_failure(mistake: &Diagnostic, learner_line_count: usize) -> Failure {
     let sentence = &mistake.sentence;
     failure_with_hint(whole(&if mistake.place.line > learner_line_count {
-        format!("The exercise has a mistake in this check: {sentence}")
+        format!("The exercise has an error in this check: {sentence}")
     } else {
         format!("The script cannot be checked: together with the check, {sentence}")
     }))

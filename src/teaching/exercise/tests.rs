@@ -747,7 +747,7 @@ fn hostile_and_broken_checks_fail_with_an_explanation() {
     assert!(failure_of("let s = \"ab\"; s.pad(5, \"\");", 1).contains("ad cannot fill"));
     let expensive_check = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
     assert!(failure_of(expensive_check, 500).contains("more than 20 million steps"));
-    assert!(failure_of("let = 1;", 2).starts_with("The exercise has a mistake"));
+    assert!(failure_of("let = 1;", 2).starts_with("The exercise has an error"));
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! The answer of `check` for people.
 
 use crate::base::text::printable;
-use crate::check::answer::{Advice, Answer, Curve, Pool, chance};
+use crate::check::answer::{Advice, Answer, Curve, Pool, Verdict, chance};
 use crate::check::safety::Conditions;
+use crate::terminal::knowledge_table::{Colour, Screen};
 
 /// The number of pauses for which the chance is shown.
 const COLUMNS: f64 = 8.0;
@@ -54,6 +55,21 @@ pub(super) fn report(answer: &Answer, given: Conditions) -> String {
         text += &format!("{}\n", together[0].reason);
     }
     text + &format!("\nEvidence: {}.\n", answer.evidence.label())
+}
+
+/// Returns the last line, after an empty one.
+pub(super) fn verdict(answer: &Answer, screen: Screen) -> String {
+    let colour = match answer.verdict {
+        Verdict::Safe => Some(Colour::Green),
+        Verdict::Unsafe => Some(Colour::Red),
+        Verdict::Unknown | Verdict::Running => None,
+    };
+    let heading = screen.paint(colour, &answer.verdict.heading());
+    format!(
+        "\n{}{heading}{}\n",
+        answer.preface,
+        printable(&answer.sentence)
+    )
 }
 
 fn change(advice: &Advice) -> String {
@@ -135,4 +151,39 @@ fn chances(pool: &Pool) -> String {
         percents("yours", &pool.curve),
         percents("default", &pool.default_curve)
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::safety::SafetyCheck;
+    use crate::check::systems::Configuration;
+
+    #[test]
+    fn the_verdict_has_a_colour_only_where_there_are_colours() {
+        let config = Configuration::read(
+            "config := memberlist.DefaultLANConfig()\nconfig.ProbeTimeout = 2 * time.Second",
+            None,
+        )
+        .unwrap();
+        let answer = SafetyCheck::new(&config, Conditions::default())
+            .unwrap()
+            .report();
+        let line = |has_colours| {
+            verdict(
+                &answer,
+                Screen {
+                    width: 80,
+                    has_colours,
+                },
+            )
+        };
+
+        assert!(
+            line(true).starts_with("\n\u{1b}[31mNot safe. \u{1b}[0m"),
+            "{}",
+            line(true)
+        );
+        assert_eq!(line(false), format!("\n{}\n", answer.conclusion()));
+    }
 }

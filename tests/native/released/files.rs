@@ -145,7 +145,7 @@ fn an_interrupted_sweep_is_continued_with_the_same_rows() {
 #[test]
 fn a_saved_case_of_a_bug_still_shows_it() {
     for (release, title) in [
-        ("f4a7194", "The script makes a mistake"),
+        ("f4a7194", "The script has an error"),
         ("5310be9", "The nodes take too long"),
     ] {
         let output = std::process::Command::new(COMMAND)

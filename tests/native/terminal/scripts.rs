@@ -29,7 +29,7 @@ fn a_mistake_stops_the_run() {
         let report: Value = serde_json::from_str(&printed).expect(&printed);
         let sentence = "write .remove(this.port) instead of .pop(this.port)";
         let stopped = format!(
-            "the script has a mistake at 1.500 s: {sentence} (line 2, column 27 of the script)"
+            "the script has an error at 1.500 s: {sentence} (line 2, column 27 of the script)"
         );
         assert_eq!(
             notes,
@@ -160,7 +160,7 @@ fn a_mistake_stops_time_at_the_prompt() {
         let output = fed(&[], &format!("new 3\nopen prompt-late.rhai\nrun {until}"));
         let notes = text(&output.stderr);
         assert!(
-            notes.contains("the script has a mistake at 1.500 s: late"),
+            notes.contains("the script has an error at 1.500 s: late"),
             "{notes}"
         );
         assert_eq!(output.status.code(), Some(1));

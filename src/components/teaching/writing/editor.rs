@@ -83,7 +83,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
             [
                 EventListener::new(&element, "edit", move |event| on_edit.emit(text_of(event))),
                 EventListener::new(&element, "applyall", move |event| {
-                    set_attribute(&editor, "changes", &all_changes(&text_of(event)))
+                    set_attribute(&editor, "changes", &all_changes(&text_of(event)));
                 }),
             ]
         });

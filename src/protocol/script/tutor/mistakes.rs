@@ -805,7 +805,7 @@ fn parse_error_sentence(error: &ParseErrorType) -> String {
             "this is a special space, as from a web page or a PDF; replace each with a plain one"
                 .to_owned()
         }
-        Error::LiteralTooLarge(..) => "this text or list is too long".to_owned(),
+        Error::LiteralTooLarge(..) => "this string or list is too long".to_owned(),
         unexplained => lowercase_first(&unexplained.to_string()),
     }
 }

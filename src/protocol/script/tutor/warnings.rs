@@ -42,10 +42,10 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
     let is_likely_port = || text.parse().is_ok_and(|port: u16| port >= LIKELY_PORT_MIN);
     match (tokens.text_before(index.wrapping_sub(1)), previous, text) {
         ("port", ":", _) if is_likely_port() => Some(format!(
-            "ports are texts, like this.port: write \"{text}\" instead of {text}"
+            "ports are strings, like this.port: write \"{text}\" instead of {text}"
         )),
         ("port" | "from" | "peer", "==" | "!=", _) if is_likely_port() => Some(format!(
-            "ports are texts: write \"{text}\" instead of {text}"
+            "ports are strings: write \"{text}\" instead of {text}"
         )),
         ("this", ".", "peers") if gets_other_items(tokens, index) => Some(
             "a change to this.peers has no effect on the node's peers; keep a list of your own, like this.members".to_owned(),
@@ -64,7 +64,7 @@ fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<St
             "in a closure {text} is the function of that name; give this variable another name"
         )),
         _ if text.starts_with('"') && text.contains("${") => {
-            Some("values are put only into texts in backquotes, like `version ${version}`".into())
+            Some("values are put only into strings in backquotes, like `version ${version}`".into())
         }
         _ => None,
     }

@@ -184,7 +184,7 @@ fn the_advice_does_not_repeat_a_mistake() {
     let (_, output, _) = check("check-mistake.conf", text, "--nodes 3");
     let lines = output.lines().filter(|line| line.contains("never removed"));
     let starts = lines.filter_map(|line| line.split([':', '.']).next());
-    assert!(starts.eq(["Mistake", "Not safe"]), "{output}");
+    assert!(starts.eq(["Error", "Not safe"]), "{output}");
 }
 
 #[test]

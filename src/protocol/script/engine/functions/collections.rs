@@ -103,7 +103,7 @@ fn contains(list: &Array, value: &Dynamic, meter: &Meter) -> RhaiResult<bool> {
     }
 
     if value.is_char() && list.iter().any(Dynamic::is_string) {
-        let sentence = "this looks for a letter in a list of texts, which never has it; write letter.to_string() first";
+        let sentence = "this looks for a letter in a list of strings, which never has it; write letter.to_string() first";
         meter.warn(Diagnostic::new(to_place(meter.position.get()), sentence));
     }
 

@@ -44,7 +44,7 @@ impl Diagnostic {
             return Advice::default();
         }
         let (tokens, mut advice) = (Tokens::new(source), Advice::default());
-        let found = self.idiom.and_then(|it| {
+        let found = self.idiom.as_ref().and_then(|it| {
             Match::at(
                 &tokens,
                 &ROWS[it.row_index],
@@ -70,7 +70,9 @@ impl Diagnostic {
 
 /// Returns whether *Apply all* would change a script in more ways than the *Apply* of a mistake.
 pub(crate) fn has_safe_advice(source: &str, beside: Option<&Diagnostic>) -> bool {
-    let applied_row = beside.and_then(|it| it.idiom).map(|it| it.row_index);
+    let applied_row = beside
+        .and_then(|it| it.idiom.as_ref())
+        .map(|it| it.row_index);
     source.len() <= SOURCE_BYTES_MAX
         && next_places(source, 0, |row| Some(row.index) != applied_row).is_some()
 }

@@ -175,9 +175,10 @@ fn may_order_matter(tokens: &Tokens<'_>, end: usize) -> bool {
         return true;
     };
     let function = tokens.text(list.start.wrapping_sub(2));
-    !(tokens.text_before(list.start) == "("
-        && matches!(function, "sum" | "len" | "min" | "max" | "sorted" | "set"))
-        && !matches!([tokens.text(end), tokens.text(end + 1)], [".", "order"])
+    let is_summed_up = tokens.text_before(list.start) == "("
+        && matches!(function, "sum" | "len" | "min" | "max" | "sorted" | "set");
+    let is_ordered = matches!([tokens.text(end), tokens.text(end + 1)], [".", "order"]);
+    !is_summed_up && !is_ordered
 }
 
 /// Returns whether the sign of a remainder can matter, given the index of its divisor. JavaScript's is that of Rhai.

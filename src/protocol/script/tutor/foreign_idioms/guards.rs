@@ -12,7 +12,7 @@ use super::structure::{
 };
 use super::table::{self, INDENTED_BLOCK};
 use super::types::{Type, type_before, type_of, types_around};
-use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::tokens::{Token, Tokens};
 use crate::protocol::script::tutor::lost_changes::{
     declares, enclosing_bracket, is_changed, is_field, sets_field,
 };
@@ -108,9 +108,10 @@ impl Match<'_> {
                 self.is_steady(range),
                 "the loop does not notice if ‹@› changes",
             ),
-            "walked" if has_type(Type::Text) => {
-                (false, "the items of a text are letters, which are no texts")
-            }
+            "walked" if has_type(Type::Text) => (
+                false,
+                "the items of a string are letters, which are no strings",
+            ),
             "walked" => (
                 range.clone().any(|it| tokens.text(it) == "(") || self.is_steady(range),
                 "the loop goes through a copy of ‹@›, and does not notice a change",
@@ -157,7 +158,7 @@ impl Match<'_> {
             ),
             "keys" => (
                 self.has_fixed_keys(),
-                "a bare key is then a text; for the value of a variable as a key, set ‹map[key] = …;› afterwards",
+                "a bare key is then a string; for the value of a variable as a key, set ‹map[key] = …;› afterwards",
             ),
             "operands" => (
                 self.has_simple_operands(),
@@ -178,11 +179,11 @@ impl Match<'_> {
             ),
             "text" => (
                 self.is_simple_text(),
-                "check its escapes; a single letter in single quotes is no text",
+                "check its escapes; a single letter in single quotes is no string",
             ),
             "spelled" => (
                 self.has_same_spelling(),
-                "only texts and whole numbers are spelled as in Python, and there are no formats",
+                "only strings and whole numbers are spelled as in Python, and there are no formats",
             ),
             _ => unreachable!("BUG: the table has an unknown guard"),
         };
@@ -436,7 +437,7 @@ impl Match<'_> {
         };
         let touches_text = [self.start.wrapping_sub(1), self.end]
             .iter()
-            .any(|it| tokens.all.get(*it).is_some_and(|it| it.is_quoted()));
+            .any(|it| tokens.all.get(*it).is_some_and(Token::is_quoted));
         !tokens.text(self.start).contains('\\')
             && !touches_text
             && (function_keyword(tokens, self.start) != "fn"

@@ -9,10 +9,10 @@ impl Match<'_> {
         let start = self.tokens.all[self.start].place;
         let mut diagnostic =
             Diagnostic::new(start, &self.parts_of(&self.logged_template()).concat());
-        diagnostic.idiom = Some(Idiom {
+        diagnostic.idiom = Some(Box::new(Idiom {
             row_index: self.row.index,
             start,
-        });
+        }));
         if let Some(addition) = self.added_template() {
             diagnostic.add(&self.parts_of(&addition).concat());
         }

@@ -52,7 +52,7 @@ impl Match<'_> {
                 .captured_text("$s")
                 .is_some_and(|it| it.contains(['\\', '`']) || it.contains("{{"))
         {
-            return Some("a text in backquotes has no escapes");
+            return Some("a string in backquotes has no escapes");
         }
 
         let replacement = self.row.replacement.to_lowercase();

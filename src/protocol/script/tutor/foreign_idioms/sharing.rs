@@ -130,10 +130,8 @@ fn change_at<'a>(tokens: &Tokens<'a>, index: usize) -> Option<Path<'a>> {
         return Some(path);
     }
     // After a call, only the rest of the chain shows the change.
-    if !is_changed(tokens, index)
-        && !is_changed(tokens, path.end - 1)
-        && !(path.is_returned && calls_changing_method(tokens, path.end))
-    {
+    let is_changed_by_call = path.is_returned && calls_changing_method(tokens, path.end);
+    if !is_changed(tokens, index) && !is_changed(tokens, path.end - 1) && !is_changed_by_call {
         return None;
     }
 
