@@ -101,11 +101,11 @@ export function apply(view, series) {
 }
 
 /**
- * Asks the page for the changes that follow all safe advice, if a message offers that.
+ * Asks the page for the changes that follow all safe advice, if a message offers that. Otherwise the advice of a message is all.
  * @param {EditorView} view
  */
 function applyAll(view) {
-  if (!problemsOf(view.state).some(({ more }) => more)) return false;
+  if (!problemsOf(view.state).some(({ more }) => more)) return applyByKey(view);
   view.dom.dispatchEvent(
     new CustomEvent("applyall", { bubbles: true, composed: true, detail: view.state.doc.toString() }),
   );

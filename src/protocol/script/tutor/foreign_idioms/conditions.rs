@@ -4,7 +4,7 @@ use super::structure::{
     begins_line, function_around, function_keyword, is_literal_brace, line_start, parts,
     value_before,
 };
-use super::types::{Type, type_before, types_around};
+use super::types::{Type, type_after, type_before, types_around};
 use crate::protocol::script::tokens::{Token, Tokens};
 use crate::protocol::script::tutor::lost_changes::{
     enclosing_bracket, is_changed, is_field, later_mentions, sets_field,
@@ -91,8 +91,22 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "javascript" => function_keyword(tokens, start) == "function",
         "coerced" => match types_around(tokens, index - 1) {
             [Some(left), Some(right)] => left != right || !left.is_plain() && also("javascript"),
+            [None, Some(Type::Number)] => {
+                matches!(next, "0" | "1") && may_be_truth(tokens, index - 1)
+            }
             _ => false,
         },
+        "composite" => type_after(tokens, index).is_some_and(|it| !it.is_plain()),
+        "extended" => {
+            let [before, added] = types_around(tokens, index - 1);
+            let is_list = before.map_or_else(
+                || holds("list", tokens, start, index - 1),
+                |it| it == Type::List,
+            );
+            is_list && (also("javascript") || added != Some(Type::List))
+        }
+        "spelled" => is_spelled_differently(tokens, index),
+        "argument" => matches!(previous, "(" | ",") && !is_in_block(tokens, index),
         "docstring" => is_docstring(tokens, index),
         "ordered" => may_order_matter(tokens, index),
         "signed" => has_signed_remainder(tokens, index),
@@ -103,6 +117,38 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "unfinished" => lacks_semicolon(tokens, index) && !also("division"),
         _ => unreachable!("BUG: the table has an unknown condition"),
     }
+}
+
+/// Returns whether the value before a sign lies in a list or a map into which the script puts true or false.
+fn may_be_truth(tokens: &Tokens<'_>, sign: usize) -> bool {
+    let is_root =
+        |it: &usize| tokens.all[*it].is_name() && !matches!(tokens.text(*it), "this" | "self");
+    let Some(root) = value_before(tokens, sign).and_then(|mut value| value.find(is_root)) else {
+        return false;
+    };
+
+    let gets_truth = |place: usize| {
+        let mut rest = (place + 1..tokens.all.len())
+            .take_while(|it| !begins_line(tokens, *it) && tokens.text(*it) != ";");
+        rest.any(|it| {
+            matches!(tokens.text(it), "true" | "false" | "True" | "False")
+                && matches!(tokens.text_before(it), "=" | ":" | "[" | "(" | ",")
+        })
+    };
+    tokens.find_all(&[tokens.text(root)]).any(gets_truth)
+}
+
+/// Returns whether the value at an index goes into a string, by the `+` before it or in `${ }`, and Rhai spells it in its own way.
+fn is_spelled_differently(tokens: &Tokens<'_>, index: usize) -> bool {
+    let is_composite = |it: Option<Type>| it.is_some_and(|it| !it.is_plain());
+    if tokens.text_before(index) == "+" {
+        let types = types_around(tokens, index - 1);
+        return types.contains(&Some(Type::Text)) && types.into_iter().any(is_composite);
+    }
+
+    let is_whole_part = tokens.text_before(index) == "{" && tokens.is_brace_in_text(index - 1);
+    let is_printed = || (line_start(tokens, index)..index).any(|it| tokens.text(it) == "print");
+    is_whole_part && is_composite(type_after(tokens, index)) && !is_printed()
 }
 
 /// Returns whether a token is among statements, and not among arguments, items or fields.

@@ -177,6 +177,12 @@ impl Match<'_> {
                 !matches!(tokens.text(self.end), "True" | "False" | "true" | "false"),
                 "both sides have to be true or false",
             ),
+            "unspelled" => (
+                tokens.text_before(self.start) != "+"
+                    && tokens.text(self.end) != "+"
+                    && !tokens.is_brace_in_text(self.start.wrapping_sub(1)),
+                "in a string it is spelled as nothing at all",
+            ),
             "text" => (
                 self.is_simple_text(),
                 "check its escapes; a single letter in single quotes is no string",

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::structure::{
     begins_line, function_around, function_named, indented_block, is_literal_brace, line_start,
-    mentions, parameters, value_before,
+    mentions, parameters, value_before, with_callees,
 };
 use super::types::{Type, type_of};
 use crate::protocol::script::language::{HOOKS, ON_REQUEST};
@@ -67,6 +67,18 @@ fn shows(
     }
 
     let function = function_around(tokens, share.index);
+    // A change of `this` in another function happens at each call that leads there.
+    if !function.contains(&index) {
+        let leads_there = |call: &usize| {
+            let callee = function_named(tokens, tokens.text(*call))
+                .filter(|_| tokens.text(call + 1) == "(" && *call > function.start + 1);
+            callee.is_some_and(|callee| with_callees(tokens, callee).contains(&index))
+        };
+        let mut calls = function.clone().filter(leads_there);
+        return changed.keys[0] == "this"
+            && calls.any(|call| shows(tokens, shares, share, changed, call));
+    }
+
     let has_both = |keyword: &usize| {
         let block = || indented_block(tokens, *keyword, keyword + 1);
         matches!(tokens.text(*keyword), "for" | "while")
@@ -75,10 +87,7 @@ fn shows(
     };
     let common_loop = function.clone().find(has_both);
     // In a loop, a change before the share follows that of the round before.
-    let Some(since) = Some(share.index)
-        .filter(|it| *it < index && function.contains(&index))
-        .or(common_loop)
-    else {
+    let Some(since) = Some(share.index).filter(|it| *it < index).or(common_loop) else {
         return false;
     };
     let is_replaced =

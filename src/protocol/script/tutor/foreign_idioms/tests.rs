@@ -263,8 +263,8 @@ fn one_apply_changes_all_places_of_its_kind_and_no_others() {
             "xs.map(|x| x); switch n { 1 => 1, _ => 2 }",
         ),
         (
-            "r = `${None}: ${`${None}`} None`;",
-            "r = `${()}: ${`${()}`} None`;",
+            "r = `${n == None}: ${`${n != None}`} None`;",
+            "r = `${n == ()}: ${`${n != ()}`} None`;",
         ),
         (
             "a = 1; if true { a = 2; b = 3; n = 4; }",

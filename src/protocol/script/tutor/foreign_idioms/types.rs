@@ -50,11 +50,18 @@ pub(super) fn type_before(tokens: &Tokens<'_>, end: usize) -> Option<Type> {
 /// Returns the types of the values directly before and after a sign.
 pub(super) fn types_around(tokens: &Tokens<'_>, sign: usize) -> [Option<Type>; 2] {
     let start = sign + 1 + usize::from(tokens.text(sign + 1) == "-");
-    let after = tokens
-        .chain_ends(start)
-        .pop()
-        .and_then(|end| type_of(tokens, start..end));
-    [type_before(tokens, sign), after]
+    [type_before(tokens, sign), type_after(tokens, start)]
+}
+
+/// Returns the type of the value like `a.b[1]` that begins at an index.
+pub(super) fn type_after(tokens: &Tokens<'_>, start: usize) -> Option<Type> {
+    let is_brace = matches!(tokens.text(start), "{" | "#{");
+    let end = if is_brace {
+        tokens.index_after_group(start)
+    } else {
+        tokens.chain_ends(start).pop()
+    };
+    type_of(tokens, start..end?)
 }
 
 #[derive(Clone, Copy)]
