@@ -88,7 +88,7 @@ test("homework: a tab shows and downloads what another has won", async ({ newPag
   // Like a tab that sleeps, it hears of no change.
   await deaf.addInitScript(() => addEventListener("storage", (event) => event.stopImmediatePropagation()));
   for (const tab of [deaf, other]) await tab.goto(page.url());
-  assert.equal(await total(deaf), "0 of 2 solved");
+  await becomes(() => total(deaf), "0 of 2 solved");
 
   await begin(other);
   await win(other);

@@ -125,7 +125,7 @@ test("update: where the host sends its page for a missing loader, the page reloa
   serve,
 }) => {
   const site = await serve([{ match: /boot-\w+\.js$/, file: (path) => path.replace(/boot.*/, "") }]);
-  const page = await newPage({ site, allow: [/SyntaxError|Unexpected token|MIME/] });
+  const page = await newPage({ site, allow: [/^$|SyntaxError/] });
   await page.getByText("A part of Watercooler is missing.").waitFor();
   assert.ok(await isReloaded(page));
   assert.equal(await page.getByRole("alertdialog").count(), 0);

@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
-use crate::teaching::homework::files::{bytes_to_read, is_system_file};
+use crate::teaching::homework::files::{bytes_to_read, is_in_system_folder};
 
 /// A file, or a dropped file or folder.
 pub(in crate::app) enum Source {
@@ -29,7 +29,7 @@ pub(super) fn dropped(data: &DataTransfer) -> Vec<Source> {
 pub(super) async fn unfolded(mut sources: Vec<Source>) -> Vec<Source> {
     let mut files = Vec::new();
     while let Some(source) = sources.pop() {
-        if source.path().split('/').any(is_system_file) {
+        if is_in_system_folder(&source.path()) {
             continue;
         }
 

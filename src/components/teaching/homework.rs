@@ -74,6 +74,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
         }
     });
     let others: Vec<Html> = others.collect();
+    let has_others = !others.is_empty();
 
     html! {
         <>
@@ -94,10 +95,17 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
                 { "Your rooms and your wins belong to this name, so check its spelling first. " }
                 { "Nothing leaves your device until you hand in the file." }
             </p>
-            if !others.is_empty() { <p class="homework-names">{ "Wins on this device:" }{ for others }</p> }
+            if has_others { <p class="homework-names">{ "Wins on this device:" }{ for others }</p> }
             if let Some(warning) = props.warning { <p class="trouble">{ warning }</p> }
             <ul class="homework-puzzles">{ for puzzles }</ul>
-            <div class="homework-total">
+            if hand_in.is_some() && solved_count == 0 && has_others {
+                <p>
+                    { "This name has no wins. If you have played under another spelling, press it above before you download." }
+                </p>
+            }
+            <div
+                class="homework-total"
+            >
                 <p>{ format!("{solved_count} of {} solved", homework.puzzles.len()) }</p>
                 <button type="button" class="primary" disabled={hand_in.is_none()} onclick={on_download}>
                     { "Download to hand in" }

@@ -32,6 +32,11 @@ pub(crate) fn is_system_file(name: &str) -> bool {
         || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
 }
 
+/// Returns whether a path leads through such a folder. A hidden file elsewhere may be a student's.
+pub(crate) fn is_in_system_folder(path: &str) -> bool {
+    path.split('/').rev().skip(1).any(is_system_file)
+}
+
 /// Office documents are zip archives too, so the name decides.
 fn is_archive(name: &str) -> bool {
     name.rsplit_once('.')
@@ -109,7 +114,7 @@ impl Unpacker {
             self.count(&entry)?;
 
             let path = path_of(&entry);
-            if !entry.is_dir() && !path.split('/').any(is_system_file) {
+            if !entry.is_dir() && !is_in_system_folder(&path) {
                 self.add(
                     format!("{name}/{path}"),
                     content_of(archive, &entry),

@@ -99,7 +99,7 @@ impl HandIn {
 
             let unreadable = || format!("line {number} cannot be read");
             let (key, value) = line.split_once(':').ok_or_else(unreadable)?;
-            let key = match key.trim() {
+            let key = match &*key.trim().to_lowercase() {
                 "homework" => "homework",
                 "name" => "name",
                 other => {
@@ -114,6 +114,15 @@ impl HandIn {
             }
             if values.insert(key, value.trim().to_owned()).is_some() {
                 return Err(format!("line {number} repeats {key}"));
+            }
+        }
+
+        // A student may have added a win from another device below the end. It is played again like any other.
+        for (key, moves) in lines.filter_map(|(_, line)| line.split_once(':')) {
+            if let Some(room) = PuzzleRoom::named(key).filter(|_| moves.len() <= NAME_CHARS_MAX) {
+                values
+                    .entry(room.puzzle().slug)
+                    .or_insert(moves.trim().to_owned());
             }
         }
 

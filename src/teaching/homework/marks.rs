@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::files::GivenFile;
+use super::files::{GivenFile, is_system_file};
 use super::hand_in::{HandIn, has_heading};
 use super::{Homework, Student, title_of};
 use crate::base::english::counted;
@@ -15,6 +15,8 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 
 /// The headings of the CSV before those of the puzzles.
 pub(crate) const FIRST_COLUMNS: [&str; 3] = ["student", "points", "of"];
+/// Those with which the grades of scripts begin.
+pub(crate) const COLUMNS_OF_SCRIPTS: [&str; 3] = ["submission", "points", "points_max"];
 
 /// The result of one puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,8 +81,36 @@ impl Row {
 struct Unmarked {
     file: String,
     why: String,
-    /// It has the heading of a homework file.
-    has_heading: bool,
+    kind: Kind,
+}
+
+/// What an unmarked file seems to be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    /// Any file that may be a student's.
+    Wrong,
+    /// Blackboard's receipt, or an index page.
+    FromSite,
+    /// Earlier marks, or a file of the operating system.
+    Clutter,
+}
+
+impl Kind {
+    fn of(path: &str, text: &str) -> Self {
+        let name = &path[folder_of(path).len()..];
+        let is_marks =
+            csv::begins_with(text, &FIRST_COLUMNS) || csv::begins_with(text, &COLUMNS_OF_SCRIPTS);
+
+        if has_heading(text) {
+            Self::Wrong
+        } else if is_marks || is_system_file(name) {
+            Self::Clutter
+        } else if name == "index.html" || receipt_stem(name).is_some() {
+            Self::FromSite
+        } else {
+            Self::Wrong
+        }
+    }
 }
 
 impl Unmarked {
@@ -96,7 +126,7 @@ pub(crate) struct Marks {
     /// The files of each student, the best first.
     by_student: BTreeMap<String, Vec<Row>>,
     unmarked: BTreeSet<Unmarked>,
-    /// The names of all files.
+    /// The names of all files that may be a student's.
     names: BTreeSet<String>,
 }
 
@@ -110,27 +140,19 @@ impl Marks {
         }
     }
 
-    /// Marks a file, unless it has earlier marks. Adding it again changes nothing.
+    /// Marks a file. Adding it again changes nothing.
     pub(crate) fn add(&mut self, given: GivenFile) {
+        let file = printable(&given.name).into_owned();
         let text = given.content.and_then(|bytes| text_of(&bytes));
-        if text
-            .as_ref()
-            .is_ok_and(|text| csv::begins_with(text, &FIRST_COLUMNS))
-        {
-            return;
+        let kind = Kind::of(&file, text.as_deref().unwrap_or_default());
+        if kind == Kind::Wrong {
+            self.names.insert(file.clone());
         }
 
-        let file = printable(&given.name).into_owned();
-        self.names.insert(file.clone());
-        let has_heading = text.as_deref().is_ok_and(has_heading);
         let mut hand_in = match text.and_then(|text| self.read(&text)) {
             Ok(hand_in) => hand_in,
             Err(why) => {
-                self.unmarked.insert(Unmarked {
-                    file,
-                    why,
-                    has_heading,
-                });
+                self.unmarked.insert(Unmarked { file, why, kind });
                 return;
             }
         };
@@ -175,29 +197,33 @@ impl Marks {
             .map(|puzzle| self.rows().filter(|row| row.marks[puzzle].is_won()).count())
     }
 
-    /// Returns whether a course site has added a file: Blackboard's receipt for another file, or an index page beside other files. A
-    /// receipt without a file is all that its student has handed in.
-    fn is_from_site(&self, unmarked: &Unmarked) -> bool {
-        let name = &unmarked.file;
-        let beside = match name.strip_suffix("index.html") {
-            _ if unmarked.has_heading => return false,
-            Some(folder) if folder.is_empty() || folder.ends_with('/') => folder.to_owned(),
-            _ if let Some(stem) = receipt_stem(name) => format!("{stem}_"),
-            _ => return false,
+    /// Returns whether a file needs no look: it is no student's, and lies beside one that is. Alone, it may be all that a student gave.
+    fn is_left_out(&self, unmarked: &Unmarked) -> bool {
+        let beside = match (unmarked.kind, receipt_stem(&unmarked.file)) {
+            (Kind::Wrong, _) => return false,
+            (_, Some(stem)) => format!("{stem}_"),
+            (_, None) => folder_of(&unmarked.file).to_owned(),
         };
-        self.names
-            .iter()
-            .any(|other| other != name && other.starts_with(&beside))
+        let mut later = self.names.range(beside.clone()..);
+        later.next().is_some_and(|other| other.starts_with(&beside))
     }
 
     /// Returns the unmarked files that may be a student's.
     fn wrong_files(&self) -> impl Iterator<Item = &Unmarked> {
-        self.unmarked.iter().filter(|it| !self.is_from_site(it))
+        self.unmarked.iter().filter(|it| !self.is_left_out(it))
+    }
+
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn wrong_file_count(&self) -> usize {
+        self.wrong_files().count()
     }
 
     /// Returns a sentence that counts the course site's own files, and their names; `None` if there are none.
     pub(crate) fn left_out(&self) -> Option<(String, Vec<&str>)> {
-        let all = self.unmarked.iter().filter(|it| self.is_from_site(it));
+        let all = self
+            .unmarked
+            .iter()
+            .filter(|it| it.kind == Kind::FromSite && self.is_left_out(it));
         let names: Vec<&str> = all.map(|it| &*it.file).collect();
         let sentence = format!(
             "Left out {} from the course site: receipts and index pages.",
@@ -260,13 +286,19 @@ impl Marks {
 fn text_of(bytes: &[u8]) -> Result<String, String> {
     if bytes.starts_with(b"PK\x03\x04") {
         return Err(
-            "is an archive or an office document; unpack it, or ask for the text file".to_owned(),
+            "is an archive or an office document; ask for the file from Download to hand in"
+                .to_owned(),
         );
     }
 
     let text = encoding::text(bytes)
-        .map_err(|_| "is no readable text; ask for the file from Download to hand in")?;
+        .map_err(|_| "is no plain text; ask for the file from Download to hand in")?;
     Ok(text.text)
+}
+
+/// Returns a path up to its last slash.
+fn folder_of(path: &str) -> &str {
+    path.trim_end_matches(|it| it != '/')
 }
 
 /// Returns the name of a receipt without its ending: `Title_user_attempt_2026-12-20-10-15-00`.
@@ -314,7 +346,7 @@ fn notes_on(rows: &[Row]) -> Vec<String> {
     let has_failed = |mark: &Mark| matches!(mark, Mark::Lost(_) | Mark::Misfit(_));
     for row in rows.iter().filter(|row| row.marks.iter().any(has_failed)) {
         notes.push(format!(
-            "{} has moves that do not win for the name {}. The page saves only wins, so a person or a program has changed the file; \
+            "{} has a line that does not win for the name {}. The page saves only wins, so a person or a program has changed the file; \
              ask for the original.",
             row.file, row.student.name
         ));

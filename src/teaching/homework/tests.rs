@@ -146,7 +146,7 @@ fn a_copied_file_wins_only_the_puzzle_that_is_the_same_for_all() {
         ]
     );
     assert_eq!(marks.solved_by().collect::<Vec<_>>(), [2, 1, 2]);
-    assert!(marks.notes()[0].starts_with("b has moves that do not win for the name s1043."));
+    assert!(marks.notes()[0].starts_with("b has a line that does not win for the name s1043."));
 }
 
 #[test]
@@ -168,6 +168,9 @@ fn a_file_is_read_as_editors_and_mail_leave_it() {
         utf_16,
         latin_1,
         mail.into(),
+        text.replace("zombie:", "end\nzombie:")
+            .replace("bridge:", "Bridge:")
+            .into(),
     ] {
         let mut marks = Marks::new(week_3());
         marks.give("a", &bytes);
@@ -357,4 +360,26 @@ fn a_damaged_archive_gives_its_file_whole_or_a_reason() {
             );
         }
     }
+}
+
+#[test]
+fn no_student_vanishes_with_a_hidden_file_or_with_earlier_marks() {
+    let earlier = marked(&[("a", &file("s9", 1))]).csv_file();
+    let marks = marked(&[
+        ("ada/.week-3.txt", &file("ada", 1)),
+        ("ada/.DS_Store", "\0"),
+        ("bob/._week-3.txt", "\0"),
+        ("cyd/marks.csv", &earlier),
+        ("marks.csv", &earlier),
+    ]);
+
+    let notes = marks.notes();
+    assert_eq!(
+        (marks.rows().count(), notes.len(), marks.left_out()),
+        (1, 2, None)
+    );
+    assert!(
+        notes[0].contains("bob/") && notes[1].contains("cyd/"),
+        "{notes:?}"
+    );
 }

@@ -7,11 +7,10 @@ use std::path::PathBuf;
 
 use unicode_width::UnicodeWidthStr as _;
 
-use super::report::is_grades;
-use super::submissions::{self, Entry, entries};
+use super::submissions::{Entry, entries};
 use super::{check_output, csv_file};
 use crate::teaching::homework::Homework;
-use crate::teaching::homework::files::{bytes_to_read, unpacked};
+use crate::teaching::homework::files::{bytes_to_read, is_system_file, unpacked};
 use crate::teaching::homework::marks::Marks;
 use crate::terminal::arguments::GradeArguments;
 use crate::terminal::output::print;
@@ -66,7 +65,7 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
         && marks.rows().all(|row| row.points() == row.marks.len()))
 }
 
-/// Adds a file, or all files below a folder, without earlier marks. A folder that cannot be read counts as such a file.
+/// Adds a file, or all files below a folder. A folder that cannot be read counts as such a file.
 fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>) {
     // A symbolic link may lead in a circle.
     if fs::canonicalize(&entry.path).is_ok_and(|real| !visited.insert(real)) {
@@ -74,7 +73,8 @@ fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>
     }
 
     if let Ok(inner) = entries(&entry.path) {
-        for Entry { name, path } in inner {
+        let is_wanted = |it: &Entry| !is_system_file(&it.name) || it.path.is_file();
+        for Entry { name, path } in inner.into_iter().filter(is_wanted) {
             collect(
                 Entry {
                     name: format!("{}/{name}", entry.name),
@@ -84,9 +84,7 @@ fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>
                 visited,
             );
         }
-    } else if !(entry.path.is_file()
-        && submissions::read(&entry.path).is_ok_and(|text| is_grades(&text)))
-    {
+    } else {
         files.push(entry);
     }
 }

@@ -14,7 +14,7 @@ use crate::message::NodeId;
 use crate::protocol::script::Diagnostic;
 use crate::teaching::exercise::Exercise;
 use crate::teaching::exercise::grading::{FailedRun, FailureReport, GradedItem, Grading, Scope};
-use crate::teaching::homework::marks;
+use crate::teaching::homework::marks::{self, COLUMNS_OF_SCRIPTS as FIRST_COLUMNS};
 use crate::terminal::knowledge_table::wrapped;
 use crate::terminal::rows;
 
@@ -69,9 +69,6 @@ impl Status {
         }
     }
 }
-
-/// The first columns of the CSV.
-const FIRST_COLUMNS: [&str; 3] = ["submission", "points", "points_max"];
 
 /// Returns whether a text is a CSV of grades, also after a spreadsheet has saved it.
 pub(super) fn is_grades(text: &str) -> bool {

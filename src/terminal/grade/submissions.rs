@@ -90,7 +90,7 @@ enum Kind {
     Unknown,
 }
 
-/// Returns the entries of a folder by name, without those of tools and operating systems.
+/// Returns the entries of a folder by name.
 pub(super) fn entries(folder: &Path) -> std::io::Result<Vec<Entry>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder)? {
@@ -100,9 +100,7 @@ pub(super) fn entries(folder: &Path) -> std::io::Result<Vec<Entry>> {
             .unwrap_or_default()
             .to_string_lossy()
             .into_owned();
-        if !is_system_file(&name) {
-            entries.push(Entry { name, path });
-        }
+        entries.push(Entry { name, path });
     }
     entries.sort_by_cached_key(|entry| (entry.name.to_ascii_lowercase(), entry.path.clone()));
     Ok(entries)
@@ -145,7 +143,8 @@ impl Found {
 
     /// Adds the files in a folder, with `prefix` before their names.
     fn search(&mut self, folder: &Path, prefix: &str) -> std::io::Result<()> {
-        let entries = entries(folder)?;
+        let mut entries = entries(folder)?;
+        entries.retain(|entry| !is_system_file(&entry.name));
         let real = fs::canonicalize(folder)?;
         let is_top = self.above.is_empty();
         if !self.above.insert(real.clone()) {

@@ -37,8 +37,12 @@ pub(crate) fn marks_page(
             "For the teacher. Nothing is handed in here, and no file leaves this device.".to_owned()
         }
         Some(Marking { marks, found, done }) if done == found => format!(
-            "{}. Every solution was played again in its student's room. The table is not stored.",
-            counted(marks.rows().count() as u64, "student")
+            "{}{}. Every solution was played again in its student's room. The table is not stored.",
+            counted(marks.rows().count() as u64, "student"),
+            match marks.wrong_file_count() {
+                0 => String::new(),
+                count => format!(", and {} not marked", counted(count as u64, "file")),
+            }
         ),
         Some(_) => "Playing the solutions again…".to_owned(),
     };
@@ -144,7 +148,10 @@ fn table(marks: &Marks) -> Html {
     let rows = marks.rows().map(|row| {
         html! {
             <tr>
-                <th scope="row" translate="no" title={row.file.clone()}>{ &row.student.name }</th>
+                <th scope="row" title={row.file.clone()}>
+                    <span translate="no">{ &row.student.name }</span>
+                    if row.file.is_empty() { <small>{ "in several files" }</small> }
+                </th>
                 <td><strong>{ format!("{} of {}", row.points(), row.marks.len()) }</strong></td>
                 { for row.marks.iter().map(cell) }
             </tr>

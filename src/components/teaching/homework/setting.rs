@@ -72,7 +72,7 @@ pub(crate) fn SetHomework(props: &SetHomeworkProps) -> Html {
                     <p>
                         { format!("In a puzzle with {ROOM_COUNT} rooms, a student's name picks the room. ") }
                         { "The others are the same for all. " }
-                        { manual_link("manual-homework.html", "How it works") }
+                        { manual_link("manual-teachers.html#homework", "How it works") }
                     </p>
                     <div class="homework-link">
                         { match &homework {
