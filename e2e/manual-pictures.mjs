@@ -12,7 +12,7 @@ import { button, card, playButton, rest, seek } from "./page.mjs";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const QUALITY = 60;
-const FILM = { frames: 28, frameMs: 200, quality: 35, bytesMax: 500_000 };
+const FILM = { frames: 56, frameMs: 250, quality: 30, bytesMax: 1_000_000 };
 const TOUR = readFileSync(new URL("tour.md", DOCS), "utf8");
 const CONSUL = 'datacenter = "dc1"\n\ngossip_lan {\n  probe_interval = "700ms"\n  suspicion_mult = 3\n}\n';
 
@@ -35,10 +35,22 @@ async function play(page, seconds) {
   await press(page, playButton(page), seconds);
 }
 
+const field = (page, label) => page.getByRole("form", { name: "Add a node" }).getByLabel(label);
+
+/** The classic exercise: what is done before some frames of the README's film. */
+const EXERCISE = {
+  10: (page) => field(page, "Name").fill("jimmy"),
+  12: (page) => field(page, "Port").fill("81"),
+  14: (page) => field(page, "Favourite book").fill("The Great Gatsby"),
+  17: (page) => field(page, "Favourite book").press("Enter"),
+  36: (page) => button(page, "Freeze edsger").dispatchEvent("click"),
+  46: (page) => button(page, "Kill barbara").dispatchEvent("click"),
+};
+
 /** Each picture: the address, what is done there, a text that it has to show, and the window if it is not the usual one. */
 const PICTURES = {
   playground: { path: stop("watch"), act: (page) => play(page, 4.6), shows: "not heard yet" },
-  moving: { path: stop("watch"), act: (page) => play(page, 1.4), save: film },
+  moving: { path: stop("watch"), act: (page) => play(page, 1.4), save: (page, file) => film(page, file, EXERCISE) },
   message: {
     path: stop("watch"),
     async act(page) {
@@ -118,12 +130,15 @@ async function still(page, file) {
   writeFileSync(file, data, "base64");
 }
 
-/** Saves the next seconds as an animated picture. */
-async function film(page, file) {
+/** Saves the next seconds as an animated picture. `steps` has what is done before a frame, by its index. */
+async function film(page, file, steps) {
   const folder = mkdtempSync(join(tmpdir(), "watercooler-film-"));
   const frames = Array.from({ length: FILM.frames }, (_, index) => join(folder, `${index}.png`));
-  for (const path of frames)
-    await page.screenshot({ path, animations: "disabled" }).then(() => pass(page, FILM.frameMs / 1000));
+  for (const [index, path] of frames.entries()) {
+    await steps[index]?.(page);
+    await pass(page, FILM.frameMs / 1000);
+    await page.screenshot({ path, animations: "disabled" });
+  }
   const options = ["-min_size", "-lossy", "-q", FILM.quality, "-m", 6, "-d", FILM.frameMs].map(String);
   execFileSync("img2webp", [...options, ...frames.slice(0, -1), "-d", "2000", frames.at(-1), "-o", file]);
   rmSync(folder, { recursive: true });

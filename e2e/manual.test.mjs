@@ -33,6 +33,15 @@ test("manual: Help has the first steps and the keys, and leads to pages with the
 });
 
 test("manual: the search finds sections, and released addresses lead to theirs", async ({ newPage, site }) => {
+  for (const [then, now] of [
+    ["manual-homework.html", "manual-teachers.html#homework"],
+    ["manual-settings.html#consul", "manual-known-settings.html#consul"],
+    ["manual-lessons.html#fixes", "manual-authors.html#fixes"],
+  ]) {
+    const visitor = await newPage({ path: then });
+    await visitor.waitForURL(site.url + now);
+  }
+
   const page = await newPage({ path: `${RELEASED}#semantics-kill-and-restart` });
   await page.waitForURL(`${site.url}manual-semantics.html#kill-and-restart`);
 
@@ -43,16 +52,16 @@ test("manual: the search finds sections, and released addresses lead to theirs",
   await find(page, "favorite", "Glossary › Favourite");
   await find(page, "partiton", "Glossary › Partition");
   await find(page, "how do I share a run?", "The page › Share a run");
-  await find(page, "--shard slurm", "Terminal › On many machines");
-  await find(page, "SLURM", "Terminal › On many machines");
+  await find(page, "--shard slurm", "Experiments › On many machines");
+  await find(page, "SLURM", "Experiments › On many machines");
   await page.keyboard.press("Enter");
-  await page.waitForURL(`${site.url}manual-terminal.html#on-many-machines*`);
+  await page.waitForURL(`${site.url}manual-experiments.html#on-many-machines*`);
 });
 
 test("manual: its pages are accessible, also dark and on a phone", async ({ newPage, site }) => {
   for (const options of [{}, { colorScheme: "dark", viewport: { width: 360, height: 740 } }]) {
     const page = await newPage({ path: null, ...options });
-    for (const name of ["manual", "manual-tour", "manual-protocols"]) {
+    for (const name of ["manual", "manual-tour", "manual-scripts"]) {
       await page.goto(`${site.url}${name}.html`);
       assert.deepEqual((await axe(page)).violations, [], name);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);

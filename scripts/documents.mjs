@@ -61,14 +61,16 @@ export function groups() {
     }));
 }
 
-/** Returns the anchors of the manual of 0.3.0, which was one page, each with the document and the heading that it means today. */
+/** Returns the released pages and anchors, each with the document and the heading that it means today. */
 export function releasedAnchors() {
   const lines = read("scripts/released-anchors.txt").trim().split("\n");
   return lines.filter((line) => !line.startsWith("#")).map(releasedAnchor);
 }
 
 function releasedAnchor(line) {
-  const [then, now = then] = line.split(" ");
-  const [name, anchor] = now.split("#");
-  return { id: then.replace("#", "-"), name, anchor };
+  const [then, now = then] = line.split(" ").map((word) => {
+    const [name, anchor] = word.split("#");
+    return { name, anchor };
+  });
+  return { ...now, then };
 }

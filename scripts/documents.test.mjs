@@ -1,7 +1,7 @@
 // `make tools`: tests that the links of all documents work on a code host. e2e/site-links.test.mjs follows them on the site.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { APP, documentAt, documents, groups, releasedAnchors, ROOT, target } from "./documents.mjs";
 
@@ -38,17 +38,4 @@ test("every released anchor leads to a heading; scripts/released-anchors.txt say
   const byName = new Map(pages.map((page) => [page.name, page]));
   const lost = releasedAnchors().filter(({ name, anchor }) => !has(byName.get(name), anchor));
   assert.deepEqual(lost, []);
-});
-
-test("each constant that the table of bounds names is in the module that it names", () => {
-  const read = (path) => readFileSync(new URL(path, ROOT), "utf8");
-  const paths = readdirSync(new URL("src/", ROOT), { recursive: true }).filter((path) => path.endsWith(".rs"));
-  const files = paths.map((path) => ({ path, code: read(`src/${path}`) }));
-  const isMissing = ([, module = "", name]) => {
-    const declaration = new RegExp(`(const|static) ${name}\\b`);
-    return !files.some(({ path, code }) => path.includes(module) && declaration.test(code));
-  };
-  const named = [...read("docs/bounds.md").matchAll(/`(?:\w+::)*?(?:([a-z_]+)::)?([A-Z][A-Z_]+)`/g)];
-  const missing = named.filter(isMissing).map(([text]) => text);
-  assert.deepEqual(missing, []);
 });

@@ -1,5 +1,9 @@
 // Puts the manual into the built site: `manual.html` with the contents, and `manual-NAME.html` for each document. Trunk runs this after
 // every build (scripts/finish.mjs). The pages need no script, except for the search and the theme (static/manual.js).
+//
+// This script needs only `marked`, takes well under a second, and so is part of every build. The pages have the app's header and font,
+// and no inline script or style, which the content security policy forbids. mdBook would be one more tool to download or compile, with a
+// theme to replace.
 
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -21,7 +25,7 @@ const LOGO = "M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 
 const site = process.env.TRUNK_STAGING_DIR ?? fileURLToPath(new URL("dist/", ROOT));
 const app = readFileSync(join(site, "index.html"), "utf8");
 const all = new Map(documents().map((document) => [document.path, document]));
-const contents = groups();
+const [contents, released] = [groups(), releasedAnchors()];
 /** The content of each file of the manual, by name. */
 const files = new Map();
 
@@ -108,16 +112,39 @@ function sidebar(open) {
   return `<nav class="contents" aria-label="Contents">${lists.join("")}</nav>`;
 }
 
+/** Returns hidden links that lead from released anchors to today's pages; static/manual.js follows them. */
+function forwards(anchors, idOf) {
+  const links = anchors.map((anchor) => `<a id="${idOf(anchor.then)}" href="${address(anchor)}"></a>`);
+  return `<div class="released" hidden>${links.join("")}</div>`;
+}
+
+/** Returns those of a released page whose headings are no longer on it. */
+function forwardsOf(name, headings = []) {
+  const isGone = ({ then }) =>
+    then.name === name && then.anchor && !headings.some(({ anchor }) => anchor === then.anchor);
+  return forwards(released.filter(isGone), ({ anchor }) => anchor);
+}
+
+/** Returns what stands at the address of a released page that has moved. */
+function movedPage(moved) {
+  const main = `<h1>This page has moved</h1><p><a class="moved" href="${address(moved)}">Go to its new address</a></p>`;
+  return page("Moved · Watercooler", main, forwardsOf(moved.then.name));
+}
+
 function documentPage(document) {
   const [title, ...rest] = document.tokens;
   const sections = document.headings.filter(({ depth }) => depth === 2);
   const links = sections.map(({ anchor, tokens }) => `<a href="#${anchor}">${escape(plain(tokens))}</a>`);
   const outline = links.length > 1 ? `<nav class="outline" aria-label="On this page">${list(links)}</nav>` : "";
   const main = html(document, [title]) + outline + html(document, rest);
-  return page(`${document.title} · Watercooler`, main, sidebar(document));
+  return page(
+    `${document.title} · Watercooler`,
+    main,
+    sidebar(document) + forwardsOf(document.name, document.headings),
+  );
 }
 
-/** Returns the contents, with the first sentence of each document. Hidden links lead from released anchors to today's pages. */
+/** Returns the contents, with the first sentence of each document. It also stands for the manual of 0.3.0. */
 function startPage() {
   const entry = ({ label, path }) => {
     const first = all.get(path).tokens.filter(({ type }) => type !== "space")[1];
@@ -125,11 +152,14 @@ function startPage() {
     return `<a href="${address(all.get(path))}">${escape(label)}</a> ${escape(sentence)}`;
   };
   const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(entry))}`);
-  const released = releasedAnchors().map((anchor) => `<a id="${anchor.id}" href="${address(anchor)}"></a>`);
   const title = "The manual of Watercooler";
   const licences = `<p><a href="./licenses.txt">Licences of the font, the icons and the libraries</a></p>`;
   const main = `<h1>${title}</h1><div class="contents">${lists.join("")}</div>${licences}`;
-  return page(title, main, `<div class="released" hidden>${released.join("")}</div>`);
+  return page(
+    title,
+    main,
+    forwards(released, ({ name, anchor }) => (anchor ? `${name}-${anchor}` : name)),
+  );
 }
 
 const entryPoints = [fileURLToPath(new URL("static/manual.css", ROOT))];
@@ -137,6 +167,8 @@ const styles = buildSync({ entryPoints, bundle: true, minifyWhitespace: true, ex
 files.set("manual.css", styles.outputFiles[0].text);
 files.set("manual.js", read("static/manual.js"));
 for (const document of all.values()) files.set(address(document).slice(2), documentPage(document));
+for (const moved of released.filter(({ name, then }) => !then.anchor && then.name !== name))
+  files.set(address(moved.then).slice(2), movedPage(moved));
 files.set(START, startPage()).set(RELEASED, files.get(START));
 
 // The pages keep their names. Their checksum changes the app's page instead, which makes the service worker store them again.

@@ -25,10 +25,10 @@ function applyDisplay() {
   Object.assign(document.documentElement.dataset, { theme, text: display.text ?? 100 });
 }
 
-/** Goes from an anchor of the manual that was one page to the page that has its section now. */
+/** Goes from a released page or anchor to the page that has its content now. */
 function forward() {
-  const link = document.getElementById(location.hash.slice(1));
-  if (link?.matches(".released a")) location.replace(link.href);
+  const link = document.getElementById(location.hash.slice(1)) ?? document.querySelector(".moved");
+  if (link?.matches(".released a, .moved")) location.replace(link.href);
 }
 
 // ---- The search. It reads the pages themselves, so there is no index to build, download or keep. ----

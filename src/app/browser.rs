@@ -100,6 +100,7 @@ pub(super) fn report(time_us: u64, agreement: f64, messages: u64) {
 pub(super) fn measure_again(id: &str) {
     if let Some(element) = html_element(id) {
         let style = element.style();
+        // Chromium measures the em of a container once, and not again when the text size changes before its first layout.
         // Every browser with container queries knows both properties.
         let _ = style.set_property("container-type", "normal");
         let _ = element.offset_width();

@@ -141,6 +141,10 @@ mod tests {
         // Right after the failure, the result must match the theory of random graphs.
         for left in &after.left[..5] {
             let bound = after.bound(left.percent as f64 / 100.0);
+            println!(
+                "{}% crash: {:.3} connected, expected {bound:.3}",
+                left.percent, left.at_once
+            );
             assert!((left.at_once - bound).abs() < 0.12, "{left:?} and {bound}");
         }
         assert_eq!(live.fingerprint(), before, "the run must not change");

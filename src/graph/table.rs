@@ -2,6 +2,9 @@
 //! as in RFC 4180, comments left out.
 //!
 //! Nothing is guessed line by line: a line that is written differently is refused with its place.
+//!
+//! This is our own code, because the `csv` crate accepts any input: an unclosed quote swallows the rest of the file without an error. It
+//! splits at a given byte, and supports neither spaces nor arrows as separators. The part that it could replace has 60 lines.
 
 use std::borrow::Cow;
 

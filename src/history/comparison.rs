@@ -1,4 +1,7 @@
 //! Two runs side by side: a copy of one that follows the other in time, and their differences in words.
+//!
+//! It shows two runs at the same instant, which the other run may not have reached yet. The history for the comparison shares the
+//! checkpoints and follows the open run, without changing either of them.
 
 use crate::analysis::measures::Values;
 use crate::base::english::{counted, percent, whole};

@@ -2,6 +2,9 @@
 //! beginning, in time slices, and everything about the rumor is kept.
 //!
 //! The result is what an unbounded log would say, however the work is sliced.
+//!
+//! The log is bounded, and in a run with hundreds of nodes it covers a second or two. Storing every delivery of every rumor would take a
+//! hundred megabytes.
 
 use crate::analysis::spread::{BegunRumor, Spread};
 use crate::base::time::SimTime;

@@ -293,7 +293,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
         slug: None,
     },
     GlossaryEntry {
-        word: "Strip",
+        word: "Timeline",
         meaning: "The bar at the bottom of the page is the run from its start to now. Drag its handle to go back in time.",
         slug: None,
     },

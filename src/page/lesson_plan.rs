@@ -270,7 +270,9 @@ mod tests {
     fn the_plans_of_the_manual_have_known_names_and_fit_on_two_pages() {
         let queries = include_str!("../../docs/teachers.md").split(['?', ')', '`']);
         let queries: Vec<&str> = queries
-            .filter(|piece| piece.starts_with("lesson=") && piece.contains(','))
+            .filter(|piece| {
+                piece.starts_with("lesson=") && piece.contains(',') && !piece.contains("homework")
+            })
             .collect();
 
         assert_eq!(queries.len(), 3);

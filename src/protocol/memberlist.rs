@@ -142,7 +142,7 @@ impl Protocol for State {
             ProtocolOption::new(&["fanout"]).number(0, 100, 3).also(&["gossip_nodes"])
                 .is("Nodes that get gossip each time (GossipNodes)"),
             ProtocolOption::new(&["copies"]).number(0, 100, 4).also(&["retransmit_mult"])
-                .is("Copies of a piece of news for each decimal digit of the room's size (RetransmitMult)"),
+                .is("Copies that a node sends of a piece of news, times ⌈log₁₀(n + 1)⌉ among n nodes (RetransmitMult)"),
             ProtocolOption::new(&["exchange"]).number(0, 1_000_000_000, 30_000).also(&["push_pull_interval"])
                 .is("Milliseconds between exchanges of full lists; 0: none (PushPullInterval)"),
             ProtocolOption::new(&["dead-gossip"]).number(0, 1_000_000_000, 30_000).also(&["gossip_to_the_dead_time"])

@@ -1,6 +1,6 @@
 //! Exercises: the learner writes a protocol step by step, and checks say what is still wrong.
 //!
-//! An exercise is a scenario file whose comments contain the steps, like a lesson. docs/exercise.md describes the format.
+//! An exercise is a scenario file whose comments contain the steps, like a lesson. docs/authors.md describes the format.
 
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! Lessons: scenario files that also ask a question, explain what happens, and offer something to try.
 //!
 //! The lesson is written in comments below the commands, so every lesson is also a scenario that opens anywhere.
-//! docs/lessons.md describes the format.
+//! docs/authors.md describes the format.
 
 use crate::base::comment::Field;
 use crate::base::text::{is_blank, nearest, printable};
@@ -684,7 +684,7 @@ mod tests {
 
     #[test]
     fn the_example_in_the_documentation_is_a_lesson() {
-        let page = include_str!("../../docs/lessons.md");
+        let page = include_str!("../../docs/authors.md");
         let example = page
             .split("```")
             .nth(1)

@@ -221,3 +221,31 @@ fn the_page_of_protocols_is_current() {
     );
     check("built-in-protocols.md", &text);
 }
+
+#[cfg(unix)]
+#[test]
+fn each_symptom_has_a_command_that_shows_what_to_look_for() {
+    let command = env!("CARGO_BIN_EXE_watercooler");
+    let sections = Vec::from_iter(
+        include_str!("../../docs/symptoms.md")
+            .split("```sh\n")
+            .skip(1),
+    );
+    assert_eq!(sections.len(), 6);
+
+    for section in sections {
+        let (line, rest) = section.split_once("\n```\n\nLook for \"").expect(section);
+        let (wanted, _) = rest.split_once('"').expect(rest);
+        let line = line.replace("| watercooler", &format!("| '{command}'"));
+        let output = std::process::Command::new("sh")
+            .args(["-c", &line])
+            .output()
+            .expect("a shell");
+
+        let said = String::from_utf8_lossy(&output.stdout);
+        assert!(
+            matches!(output.status.code(), Some(0 | 1)) && said.contains(wanted),
+            "{line}: {said}"
+        );
+    }
+}

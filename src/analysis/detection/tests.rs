@@ -107,14 +107,12 @@ fn the_first_detection_time_agrees_with_theory() {
         sort::sort(&mut firsts);
         // Kolmogorov-Smirnov test, at the 1% level.
         let most = 1.63 / f64::from(RUNS).sqrt();
-        for (place, first) in (0_u32..).zip(&firsts) {
-            let expected = law(first.as_secs_f64(), 11.0, 11.0);
-            let found = f64::from(place) / f64::from(RUNS);
-            assert!(
-                (expected - found).abs() < most,
-                "{order}: by {first} {found}, and not {expected}"
-            );
-        }
+        let gap = |(place, first): (u32, &Span)| {
+            (law(first.as_secs_f64(), 11.0, 11.0) - f64::from(place) / f64::from(RUNS)).abs()
+        };
+        let largest = (0..).zip(&firsts).map(gap).fold(0.0, f64::max);
+        println!("{order}: largest gap {largest:.3}");
+        assert!(largest < most, "{order}: {largest}");
     }
 }
 

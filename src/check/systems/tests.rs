@@ -177,7 +177,7 @@ fn in_manual(system: &System) -> String {
         rows[rank] += &format!("| `{}` | {default} | {treatment} |\n", key.names[0]);
     }
     format!(
-        "\n### {}\n\n| setting | default | in the check |\n|---|---|---|\n{}",
+        "\n## {}\n\n| setting | default | in the check |\n|---|---|---|\n{}",
         system.name,
         rows.concat()
     )
@@ -195,9 +195,9 @@ fn accepted(range: &str) -> String {
 
 #[test]
 fn the_manual_lists_every_setting_and_each_has_a_meaning() {
-    const MANUAL: &str = "docs/settings.md";
+    const MANUAL: &str = "docs/known-settings.md";
     let text = std::fs::read_to_string(MANUAL).expect("the file is there");
-    let (before, _) = text.split_once("\n### ").expect("the first system");
+    let (before, _) = text.split_once("\n## ").expect("the first system");
     let mut actual = before.to_owned();
     let keys = || SYSTEMS.iter().flat_map(|system| &system.keys);
     for Concept { name, .. } in CONCEPTS.iter() {

@@ -76,7 +76,7 @@ fn the_solution_passes_with_every_seed() {
 #[test]
 fn the_manuals_example_passes_the_rooms() {
     let exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
-    let page = include_str!("../../../docs/protocols.md");
+    let page = include_str!("../../../docs/scripts.md");
     let (_, example) = page.split_once("```rust\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     assert_eq!(

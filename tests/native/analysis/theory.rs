@@ -164,6 +164,10 @@ fn flooding_a_complete_graph_is_a_pure_birth_chain() {
         );
     }
     let runs = f64::from(RUNS);
+    println!(
+        "all know after {:.3} s; expected {end:.3} s, with a deviation of {end_sd:.3}",
+        ends / runs
+    );
     assert!(
         agrees(ends / runs, end, end_sd, RUNS),
         "{} instead of {end}",

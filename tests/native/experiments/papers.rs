@@ -218,6 +218,7 @@ fn the_number_of_rounds_has_the_exact_distribution() {
             (count - expected).powi(2) / expected
         })
         .sum();
+    println!("chi-square {chi:.2}");
     // The 99th percentile for two degrees of freedom.
     assert!(chi < 9.21, "chi-square is {chi:.2}");
 }

@@ -55,7 +55,7 @@ fn the_page_of_real_failures_is_current() {
     let sections: Vec<String> = FAILURE_LESSONS.iter().map(section).collect();
     let text = format!(
         "# Real failures of gossip\n\nFailures that operators and developers of real systems have reported, with their sources. \
-         Each is a [lesson](lessons.md#fixes) in *Learn*. Play it first: this page shows the working fix in bold. \
+         Each is a [lesson](lessons.md#real-failures) in *Learn*. Play it first: this page shows the working fix in bold. \
          A fix is called ours if we made it up for the lesson. \
          The numbers are from the end of each run; a lesson may stop earlier, and show others. \
          The commands are in `scenarios/incidents/`.\n\n<!-- Generated from scenarios/incidents/: see CONTRIBUTING.md. -->\n\n{}",

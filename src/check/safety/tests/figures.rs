@@ -1,6 +1,7 @@
 //! No figure misleads: every verdict can fail, updates spread as in the playground, and traffic says what it counts.
 
 use super::*;
+use crate::check::answer::Advice;
 use crate::check::configuration::setup::Traffic;
 use crate::message::NodeId;
 use crate::test_support::played;
@@ -309,11 +310,15 @@ fn slow_gossip_is_restored_and_not_outwaited() {
     let pool = "gossip_lan { gossip_interval = \"30s\", gossip_nodes = 1, retransmit_mult = 1 }";
 
     for (text, system, restored) in [(ring, "Loki", 2), (pool, "Consul", 3)] {
-        let answer = begun(asked(text, system, among(20, 3.0))).report();
-        let [advice] = &answer.advice[..] else {
-            panic!("{:?}", answer.advice)
-        };
-        let names: Vec<_> = advice.pastes().map(|paste| &paste.name).collect();
+        let answer = checked(text, system, among(20, 3.0)).report();
+        let advice = &answer.advice[0];
+        let names = Vec::from_iter(
+            answer
+                .advice
+                .iter()
+                .flat_map(Advice::pastes)
+                .map(|paste| &paste.name),
+        );
         assert!(
             names.len() >= restored && names[0].ends_with("gossip_interval"),
             "{names:?}"
@@ -335,11 +340,11 @@ fn slow_gossip_is_restored_and_not_outwaited() {
 
 #[test]
 fn a_value_beyond_the_simulation_is_refused_in_the_words_of_its_system() {
-    let answer = begun(asked(
+    let answer = asked(
         "--cluster.gossip-interval=1h",
         "Alertmanager",
         among(3, 2.0),
-    ))
+    )
     .report();
     assert!(
         answer

@@ -3,7 +3,6 @@
 use super::view::PuzzleView;
 use super::*;
 use crate::base::rng::mix;
-use crate::base::time::Span;
 use crate::display::snapshot::frame;
 use crate::journal::{Entry, EventKind};
 use crate::message::Liveness;
@@ -528,18 +527,20 @@ fn another_book_has_another_colour_and_stands_beside_those_who_have_it() {
 #[test]
 fn a_queue_is_drawn_in_its_order() {
     let puzzle = open("queue");
-    let mut run = puzzle
-        .start
-        .replayed(won("queue").game.moves(), 4)
-        .run()
-        .clone();
-    let _ = run.run_until(run.now() + Span::from_millis(1_100), u64::MAX);
+    let text = puzzle.lesson.text.replace("slow ada 1s", "slow ada 20s");
+    let run = played(&text);
 
     let titles = puzzle.label_messages(&run, &mut frame(&run, run.now()));
-    let places = titles
-        .iter()
-        .filter(|(_, title)| title.ends_with(" in queue"));
-    assert_eq!(places.count(), 4, "{titles:?}");
+    let titles = Vec::from_iter(titles.into_iter().map(|(_, title)| title));
+    assert_eq!(
+        titles[..3],
+        ["no. 1 in queue", "no. 2 in queue", "no. 3 in queue"]
+    );
+    assert!(
+        won("queue")
+            .messages()
+            .contains(&("no. 1 in queue".to_owned(), true))
+    );
 }
 
 #[test]
@@ -566,7 +567,7 @@ fn the_closing_words_of_exile_and_ghost_hold() {
         .lesson
         .text
         .replace("swim suspicion 8 retry 1", "memberlist");
-    let moves = "at 0.9s cut ada <-> grace\nat 16.9s heal ada <-> grace\nrun 28s";
+    let moves = "at 0.9s cut ada <-> grace\nat 100s heal ada <-> grace\nrun 200s";
     let run = played(&exile.replace("run 28s", moves));
     let says_dead = |entry: &Entry| {
         matches!(
@@ -593,7 +594,8 @@ fn the_closing_words_of_exile_and_ghost_hold() {
     let ghost = open("ghost");
     for (last, is_back) in [("restart tony", false), ("restart tony amnesia", true)] {
         let moves = format!(
-            "at 14.7s restart grace amnesia\nat 14.7s restart barbara amnesia\nat 14.7s restart frances\nat 30s {last}\nrun 50s"
+            "at 14.7s kill grace,barbara\nat 14.7s restart grace amnesia\nat 14.7s restart barbara amnesia\n\
+            at 14.7s restart frances\nat 30s {last}\nrun 50s"
         );
         let run = played(&ghost.lesson.text.replace("run 30s", &moves));
         assert_eq!(

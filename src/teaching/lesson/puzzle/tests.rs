@@ -387,7 +387,7 @@ fn a_lesson_may_still_have_a_comment_about_its_goal() {
 
 #[test]
 fn the_manual_has_every_goal_and_move_and_a_true_example() {
-    let page = include_str!("../../../../docs/lessons.md");
+    let page = include_str!("../../../../docs/authors.md");
     for example in goal::EXAMPLES {
         assert!(
             goal::PuzzleGoal::parse(example).is_ok() && page.contains(&format!("| `{example}`")),
@@ -403,7 +403,7 @@ fn the_manual_has_every_goal_and_move_and_a_true_example() {
     }
     for puzzle in PUZZLES {
         assert!(
-            page.contains(&format!(
+            include_str!("../../../../docs/lessons.md").contains(&format!(
                 "[{}](http://127.0.0.1:8080/?lesson={})",
                 puzzle.title(),
                 puzzle.slug
