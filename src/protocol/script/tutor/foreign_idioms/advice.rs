@@ -33,7 +33,7 @@ pub(crate) struct Change {
     pub(crate) utf16_offset: usize,
     pub(crate) old: String,
     pub(crate) new: String,
-    #[cfg(test)]
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(super) row_index: usize,
 }
 
@@ -188,7 +188,7 @@ fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change>
             utf16_offset,
             old,
             new,
-            #[cfg(test)]
+            #[cfg(all(test, not(target_arch = "wasm32")))]
             row_index: row.index,
         });
     }

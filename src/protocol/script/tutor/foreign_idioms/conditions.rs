@@ -89,7 +89,7 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "unkeyed" => !also("keyed"),
         "python" => function_keyword(tokens, start) == "def",
         "javascript" => function_keyword(tokens, start) == "function",
-        "coerced" => match types_around(tokens, index - 1) {
+        "coerced" => match likely_types_around(tokens, index - 1) {
             [Some(left), Some(right)] => left != right || !left.is_plain() && also("javascript"),
             [None, Some(Type::Number)] => {
                 matches!(next, "0" | "1") && may_be_truth(tokens, index - 1)
@@ -117,6 +117,23 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "unfinished" => lacks_semicolon(tokens, index) && !also("division"),
         _ => unreachable!("BUG: the table has an unknown condition"),
     }
+}
+
+/// Returns the types on both sides of a sign. A field of an unknown map is taken to be what a map in the script has under that key.
+fn likely_types_around(tokens: &Tokens<'_>, sign: usize) -> [Option<Type>; 2] {
+    let of_field = |end: usize| {
+        let key =
+            Some(tokens.text_before(end)).filter(|_| tokens.text(end.wrapping_sub(2)) == ".")?;
+        tokens
+            .find_all(&[key, ":"])
+            .find_map(|it| type_after(tokens, it + 2))
+    };
+
+    let [before, after] = types_around(tokens, sign);
+    [
+        before.or_else(|| of_field(sign)),
+        after.or_else(|| of_field(tokens.chain_ends(sign + 1).pop()?)),
+    ]
 }
 
 /// Returns whether the value before a sign lies in a list or a map into which the script puts true or false.
