@@ -50,7 +50,9 @@ impl Wins {
         room: PuzzleRoom,
         moves: String,
     ) {
-        if let Some((_, student)) = owner {
+        if let Some((_, student)) = owner
+            && storage.get(&spelling_key(&student.key)).is_none()
+        {
             // Without it, the name is listed without capitals and spaces.
             let _ = storage.set(&spelling_key(&student.key), &student.name);
         }
@@ -122,7 +124,7 @@ fn key(owner: Owner<'_>, room: PuzzleRoom) -> String {
     format!("{PREFIX} {}{}", room.options(), owner_suffix(owner))
 }
 
-/// Returns the key of a student's name as it was typed.
+/// Returns the key of a student's name as it was typed at the first win.
 fn spelling_key(student_key: &str) -> String {
     format!("{PREFIX} name={student_key}")
 }
@@ -197,7 +199,7 @@ mod tests {
                 Some((homework, &Student::named(name).unwrap())),
                 room,
                 "1.1".to_owned(),
-            )
+            );
         };
 
         win(&third, "Zoë Groß");

@@ -1,5 +1,7 @@
 //! Homework: some built-in puzzles under a name, and the room that each student gets for each.
 
+use unicode_normalization::UnicodeNormalization as _;
+
 use super::lesson::built_in::PUZZLES;
 use super::lesson::rooms::{PuzzleRoom, ROOM_COUNT};
 use crate::base::english::capital;
@@ -124,6 +126,14 @@ impl Student {
             return Err("the name is missing".to_owned());
         }
         Ok(Self { name, key })
+    }
+
+    /// Returns the key without accents and punctuation. Names with the same letters may be one student's.
+    fn plain_letters(&self) -> String {
+        self.key
+            .nfd()
+            .filter(|it| it.is_alphanumeric() && !('\u{300}'..='\u{36f}').contains(it))
+            .collect()
     }
 }
 

@@ -15,7 +15,7 @@ const UNPACKED_BYTES_MAX: usize = 50_000_000;
 /// The most archives around a file: that of the course site, and a student's own.
 const DEPTH_MAX: usize = 2;
 
-const TOO_LARGE: &str = "is too large for a homework file, which has a few lines";
+const TOO_LARGE: &str = "is too large for a homework file, which has a few lines; ask for the file from Download to hand in";
 const DAMAGED_ARCHIVE: &str = "is a damaged archive; download it again";
 
 /// A file to mark.

@@ -10,8 +10,7 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 const HEADING: &str = "Watercooler homework, version ";
 const VERSION: &str = "1";
 const END: &str = "end";
-const LINE_ENDS_LOST: &str =
-    "is damaged: its lines have run together or have other text in them; ask for it again";
+const LINE_ENDS_LOST: &str = "is damaged: its lines have run together or have other text in them; ask for it as an attachment";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct HandIn {

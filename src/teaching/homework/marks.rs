@@ -76,6 +76,9 @@ impl Row {
     }
 }
 
+/// The students by the [plain letters](Student::plain_letters) of their names.
+type Spellings<'a> = BTreeMap<String, Vec<&'a Student>>;
+
 /// A file that was not marked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Unmarked {
@@ -232,9 +235,24 @@ impl Marks {
         (!names.is_empty()).then_some((sentence, names))
     }
 
+    fn spellings(&self) -> Spellings<'_> {
+        let mut spellings = Spellings::new();
+        for student in self.by_student.values().map(|rows| &rows[0].student) {
+            spellings
+                .entry(student.plain_letters())
+                .or_default()
+                .push(student);
+        }
+        spellings
+    }
+
     /// Returns the sentences about files that the teacher should look at.
     pub(crate) fn notes(&self) -> Vec<String> {
-        let of_students = self.by_student.values().flat_map(|rows| notes_on(rows));
+        let spellings = self.spellings();
+        let of_students = self
+            .by_student
+            .values()
+            .flat_map(|rows| notes_on(rows, &spellings));
         self.wrong_files()
             .map(Unmarked::note)
             .chain(of_students)
@@ -254,6 +272,7 @@ impl Marks {
             _ => u8::from(mark.is_won()).to_string(),
         };
 
+        let spellings = self.spellings();
         let marked = self.by_student.values().map(|rows| {
             let row = merged(rows);
             let mut cells = vec![
@@ -262,7 +281,7 @@ impl Marks {
                 slugs.len().to_string(),
             ];
             cells.extend(row.marks.iter().map(point));
-            cells.extend([row.file.clone(), notes_on(rows).join(" ")]);
+            cells.extend([row.file.clone(), notes_on(rows, &spellings).join(" ")]);
             cells
         });
         let unmarked = self.wrong_files().map(|wrong| {
@@ -328,16 +347,34 @@ fn merged(rows: &[Row]) -> Row {
 }
 
 /// Returns the sentences about one student's files.
-fn notes_on(rows: &[Row]) -> Vec<String> {
-    let mut notes = Vec::new();
+fn notes_on(rows: &[Row], spellings: &Spellings<'_>) -> Vec<String> {
+    let student = &rows[0].student;
+    let alike = spellings[&student.plain_letters()]
+        .iter()
+        .filter(|other| other.key != student.key);
+    let mut notes = Vec::from_iter(alike.map(|other| {
+        format!(
+            "{} may be the same student as {}, who has another row.",
+            student.name, other.name
+        )
+    }));
+
     if rows.len() > 1 {
         let files: Vec<String> = rows
             .iter()
             .map(|row| format!("{} ({} of {})", row.file, row.points(), row.marks.len()))
             .collect();
+        let is_scattered = rows
+            .iter()
+            .any(|row| folder_of(&row.file) != folder_of(&rows[0].file));
+        let place = if is_scattered {
+            " in different folders"
+        } else {
+            ""
+        };
         notes.push(format!(
-            "{} is the name in {} files: {}. A win in any of them counts. They may come from different people, so check who handed \
-             in each.",
+            "{} is the name in {} files{place}: {}. A win in any of them counts. They may come from different people, so check who \
+             handed in each.",
             rows[0].student.name,
             rows.len(),
             files.join(", ")

@@ -322,7 +322,8 @@ fn an_archive_is_marked_with_the_archives_in_it() {
     assert_eq!(
         marks.notes(),
         [
-            "Not marked: all.zip/cyd.jpg is too large for a homework file, which has a few lines.",
+            "Not marked: all.zip/cyd.jpg is too large for a homework file, which has a few lines; ask for the file from Download to \
+             hand in.",
             "Not marked: all.zip/dan.zip is an archive without files."
         ]
     );
@@ -381,5 +382,22 @@ fn no_student_vanishes_with_a_hidden_file_or_with_earlier_marks() {
     assert!(
         notes[0].contains("bob/") && notes[1].contains("cyd/"),
         "{notes:?}"
+    );
+}
+
+#[test]
+fn names_that_differ_only_in_accents_or_punctuation_point_to_each_other() {
+    let marks = marked(&[
+        ("a", &file("Zoë O'Neil", 1)),
+        ("b", &file("Zoe ONeil", 0)),
+        ("c", &file("Zoe Neil", 0)),
+    ]);
+
+    assert_eq!(
+        marks.notes(),
+        [
+            "Zoe ONeil may be the same student as Zoë O'Neil, who has another row.",
+            "Zoë O'Neil may be the same student as Zoe ONeil, who has another row."
+        ]
     );
 }
