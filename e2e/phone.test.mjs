@@ -24,7 +24,9 @@ async function press(page, name) {
 
 /** Skips ahead while time runs. Looking and pressing are one step, because the button changes its meaning when time stops. */
 async function skip(page) {
-  await page.locator(MAIN).evaluateAll(([main]) => main?.textContent === "Skip ahead" && main.click());
+  await page
+    .locator("button")
+    .evaluateAll((all) => all.find(({ textContent }) => textContent === "Skip ahead")?.click());
   await rest(page);
 }
 

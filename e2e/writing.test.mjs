@@ -332,8 +332,9 @@ const runFile = (script, commands) => `script mine\n\`\`\`\n${script}\n\`\`\`\n$
 test("writing: Memory shows ten rows on a laptop, and a challenge's script needs its question", async ({ newPage }) => {
   const script = await readFile(new URL("../tests/scripts/alive/heartbeats.rhai", import.meta.url), "utf8");
   const page = await open(newPage, { path: "?write", viewport: { width: 1366, height: 768 } });
-  await openFile(page, "run.txt", runFile(script, "set gossip 1s\nnew 10\nrun 10s"));
+  await openFile(page, "run.txt", runFile(script, "set gossip 1s\nnew 10"));
   await rest(page);
+  await give(page, "run 10s");
   await becomes(() => isInSight(page.locator(".node-map tbody tr").nth(9)), true);
   await write(page, script.replace(/const QUESTION.*/, ""));
   await button(page, "Run it here").click();
@@ -353,11 +354,9 @@ test("writing: a typed run stops at an error, and a silent script is searched fo
     fn on_request(request) { this.values.push(request.value); for peer in this.peers { send(peer, request); } }
     fn on_message(m, from) { if m.value !in this.values { this.values.push(m.value); } }
     fn answer() { this.values }`;
-  await openFile(
-    page,
-    "run.txt",
-    runFile(tellsOnce, "new 2\npartition 8001 | 8002\nrequest 8001 7\nat 3s heal\nrun 20s"),
-  );
+  await openFile(page, "run.txt", runFile(tellsOnce, "new 2\npartition 8001 | 8002\nrequest 8001 7\nat 3s heal"));
+  await rest(page);
+  await give(page, "run 20s");
   await becomes(() => caption(page), /every way is open/i);
   await button(page, "Find a bug").click();
   await page.locator(".sentences").first().waitFor({ timeout: LONG });
