@@ -39,7 +39,7 @@ pub(crate) struct Diagnostic {
     pub(crate) place: Place,
     /// The sentence that is shown.
     pub(crate) sentence: String,
-    /// The sentence that a run logs, if something was added to it.
+    /// The sentence that a run logs, if it is another.
     logged_sentence: Option<Box<str>>,
     pub(super) idiom: Option<Box<Idiom>>,
 }
@@ -68,6 +68,15 @@ impl Diagnostic {
         self.logged_sentence
             .get_or_insert_with(|| self.sentence.as_str().into());
         self.sentence += &continuation(&self.sentence, &one_line(clause, CLAUSE_CHARS_MAX));
+    }
+
+    /// Shows another sentence. The log and the fingerprint keep the first.
+    pub(super) fn shown_as(self, sentence: &str) -> Self {
+        Self {
+            logged_sentence: Some(self.logged_sentence().into()),
+            sentence: one_line(sentence, SENTENCE_CHARS_MAX),
+            ..self
+        }
     }
 
     /// Returns the sentence that a run logs.

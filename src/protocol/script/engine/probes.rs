@@ -417,10 +417,7 @@ impl WatchedOperand {
                 .filter(|initializer| initializer.missing.suggested_replacement(&tokens).is_some());
             let OperandDescription { missing, position } =
                 misspelt_initializer.unwrap_or(&self.description);
-            Diagnostic::new(
-                to_place(*position),
-                &missing.sentence(&self.operator, &tokens),
-            )
+            missing.diagnostic(to_place(*position), &self.operator, &tokens)
         });
         let mut warnings = environment.meter.warnings.borrow_mut();
         if warnings

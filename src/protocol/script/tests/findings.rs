@@ -133,6 +133,23 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
 }
 
 #[test]
+fn a_field_that_holds_nothing_is_not_only_called_missing() {
+    let script = "fn on_start(book) { this.leader = (); this.leader.port; }";
+    let run = scripted_room(1, "mine", script, "new ada");
+
+    let need = "but .port needs a value; set it first, or check with == ()";
+    assert_eq!(
+        run.latest_mistake().expect("a mistake").sentence,
+        format!("the field leader is missing or holds (), {need}")
+    );
+    // These words are in the fingerprints of released runs.
+    assert_eq!(
+        logged_notes(&run),
+        [format!("the field leader is missing, {need} (column 44)")]
+    );
+}
+
+#[test]
 fn an_invariant_is_checked_after_each_event_and_changes_nothing() {
     let events_and_violation = |invariant_body: &str| {
         let code = format!("fn invariant() {{\n{invariant_body}\n}}\n{SOLUTION}");
@@ -263,10 +280,10 @@ fn on_message(m, from) { for port in m.books.keys() { this.books[port] = m.books
 
     let run = after(script, "new bob join ada\nrun 200ms");
     let sentence = run.latest_mistake().expect("a mistake").sentence;
-    let (logged, added) = sentence.split_once("; but ").expect("an addition");
+    let (error, added) = sentence.split_once("; but ").expect("an addition");
     assert_eq!(
-        logged,
-        "the field books is missing, but .keys needs a value; set it first, or check with == ()"
+        error,
+        "the field books is missing or holds (), but .keys needs a value; set it first, or check with == ()"
     );
     assert!(
         added.starts_with("your script did not send this message: ada did, as the introducer"),

@@ -385,7 +385,7 @@ impl<'a> ErrorSite<'a> {
             MissingValue::Other => self.place,
             _ => tokens.all[last_index].place,
         };
-        Diagnostic::new(place, &missing.sentence(operation, tokens))
+        missing.diagnostic(place, operation, tokens)
     }
 
     /// Returns the index of the last token of a chain like `a.b[1]`, given that of its first token or of a dot in it.

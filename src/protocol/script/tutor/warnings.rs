@@ -3,6 +3,7 @@
 
 use super::foreign_idioms;
 use super::lost_changes::{gets_other_items, lost_change_warning};
+use crate::message::Place;
 use crate::protocol::script::language::{HOOKS, ON_REQUEST};
 use crate::protocol::script::mistake::{Diagnostic, SCRIPT_START};
 use crate::protocol::script::tokens::{Token, Tokens};
@@ -172,23 +173,32 @@ impl MissingValue {
         }
     }
 
-    /// Returns the sentence that an operation needs this value, with advice.
-    pub(in crate::protocol::script) fn sentence(
+    /// Says that an operation needs this value, with advice.
+    pub(in crate::protocol::script) fn diagnostic(
         &self,
+        place: Place,
         operation: &str,
         tokens: &Tokens<'_>,
-    ) -> String {
+    ) -> Diagnostic {
         let subject = match self {
             Self::Field(name) => format!("the field {name} is missing"),
             Self::Variable(name) => format!("the variable {name} is nothing"),
             Self::Other => "there is nothing here".to_owned(),
         };
-        let advice = match (self.suggested_replacement(tokens), self) {
+        let suggestion = self.suggested_replacement(tokens);
+        let advice = match (suggestion, self) {
             (Some(suggestion), _) => format!("did you mean {suggestion}?"),
             (None, Self::Field(_)) => "set it first, or check with == ()".to_owned(),
             (None, _) => "check with == () first, or give a default with ??".to_owned(),
         };
-        format!("{subject}, but {operation} needs a value; {advice}")
+        let need = format!("but {operation} needs a value; {advice}");
+        let diagnostic = Diagnostic::new(place, &format!("{subject}, {need}"));
+
+        // Reading a field gives `()` in both cases. A misspelt field is one that the script never sets.
+        if matches!(self, Self::Field(_)) && suggestion.is_none() {
+            return diagnostic.shown_as(&format!("{subject} or holds (), {need}"));
+        }
+        diagnostic
     }
 }
 
