@@ -102,7 +102,7 @@ const PICTURES = {
       await page.locator(".sentences [aria-current]").first().waitFor();
       await rest(page);
     },
-    shows: "line 5",
+    shows: "Its own row is overwritten",
   },
   exercise: { path: "?write", act: (page) => editor(page).then(() => rest(page)) },
   check: {

@@ -255,6 +255,13 @@ impl Script {
         }
     }
 
+    /// Returns the title and version in a node's own row of `this.books`. They are those of its favourite, unless the script has
+    /// overwritten them.
+    pub(crate) fn own_row(&self, me: NodeId) -> Option<(Rc<str>, u64)> {
+        let row = books::row_about(&self.state, me)?;
+        Some((row.title.as_str().into(), row.version))
+    }
+
     /// Updates `this.peers` if the node's peers have changed.
     fn update_peers(&mut self, cx: &Context<'_>) {
         let have_peers_changed = *self.peer_candidates != *cx.pool();

@@ -148,6 +148,8 @@ pub(crate) struct CardView {
     pub id: NodeId,
     /// The nodes of the room in order of creation, then others that it has heard of.
     pub table: Rc<Vec<TableRow>>,
+    /// The node's favourite and its version, if a script has put something else into its own row.
+    pub overwritten_favourite: Option<(Rc<str>, u64)>,
     /// The number of books that the table leaves out.
     pub more_books: usize,
     /// Whether books are spread, so that the table says something.
@@ -176,6 +178,7 @@ impl CardView {
         Self {
             id: node.id,
             table: Rc::new(table),
+            overwritten_favourite: None,
             more_books: node.books.len() + node.more_books - listed,
             has_books: true,
             keeps_watch: false,
@@ -222,7 +225,9 @@ impl CardView {
             let said = format!("{}: {}", answer.value, answer.verdict);
             self.facts.splice(..0, std::iter::once(said).chain(detail));
         }
-        if !self.has_books {
+        if self.has_books {
+            self.show_own_row_of_script(node);
+        } else {
             Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
         }
         // A table that is whole says the same.
@@ -232,6 +237,30 @@ impl CardView {
         if !groups.is_empty() {
             self.peers = groups;
         }
+    }
+
+    /// Where a script has overwritten the node's own row, shows what the row says, and the favourite beside it.
+    fn show_own_row_of_script(&mut self, node: &Node) {
+        let script = node.dissemination().script();
+        let Some(written) = script.and_then(|script| script.own_row(self.id)) else {
+            return;
+        };
+        let mut rows = Rc::make_mut(&mut self.table).iter_mut();
+        let Some(row) = rows.find(|row| row.person.id == self.id) else {
+            return;
+        };
+        let Some((title, version)) = row.book.take_if(|favourite| *favourite != written) else {
+            return;
+        };
+
+        row.state = if written.1 < version {
+            RowState::Old
+        } else {
+            RowState::Wrong
+        };
+        row.book = Some(written);
+        self.facts.insert(0, format!("likes {title} (v{version})"));
+        self.overwritten_favourite = Some((title, version));
     }
 
     /// Returns the number of lines that its answer or its facts add to table, peers and log.

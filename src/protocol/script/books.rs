@@ -69,6 +69,12 @@ pub(super) fn read_row(row: &Dynamic) -> Option<ScriptRow> {
     })
 }
 
+/// Returns the row of `this.books` about a node; `None` if there is none that can be read.
+pub(super) fn row_about(state: &Dynamic, origin: NodeId) -> Option<ScriptRow> {
+    let port = origin.port()?.to_string();
+    with_books(state, |books| read_row(books.get(port.as_str())?))?
+}
+
 /// Builds a row of `this.books`.
 pub(super) fn new_row(title: &str, version: u64) -> Dynamic {
     map_of([("book", title.into()), ("version", integer(version))])

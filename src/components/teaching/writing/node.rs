@@ -131,6 +131,13 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if !values.is_empty() { { foldable_variables(node, values, card.has_books, &shows_long_values) } }
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
+                    if let Some((title, version)) = &card.overwritten_favourite {
+                        <p class="note overwritten">
+                            { "Its own row is overwritten: its favourite is " }
+                            <span translate="no">{ format!("{title} (v{version})") }</span>
+                            { "." }
+                        </p>
+                    }
                     if card.has_books {
                         <div class="node-table">
                             <div>

@@ -79,6 +79,29 @@ fn a_row_is_just_learnt_then_current_then_old() {
 }
 
 #[test]
+fn an_own_row_that_a_script_has_overwritten_is_shown_with_the_favourite() {
+    let card_after = |on_timer: &str| {
+        let script = format!("script mine\n```\nfn on_timer() {{ {on_timer} }}\n```");
+        let lines = "set gossip 1s\nnew ada book Dune\nbook ada Emma\nrun 3s";
+        card(&format!("{script}\n{lines}"), 8001)
+    };
+
+    let untouched = card_after("");
+    assert_eq!(untouched.table[0].book, Some(("Emma".into(), 2)));
+    assert_eq!(untouched.overwritten_favourite, None);
+
+    for (version, state) in [(1, RowState::Old), (2, RowState::Wrong)] {
+        let card = card_after(&format!(
+            r#"this.books[this.port] = #{{ book: "Dune", version: {version} }};"#
+        ));
+        assert_eq!(card.table[0].book, Some(("Dune".into(), version)));
+        assert_eq!(card.table[0].state, state);
+        assert_eq!(card.overwritten_favourite, Some(("Emma".into(), 2)));
+        assert_eq!(card.facts[0], "likes Emma (v2)");
+    }
+}
+
+#[test]
 fn nodes_outside_the_room_come_last() {
     let lines = format!("{LINE}\n{}\nremove ada", hand("a", 1, "Dune"));
     let card = card(&lines, 82);
