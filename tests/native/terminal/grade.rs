@@ -211,6 +211,30 @@ fn earlier_grades_in_the_folder_are_replaced_and_get_no_row() {
 }
 
 #[test]
+fn a_csv_keeps_zeros_and_accents_and_the_manual_says_how_to_import_it() {
+    let csv = |name: &str| fs::read_to_string(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name));
+
+    folder("accents", &[("Søren.rhai", RIGHT.as_bytes())]);
+    graded("grade accents --exercise accents.txt --output accents.csv");
+    // Programs read this file, so it has no byte order mark.
+    let grades = csv("accents.csv").expect("the grades");
+    assert!(grades.starts_with("submission,"), "{grades}");
+    assert!(grades.contains("\nSøren.rhai,2,2,"), "{grades}");
+
+    let file = "Watercooler homework, version 1\nhomework: week-3\nname: 0012345\nend";
+    folder("zeros", &[("a.txt", file.as_bytes())]);
+    graded("grade zeros --homework ?lesson=bridge&homework=week-3 --output zeros.csv");
+    let marks = csv("zeros.csv").expect("the marks");
+    assert!(marks.starts_with("\u{feff}student,"), "{marks}");
+    assert!(marks.contains("\n0012345,0,1,"), "{marks}");
+
+    let manual = include_str!("../../../docs/teachers.md");
+    for advice in ["Import a CSV", "UTF-8", "a text column"] {
+        assert!(manual.contains(advice), "{advice}");
+    }
+}
+
+#[test]
 fn what_cannot_be_graded_is_refused() {
     folder(
         "odd",

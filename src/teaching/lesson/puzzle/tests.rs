@@ -6,10 +6,11 @@ use super::solver::{Findings, Solver};
 use super::{goal, is_puzzle, moves};
 use crate::base::time::Span;
 use crate::command::Moment;
+use crate::journal::EventKind;
 use crate::scenario::file::ScenarioFile;
 use crate::teaching::lesson::built_in::{PUZZLES, chapters, named_in_line};
 use crate::teaching::lesson::lint::describe_problems;
-use crate::teaching::lesson::{LESSONS, Lesson};
+use crate::teaching::lesson::{LESSONS, Lesson, find_built_in};
 
 /// Two ways of equal length lead from Ada to Dot.
 const DIAMOND: &str = r#"# Diamond
@@ -89,6 +90,50 @@ fn every_built_in_puzzle_takes_all_its_moves_and_few_ways_win() {
             assert!(goal.holds(&run.simulation), "{slug}: {goal:?}");
         }
     }
+}
+
+fn built_in(slug: &str) -> Lesson {
+    let (series, index) = find_built_in(slug).unwrap();
+    series[index].lesson()
+}
+
+#[test]
+fn patience_says_that_a_message_can_be_delayed_again_as_its_solution_does() {
+    let lesson = built_in("patience");
+    let solution = check(&lesson.text).solution.unwrap();
+
+    let moves = solution.moves();
+    let is_repeated = |made: &moves::Move| {
+        moves
+            .iter()
+            .any(|other| other.subject == made.subject && other.turn != made.turn)
+    };
+    assert!(moves.iter().any(is_repeated), "{moves:?}");
+    assert!(lesson.why.contains("the same message in several turns"));
+}
+
+#[test]
+fn twins_says_after_which_books_people_talk() {
+    let lesson = built_in("twins");
+    let game = begin(&lesson.text).played_out(&[]);
+
+    let mut picked = Vec::new();
+    let mut picked_before_talk = Vec::new();
+    for entry in game.run().journal().entries() {
+        match entry.what {
+            EventKind::Picked { book, .. } => picked.push(&**game.run().directory().title(book)),
+            _ if entry.what.transit().is_some() => picked_before_talk.push(picked.len()),
+            _ => {}
+        }
+    }
+    picked_before_talk.dedup();
+
+    assert_eq!((picked_before_talk, picked[5]), (vec![4, 6], "Solaris"));
+    assert!(
+        lesson
+            .why
+            .contains("talk only after her fourth book, and after Solaris, her sixth")
+    );
 }
 
 #[test]
