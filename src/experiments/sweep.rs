@@ -310,12 +310,20 @@ impl SweptRun {
     /// Advances the run by about `work_max` work, at most [`ENTRIES_MAX`](crate::journal::ENTRIES_MAX); returns its result once it is over.
     ///
     /// # Errors
-    /// The first line that cannot be done, and why.
+    /// The first line that cannot be done, and why; or an error of the file's script, whose results would mislead.
     pub fn advance(&mut self, work_max: u64) -> Result<Option<RunResult>, ScenarioError> {
         loop {
             let refused = self.scheduled.refused().len();
             let done = self.scheduled.finish_within(PATIENCE, work_max);
             self.absences.read(&self.scheduled.simulation);
+            if let Some(error) = self.scheduled.simulation.latest_error() {
+                let error = error.text_with_script_place();
+                return Err(ScenarioError {
+                    line: 0,
+                    sentence: format!("the script has an error: {error}"),
+                });
+            }
+
             match done {
                 Ok(false) => return Ok(None),
                 Ok(true) if self.goes_on_after_last_command() => {}

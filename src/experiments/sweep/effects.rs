@@ -4,7 +4,10 @@ use super::{Grid, RunResult};
 use crate::base::rng::mix;
 use crate::base::text::joined;
 use crate::command::{Axis, Command, Setting, Variation};
-use crate::scenario::scheduled_run::ScenarioAction;
+use crate::scenario::scheduled_run::{ScenarioAction, Step};
+
+const REPLACED_BY_SCRIPT: &str = "your script spreads the news in every run, whatever the value of protocol; \
+    for the results of those protocols, sweep them without the script";
 
 /// What the runs so far show about each setting of a grid.
 #[derive(Clone, Debug)]
@@ -36,12 +39,18 @@ impl Effects {
         }
     }
 
-    /// Returns a sentence without a full stop for each setting whose values have all had the same runs with the same results.
+    /// Returns a sentence without a full stop for each setting whose values have all had the same runs with the same results, and
+    /// for protocols that a script replaces.
     pub(crate) fn notes(&self, grid: &Grid) -> Vec<String> {
         let is_idle =
             |sums: &[u64]| sums.len() > 1 && sums.iter().all(|sum| *sum != 0 && *sum == sums[0]);
         let axes = grid.sweep().axes.iter().zip(&self.sums);
-        let notes = axes.filter(|(_, sums)| is_idle(sums)).map(|(axis, _)| {
+        let noted = axes.filter(|(axis, sums)| is_idle(sums) || is_replaced_by_script(grid, axis));
+        let notes = noted.map(|(axis, _)| {
+            if is_replaced_by_script(grid, axis) {
+                return REPLACED_BY_SCRIPT.to_owned();
+            }
+
             let same = format!(
                 "every value of {} gave the same results, run for run",
                 axis.name
@@ -59,6 +68,15 @@ impl Effects {
         });
         notes.collect()
     }
+}
+
+/// Returns whether an axis varies the protocol, which comes first in each run, and the file goes on to a script.
+fn is_replaced_by_script(grid: &Grid, axis: &Axis) -> bool {
+    let is_script = |step: &Step| matches!(step.action, ScenarioAction::Do(Command::Script { .. }));
+    matches!(
+        axis.values[0].change,
+        Variation::Command(Command::Protocol(_))
+    ) && grid.script.steps.iter().any(is_script)
 }
 
 /// Returns the names of the protocols in a grid if they all ignore the setting of an axis; otherwise none.

@@ -1,6 +1,7 @@
 use super::*;
 use crate::analysis::measures::MEASURES;
 use crate::base::time_slice::WORK_PER_LOOK;
+use crate::experiments::job::JobSpec as _;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 use crate::test_support::sessions::{command, done, done_in_slices, finished, ms, script};
@@ -376,4 +377,56 @@ fn a_setting_that_a_protocol_is_said_to_ignore_changes_no_run() {
             [&played(&room.lines), &changed].map(|run| Values::of(run, &Absences::default(), None));
         assert_eq!(usual, changed, "{}", room.lines);
     }
+}
+
+fn scripted_sweep(code: &str, varied: &str) -> SweepJob {
+    let text = format!("{ROOM}script mine\n```\n{code}\n```\nsweep {varied}, seeds 1\nrun 5s");
+    SweepJob::of(grid(&text).expect(&text))
+}
+
+/// Computes the runs of a sweep, one after another.
+fn computed(mut job: SweepJob) -> SweepJob {
+    for number in 0..job.progress().1 {
+        job.take(job.grid.made(number).map_err(|why| why.sentence));
+    }
+    job
+}
+
+#[test]
+fn an_error_of_the_script_gives_no_result_and_names_its_run() {
+    let code = "fn on_timer() { if now() > 3000 { pick(); } }";
+    let job = computed(scripted_sweep(code, "loss 20%"));
+
+    let trouble = job.trouble.as_deref().expect("an error");
+    assert!(
+        trouble.starts_with("the script has an error: there is no function pick")
+            && trouble.contains("of the script), with loss 20% and seed "),
+        "{trouble}"
+    );
+    assert_eq!(job.progress(), (0, 1));
+}
+
+#[test]
+fn a_sweep_of_protocols_says_that_a_script_replaces_them() {
+    let notes = |varied| computed(scripted_sweep("fn on_timer() { }", varied)).without_effect();
+
+    for varied in [
+        "protocol flooding, rumor",
+        "protocol flooding, flooding over swim",
+    ] {
+        let notes = notes(varied);
+        assert!(
+            notes.len() == 1 && notes[0].starts_with("your script spreads the news in every run"),
+            "{notes:?}"
+        );
+    }
+    assert!(notes("loss 0%, 20%")[0].starts_with("every value of loss"));
+}
+
+#[test]
+fn no_setting_is_called_idle_before_all_runs_are_done() {
+    let mut job = scripted_sweep("fn on_timer() { }", "protocol flooding, rumor");
+    job.take(job.grid.made(0).map_err(|why| why.sentence));
+
+    assert_eq!(job.without_effect(), [""; 0]);
 }
