@@ -32,6 +32,7 @@ use crate::display::snapshot::traffic;
 use crate::experiments::lab::{EXPERIMENTS, PARAMETERS, Parameters, Trials, experiment};
 use crate::scenario::link::{Extent, Link};
 use crate::search::NoBugExpectation;
+use crate::teaching::lesson::is_lesson;
 
 const PROGRAM: &str = "watercooler";
 
@@ -121,6 +122,16 @@ fn finished(
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
     let expected = expectation(PROGRAM, &source)?.filter(|_| arguments.until.is_none());
+    if is_for_link
+        && let Source::File(file) = &source
+        && file.text().is_ok_and(|read| is_lesson(&read.text))
+    {
+        say(
+            PROGRAM,
+            "this link has only the run, without its question; for a link to the lesson or puzzle, open the file in the page and press Share",
+        );
+    }
+
     let run = if is_for_link { run } else { run_to_mistake };
     let ended = run(&Request {
         program: PROGRAM,

@@ -348,6 +348,14 @@ fn a_run_comes_from_a_file_a_name_a_link_or_standard_input() {
 }
 
 #[test]
+fn a_link_says_that_it_leaves_out_the_question_of_a_lesson() {
+    let notes = |file| text(&fed(&["link", "-"], file).stderr).contains("without its question");
+
+    assert!(notes(include_str!("../../lessons/puzzles/narrow.txt")));
+    assert!(!notes(include_str!("../../scenarios/first-rumor.txt")));
+}
+
+#[test]
 fn a_scenario_opens_a_graph_and_its_link_contains_the_graph() {
     write("three friends.csv", "ada,bob\nbob,cyd\n");
     write(
