@@ -234,7 +234,9 @@ impl Configuration {
             Gap::Misplaced => {
                 format!("is outside {sections}; move it there if it is meant for gossip")
             }
-            Gap::Misspelt => format!("is misspelt; write {leaf}, or remove it"),
+            Gap::Misspelt => {
+                return format!("line {line} misspells {name}; write {leaf}, or remove it");
+            }
             Gap::Unread if key.is_fixed => "is fixed; remove it, or choose another system".into(),
             Gap::Unread => "has no value that can be read; write it plainly, or remove it".into(),
             _ => format!("cannot be read as {needed}; write it like {example}"),
