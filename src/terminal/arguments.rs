@@ -289,7 +289,7 @@ pub(super) struct CheckArguments {
     /// The time that a message takes on average
     #[arg(long, value_name = "TIME", default_value = "1ms", value_parser = span)]
     pub(super) latency: Span,
-    /// The share of messages that are lost
+    /// The share of messages that are lost; 1 is 1% too
     #[arg(long, value_name = "PERCENT", default_value = "0%", value_parser = share)]
     pub(super) loss: u32,
     /// The longest pause of a node, such as a garbage collection

@@ -179,6 +179,26 @@ pub(super) fn about_broken(run: &Simulation) -> Vec<String> {
     all.into_iter().flatten().collect()
 }
 
+/// Returns a note if a file sets the topology only after it has created its nodes. The results would still name that topology.
+pub(super) fn late_topology_note(script: &ScenarioFile) -> Option<String> {
+    let commands = script.steps.iter().filter_map(|step| match &step.action {
+        ScenarioAction::Do(command) => Some(command),
+        ScenarioAction::Run(_) => None,
+    });
+
+    let (mut has_nodes, mut is_late) = (false, false);
+    for command in commands {
+        if matches!(command, Command::NewMany { .. }) {
+            (has_nodes, is_late) = (true, false);
+        } else if command.is_for_newcomers() {
+            is_late = has_nodes;
+        }
+    }
+    is_late.then(|| {
+        "set topology links only nodes that are created after it, and there are none; move it above new".to_owned()
+    })
+}
+
 /// Runs the source to its end, unless `stop` is reached before.
 fn run_unless(request: &Request, stop: Goal) -> Result<FinishedRun, String> {
     let Start {
@@ -326,6 +346,8 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
     };
     let of_file = |e: ScenarioError| format!("{name}: {e}");
     let settings = change(&mut script, &request.changes)?;
+    print_notes(request.program, name, &late_topology_note(&script));
+
     // Without a `run` line, the file ends with its last timed command.
     let has_run = script
         .steps

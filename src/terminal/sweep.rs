@@ -4,8 +4,9 @@ use std::ops::Range;
 use std::str::FromStr;
 
 use super::input::File;
-use super::output::say;
+use super::output::{print_notes, say};
 use super::parallel;
+use super::run::late_topology_note;
 use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::{Contrast, Effects, Grid, RunResult};
 use crate::scenario::loader::Content;
@@ -62,7 +63,9 @@ impl SweepTask {
     /// # Errors
     /// One sentence if the file has none, or one that does not fit it.
     pub(super) fn of(program: &'static str, file: File) -> Result<Self, String> {
-        let grid = grid(&file)?;
+        let (grid, notes) = grid(&file)?;
+        print_notes(program, &file.name, &notes);
+
         // Reports a bad point before hours of work, not after.
         let mut points = 0..grid.sweep().points();
         let checked = points.try_for_each(|point| grid.check(point));
@@ -80,7 +83,7 @@ impl SweepTask {
     }
 
     /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns
-    /// false. Notes on the results as a whole are printed.
+    /// false. Notes on the results as a whole are printed if these are all runs of the sweep.
     ///
     /// # Errors
     /// The first failure of a run or of `take`.
@@ -95,7 +98,7 @@ impl SweepTask {
         let mut is_read = true;
         let file = &self.file;
         let worker = || {
-            let grid = grid(file);
+            let grid = grid(file).map(|(grid, _)| grid);
             move |run| {
                 let made = grid.as_ref().map_err(String::clone)?.made(run);
                 made.map_err(|why| format!("{}: {why}", file.name))
@@ -123,7 +126,7 @@ impl SweepTask {
         // If nothing had any effect, more seeds or other measures do not help.
         let why = account.contrast.why_none(self.grid.sweep());
         let why = why.filter(|_| notes.len() < self.grid.sweep().axes.len());
-        if is_read {
+        if is_read && count == self.grid.sweep().runs() {
             for note in why.into_iter().chain(notes) {
                 say(self.program, &note);
             }
@@ -132,14 +135,18 @@ impl SweepTask {
     }
 }
 
-/// Parses the sweep of a scenario file.
-fn grid(file: &File) -> Result<Grid, String> {
+/// Parses the sweep of a scenario file. Returns it with the notes on the file.
+fn grid(file: &File) -> Result<(Grid, Vec<String>), String> {
     let name = &file.name;
     let of_file = |why: ScenarioError| format!("{name}: {why}");
     match file.content()? {
-        Content::Script(reading, _) => {
+        Content::Script(reading, mut notes) => {
             let script = reading.finish().map_err(of_file)?;
-            Grid::of(&script).map_err(of_file)
+            let grid = Grid::of(&script).map_err(of_file)?;
+
+            notes.extend(script.notes);
+            notes.extend(late_topology_note(&grid.script(0)?));
+            Ok((grid, notes))
         }
         Content::Recording(_) => Err(format!(
             "{name} is a recording; a sweep is a line of a scenario"

@@ -102,6 +102,35 @@ fn shards_combine_to_a_file_that_can_be_continued() {
 }
 
 #[test]
+fn a_part_of_a_sweep_draws_no_conclusion() {
+    // The few runs of this shard would not separate the two values, but all runs do.
+    let scenario = "new 8\nsweep loss 0%, 90%, seeds 10\nrun 3s";
+    assert_eq!(done("sweep - --shard 2/3", scenario).1, "");
+}
+
+#[test]
+fn runs_and_sweeps_tell_of_what_they_do_not_use() {
+    const LATE: &str = "set topology links only nodes that are created after it";
+    write("weighted.csv", "source,target,weight\nada,bob,1\n");
+
+    for (commands, note, is_said) in [
+        ("new 3\nset topology line", LATE, true),
+        ("set topology line\nnew 3", LATE, false),
+        ("new 3\nset topology line\nnew 3", LATE, false),
+        ("open weighted.csv", "the column weight left out", true),
+    ] {
+        write(
+            "unused.txt",
+            &format!("{commands}\nsweep loss 0%, seeds 1\nrun 1s"),
+        );
+        for line in ["run unused.txt", "sweep unused.txt"] {
+            let (_, notes) = done(line, "");
+            assert_eq!(notes.contains(note), is_said, "{line}, {commands}: {notes}");
+        }
+    }
+}
+
+#[test]
 fn a_file_of_an_earlier_release_is_continued_in_its_columns_with_a_warning() {
     for (name, json, whole) in [
         ("earlier.csv", "", include_str!("earlier.csv")),
