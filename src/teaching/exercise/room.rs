@@ -174,8 +174,13 @@ impl RoomAttempt {
         let progress = self.scheduled_run.finish_within(self.time_limit, 1);
         // A mistake of the script explains more than the error of the scenario that it may cause.
         self.check_mistakes()?;
-        let is_time_up =
-            progress.map_err(|error| RoomFailure::broken_rule(error.sentence, None))?;
+        let is_time_up = progress.map_err(|error| {
+            let sentence = format!(
+                "a command of the exercise fails in this room: {}",
+                error.sentence
+            );
+            RoomFailure::broken_rule(sentence, None)
+        })?;
         self.check_rules()?;
         self.check_message_limits()?;
         if let Some(judge) = &mut self.judge {

@@ -751,6 +751,32 @@ fn hostile_and_broken_checks_fail_with_an_explanation() {
 }
 
 #[test]
+fn the_example_for_authors_passes_a_solution_and_a_slip_in_its_room_is_not_the_learners() {
+    let blocks = include_str!("../../../docs/authors.md").split("```");
+    let example = blocks
+        .skip(1)
+        .step_by(2)
+        .find(|it| it.contains("# Say hello"))
+        .unwrap();
+    let failure = |text: &str| {
+        let code = include_str!("../../../protocols/flooding.rhai");
+        let grading = grade_fully(&Exercise::read(text).unwrap(), code, Scope::All);
+        grading
+            .first_failure()
+            .map(|(_, report)| report.full_text())
+    };
+
+    assert_eq!(failure(example), None);
+    let hint = failure(&example.replace("loss 50%", "kill zed")).unwrap();
+    assert!(
+        hint.starts_with(
+            "A command of the exercise fails in this room: there is no node named zed"
+        ),
+        "{hint}"
+    );
+}
+
+#[test]
 fn a_protocol_that_stops_sending_fails_in_the_check_room() {
     let mut exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     exercise.steps[4]
