@@ -191,7 +191,11 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
 /// The button that asks why the node knows a row's book, or why it does not.
 fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
     let knows_newest = matches!(row.state, RowState::JustLearnt | RowState::Current);
-    let question = if knows_newest { "Why?" } else { "Why not?" };
+    let question = if knows_newest || row.person.id == props.holder {
+        "Why?"
+    } else {
+        "Why not?"
+    };
     html! {
         <button
             type="button"
