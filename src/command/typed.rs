@@ -7,10 +7,6 @@ const WORDS_BEFORE_TITLE_MAX: usize = 30;
 
 /// Returns the usual form of one typed command, given the names in the room. A line that has none is returned as it is.
 pub(crate) fn usual_line(line: &str, names: &[&str]) -> String {
-    if is_readable(line) {
-        return with_known_names(line, names);
-    }
-
     let line = with_usual_verb(line, names).unwrap_or_else(|| line.to_owned());
     let quoted = with_quoted_title(&line);
     with_known_names(quoted.as_ref().unwrap_or(&line), names)
