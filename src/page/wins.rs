@@ -204,6 +204,7 @@ mod tests {
 
         win(&third, "Zoë Groß");
         win(&fourth, "Cyd");
+        assert_eq!(storage.get("watercooler.wins.1 name=cyd").unwrap(), "Cyd");
         storage
             .set("watercooler.wins.1 lesson=zombie week-3 adal", "1.1")
             .unwrap();

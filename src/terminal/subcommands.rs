@@ -128,7 +128,8 @@ fn finished(
     {
         say(
             PROGRAM,
-            "this link has only the run, without its question; for a link to the lesson or puzzle, open the file in the page and press Share",
+            "this link has only the run, without its question; \
+            for a link to the lesson or puzzle, open the file in the page and press Share",
         );
     }
 

@@ -210,3 +210,55 @@ fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
         start += period;
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::time::Span;
+    use crate::check::models::Conditions;
+
+    const LAN: Updates = Updates {
+        interval: 0.2,
+        fanout: 3.0,
+        copies: 4.0,
+        probe: 1.0,
+        exchange: 30.0,
+        is_over_tcp: false,
+    };
+
+    fn draws(nodes: u32, loss: u32) -> Draws {
+        let given = Conditions {
+            nodes,
+            latency: Span::from_micros(1_000),
+            loss,
+            pause: Span::from_secs(2),
+        };
+        Draws::of(given, 0)
+    }
+
+    #[test]
+    fn updates_are_slow_without_gossip() {
+        assert!(!LAN.is_slow(20));
+        assert!(
+            Updates {
+                interval: 0.0,
+                ..LAN
+            }
+            .is_slow(20)
+        );
+        assert!(Updates { fanout: 0.0, ..LAN }.is_slow(20));
+    }
+
+    #[test]
+    fn a_lost_packet_is_gone_unless_tcp_repeats_it() {
+        let lost_of_1000 = |is_over_tcp| {
+            let (updates, mut draws) = (Updates { is_over_tcp, ..LAN }, draws(2, 200_000));
+            (0..1_000)
+                .filter(|_| updates.delay(&mut draws).is_infinite())
+                .count()
+        };
+
+        assert!((150..250).contains(&lost_of_1000(false)));
+        assert_eq!(lost_of_1000(true), 0);
+    }
+}

@@ -91,6 +91,10 @@ fn a_second_copy_names_the_first() {
     let view = latest(&format!("{TRIANGLE}\ngossip ada\nrun 1s"), "Cat → Bob");
 
     assert_eq!(meanings(&view)[0], "uuid: seen before: at 0.1 s, from Ada");
+    assert_eq!(
+        meanings(&view)[3..5],
+        ["version: not looked at", "ttl: not looked at"]
+    );
     assert_eq!(changes(&view), ["Ada's row: Dune v1 > Dune v1"]);
     assert_eq!(
         view.sentences[0],

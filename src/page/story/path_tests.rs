@@ -98,6 +98,16 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
 }
 
 #[test]
+fn a_command_before_the_first_step_gets_its_caption_and_keeps_the_offer() {
+    let caption = arrive().give("freeze grace");
+
+    assert!(
+        caption.starts_with("You froze Grace.") && caption.ends_with("[Tell Ada]"),
+        "{caption}"
+    );
+}
+
+#[test]
 fn a_foul_or_a_loss_can_be_tried_again() {
     let mut visit = arrive();
     visit.press(Step::Block.action());

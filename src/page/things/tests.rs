@@ -80,6 +80,15 @@ fn room_with_message() -> (Simulation, u64) {
 }
 
 #[test]
+fn only_a_running_person_offers_a_new_favourite() {
+    for (then, is_offered) in [("", true), ("freeze ada", false), ("kill ada", false)] {
+        let menu = keyboard_menu(&room(then), ADA, None).expect("it has a menu");
+        let edits = |button: &ThingAction| matches!(button.effect, Effect::EditFavourite(_));
+        assert_eq!(menu.actions.iter().any(edits), is_offered, "{then}");
+    }
+}
+
+#[test]
 fn a_person_offers_the_commands_that_its_state_allows() {
     let rest = "isolate ada, flap ada up 4s down 1s, slow ada 300ms, drift ada +10%, lie ada version, delete ada, remove ada";
     for (then, frequent) in [

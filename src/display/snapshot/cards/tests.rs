@@ -231,6 +231,7 @@ fn a_row_shows_the_figure_by_which_the_detector_judges() {
     assert_eq!(count("kill 8003\nrun 2s"), count("kill 8003\nrun 4s"));
     assert!(evidence("phi", "").is_some_and(|phi| phi.starts_with("φ 0.")));
     assert!(evidence("phi", "kill 8003\nrun 5s").is_some_and(|phi| !phi.starts_with("φ 0.")));
+    assert_eq!(evidence("phi deadline", ""), None);
     assert_eq!(evidence("swim", ""), None);
 }
 

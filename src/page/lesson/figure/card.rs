@@ -74,3 +74,17 @@ pub(super) fn facts(
     }
     facts
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::display::snapshot::Snapshotter;
+    use crate::test_support::played;
+
+    #[test]
+    fn a_dead_person_is_called_dead() {
+        let snapshot = Snapshotter::default().snapshot(&played("new 2\nkill 8002"), 0);
+
+        assert_eq!(faults(&snapshot, None), [None, Some("dead".to_owned())]);
+    }
+}

@@ -425,6 +425,20 @@ fn a_stored_play_goes_on_where_it_was_and_can_be_taken_back() {
 }
 
 #[test]
+fn plays_of_version_1_go_on() {
+    for (play, moves, is_won) in [("0 1.8006", 1, false), ("over 1.8006_1.8007", 2, true)] {
+        let mut puzzle = open("narrow");
+        puzzle.resume(play);
+
+        assert_eq!(puzzle.play_so_far().unwrap(), play);
+        assert_eq!(
+            (puzzle.game.moves().len(), puzzle.is_solved()),
+            (moves, is_won)
+        );
+    }
+}
+
+#[test]
 fn watched_moves_are_no_play_and_a_damaged_play_is_ignored() {
     let mut puzzle = open("narrow");
     for play in ["", "0", "0 1.8004", "over x"] {

@@ -135,7 +135,9 @@ fn a_misspelt_field_is_a_warning_and_no_part_of_the_run() {
 #[test]
 fn a_field_that_holds_nothing_is_not_only_called_missing() {
     let script = "fn on_start(book) { this.leader = (); this.leader.port; }";
-    let run = scripted_room(1, "mine", script, "new ada");
+    let run = played(&format!(
+        "script mine\n```\n{script}\n```\nnew ada\nrun 1ms"
+    ));
 
     let need = "but .port needs a value; set it first, or check with == ()";
     assert_eq!(

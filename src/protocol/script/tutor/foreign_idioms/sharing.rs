@@ -299,3 +299,26 @@ fn returns_parameter(tokens: &Tokens<'_>, function: &str) -> bool {
         code.any(|it| tokens.text_before(it) == "return" && parameters.contains(&tokens.text(it)))
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_within_a_value_is_shared_but_its_replacement_is_not() {
+        let is_shared = |change: &str| {
+            let source =
+                format!("fn on_timer() {{ let row = this.top.row; {change}; print(row); }}");
+            let tokens = Tokens::new(&source);
+            shared_change(&tokens, &(0..tokens.all.len())).is_some()
+        };
+
+        assert!(is_shared("this.top.row.count = 1"));
+        assert!(is_shared("this.top.row.push(1)"));
+        assert!(is_shared(
+            "this.last = this.seen; } fn f() { this.seen.push(1)"
+        ));
+        assert!(!is_shared("this.top.row = 1"));
+        assert!(!is_shared("other.row.push(1)"));
+    }
+}

@@ -193,3 +193,16 @@ pub(super) fn unmatched_token<'a>(tokens: &Tokens<'a>) -> Option<Token<'a>> {
     }
     open.pop()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bracket_that_another_kind_closes_has_no_partner() {
+        let unmatched = |source| unmatched_token(&Tokens::new(source)).map(|token| token.text);
+
+        assert_eq!(unmatched("f([1], #{ a: `${2}` })"), None);
+        assert_eq!(unmatched("f([1))"), Some("["));
+    }
+}

@@ -2,6 +2,7 @@
 
 use rhai::{Dynamic, Map};
 
+use crate::protocol::script::language::SOURCE_BYTES_MAX;
 use crate::protocol::script::{
     CallState, Change, Diagnostic, EXAMPLES, Program, Tokens, all_safe_changes, has_safe_advice,
 };
@@ -294,6 +295,16 @@ fn code_is_set_apart_from_prose() {
         advice.parts,
         ["write ", "!in", " instead of ", "not in", ""]
     );
+}
+
+#[test]
+fn a_text_that_has_grown_beyond_the_limit_gets_no_changes() {
+    let source = script_with_line("r = True;");
+    let mistake = value_of_r(&source).unwrap_err();
+    let grown = source.clone() + &" ".repeat(SOURCE_BYTES_MAX);
+
+    assert!(applied(&source, &mistake).is_some());
+    assert!(applied(&grown, &mistake).is_none());
 }
 
 #[test]

@@ -292,3 +292,15 @@ impl Inference<'_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_f_string_is_a_string() {
+        let tokens = Tokens::new(r#"f"port {port}""#);
+
+        assert!(type_of(&tokens, 0..tokens.all.len()) == Some(Type::Text));
+    }
+}
