@@ -260,16 +260,6 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     /// [piggybacked](ProtocolInfo::rides_along) on it.
     fn ride(&mut self, _to: NodeId, _used: u32, _: &mut Context<'_>) {}
 
-    /// Membership: returns, once, the nodes to which piggybacked news may go now without a packet to ride on.
-    #[doc(hidden)]
-    fn offer_rides(&mut self) -> Vec<NodeId> {
-        Vec::new()
-    }
-
-    /// Membership: handles piggybacked news that is still waiting after an input.
-    #[doc(hidden)]
-    fn news_waits(&mut self, _: &mut Context<'_>) {}
-
     /// Returns whether the node will still send favourites even if nothing new arrives.
     fn has_news(&self) -> bool {
         true

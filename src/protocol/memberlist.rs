@@ -353,16 +353,6 @@ impl Protocol for State {
         }
     }
 
-    fn offer_rides(&mut self) -> Vec<NodeId> {
-        std::mem::take(&mut self.offered)
-    }
-
-    fn news_waits(&mut self, cx: &mut Context<'_>) {
-        if cx.word(NEWS) == BY_GOSSIP {
-            self.set_tick(cx);
-        }
-    }
-
     fn members(&self) -> Option<&MemberView> {
         Some(&self.members)
     }
@@ -397,6 +387,16 @@ impl Protocol for State {
 }
 
 impl Reach for State {
+    fn offer_rides(&mut self) -> Vec<NodeId> {
+        std::mem::take(&mut self.offered)
+    }
+
+    fn news_waits(&mut self, cx: &mut Context<'_>) {
+        if cx.word(NEWS) == BY_GOSSIP {
+            self.set_tick(cx);
+        }
+    }
+
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let (_, reconnect_every) = at.config.option(Layer::Membership, RECONNECT);
         let (_, gossip_millis) = at.config.option(Layer::Membership, DEAD_GOSSIP);

@@ -1,6 +1,6 @@
 //! What a protocol says about the ways that its news can take. A run is called stuck only on these answers.
 
-use super::{Circumstances, Protocol, ProtocolConfig};
+use super::{Circumstances, Context, Protocol, ProtocolConfig};
 use crate::message::{NodeId, Packet};
 
 /// The questions that each built-in protocol answers. The default answers rule no way out.
@@ -34,6 +34,14 @@ pub(crate) trait Reach: Protocol {
     fn leads_to_copy(&self, _: &Packet, _origin: Option<NodeId>) -> bool {
         false
     }
+
+    /// Membership: returns, once, the nodes to which piggybacked news may go now without a packet to ride on.
+    fn offer_rides(&mut self) -> Vec<NodeId> {
+        Vec::new()
+    }
+
+    /// Membership: handles piggybacked news that is still waiting after an input.
+    fn news_waits(&mut self, _: &mut Context<'_>) {}
 
     /// Membership: returns which nodes may become peers without a command.
     fn peering(&self) -> Peering {
