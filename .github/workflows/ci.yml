@@ -1,4 +1,4 @@
-# Tests every change. What has passed is published: the page from the main branch, and the terminal command from a tag like v0.7.0.
+# Tests every change. What has passed is published: the page from the main branch, and the terminal command from a tag like v1.0.0.
 name: ci
 on:
   push:
