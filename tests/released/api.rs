@@ -133,3 +133,7 @@ mod v0_6_0;
 #[rustfmt::skip]
 #[path = "api/c3e9dc5.rs"]
 mod v0_7_0;
+
+#[rustfmt::skip]
+#[path = "api/e0d5deb.rs"]
+mod v1_0_0;

@@ -147,6 +147,11 @@ fn the_fields_and_columns_of_c3e9dc5_are_kept() {
 }
 
 #[test]
+fn the_fields_and_columns_of_e0d5deb_are_kept() {
+    check("e0d5deb");
+}
+
+#[test]
 fn only_additions_are_compatible() {
     let missed = |released: &str, today: &str| missing(&shape(released), &shape(today));
     let json = r#"{"a":1,"b":[{"c":"x"}],"d":null}"#;
