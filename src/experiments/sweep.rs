@@ -9,7 +9,7 @@ use crate::analysis::measures::MeasureId;
 use crate::analysis::measures::{self, Unit, Values};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Moment, Statement, Sweep, Until};
+use crate::command::{Command, Moment, Statement, Sweep, Until, Variation};
 use crate::recording::Recording;
 use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
@@ -186,6 +186,12 @@ impl Grid {
             .map(|(axis, at)| self.sweep.axes[axis].values[at].text.as_str())
     }
 
+    /// Returns what a point changes in the file.
+    pub(crate) fn variations(&self, point: u64) -> impl Iterator<Item = &Variation> {
+        self.places(point)
+            .map(|(axis, at)| &self.sweep.axes[axis].values[at].change)
+    }
+
     /// Returns the index of each setting and of its value at a point; the last setting changes fastest.
     fn places(&self, point: u64) -> impl Iterator<Item = (usize, usize)> {
         let axes = self.sweep.axes.iter().enumerate();
@@ -221,10 +227,7 @@ impl Grid {
     pub fn script(&self, point: u64) -> Result<ScenarioFile, String> {
         let mut script = self.script.clone();
         script.sweep = None;
-        let changes = self
-            .places(point)
-            .map(|(axis, at)| &self.sweep.axes[axis].values[at].change);
-        script.change_all(changes)?;
+        script.change_all(self.variations(point))?;
         script.conflict().map_or(Ok(script), Err)
     }
 
@@ -316,7 +319,10 @@ impl SweptRun {
             let refused = self.scheduled.refused().len();
             let done = self.scheduled.finish_within(PATIENCE, work_max);
             self.absences.read(&self.scheduled.simulation);
-            if let Some(error) = self.scheduled.simulation.latest_error() {
+
+            let run = &self.scheduled.simulation;
+            let in_answer = run.answer_mistake().map(|finding| &finding.mistake);
+            if let Some(error) = run.latest_error().or(in_answer) {
                 let error = error.text_with_script_place();
                 return Err(ScenarioError {
                     line: 0,

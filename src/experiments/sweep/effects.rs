@@ -3,6 +3,7 @@
 use super::{Grid, RunResult};
 use crate::base::rng::mix;
 use crate::base::text::joined;
+use crate::base::time::SimTime;
 use crate::command::{Axis, Command, Setting, Variation};
 use crate::scenario::scheduled_run::{ScenarioAction, Step};
 
@@ -70,13 +71,18 @@ impl Effects {
     }
 }
 
-/// Returns whether an axis varies the protocol, which comes first in each run, and the file goes on to a script.
+/// Returns whether an axis varies the protocol, which comes first in each run, and a script follows before any time passes.
 fn is_replaced_by_script(grid: &Grid, axis: &Axis) -> bool {
     let is_script = |step: &Step| matches!(step.action, ScenarioAction::Do(Command::Script { .. }));
+    let steps = grid.script.steps.iter();
+    let mut at_start = steps
+        .take_while(|step| matches!(step.action, ScenarioAction::Do(_)))
+        .filter(|step| step.at.is_none_or(|moment| moment.at == SimTime::ZERO));
+
     matches!(
         axis.values[0].change,
         Variation::Command(Command::Protocol(_))
-    ) && grid.script.steps.iter().any(is_script)
+    ) && at_start.any(is_script)
 }
 
 /// Returns the names of the protocols in a grid if they all ignore the setting of an axis; otherwise none.

@@ -407,6 +407,28 @@ fn an_error_of_the_script_gives_no_result_and_names_its_run() {
 }
 
 #[test]
+fn an_error_in_the_answer_gives_no_result() {
+    let code = "const QUESTION = \"same\";\nfn on_timer() { }\nfn answer() { pick() }";
+    let job = computed(scripted_sweep(code, "loss 0%, 20%"));
+
+    let trouble = job.trouble.as_deref().expect("an error");
+    assert!(trouble.contains("there is no function pick"), "{trouble}");
+    assert_eq!(job.progress().0, 0);
+}
+
+#[test]
+fn a_script_that_begins_later_does_not_replace_the_varied_protocols() {
+    for delay in ["at 4s ", "run 4s\n"] {
+        let script = "script mine \"fn on_timer() { }\"";
+        let text =
+            format!("{ROOM}sweep protocol flooding, rumor, seeds 1\n{delay}{script}\nrun 5s");
+        let job = computed(SweepJob::of(grid(&text).expect(&text)));
+
+        assert_eq!(job.without_effect(), [""; 0], "{delay}");
+    }
+}
+
+#[test]
 fn a_sweep_of_protocols_says_that_a_script_replaces_them() {
     let notes = |varied| computed(scripted_sweep("fn on_timer() { }", varied)).without_effect();
 
