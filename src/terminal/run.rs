@@ -188,14 +188,14 @@ pub(super) fn late_topology_note(script: &ScenarioFile) -> Option<String> {
 
     let (mut has_nodes, mut is_late) = (false, false);
     for command in commands {
-        if matches!(command, Command::NewMany { .. }) {
+        if matches!(command, Command::NewMany { join: None, .. }) {
             (has_nodes, is_late) = (true, false);
         } else if command.is_for_newcomers() {
             is_late = has_nodes;
         }
     }
     is_late.then(|| {
-        "set topology links only nodes that are created after it, and there are none; move it above new".to_owned()
+        "set topology links only the nodes of a later line like new 12, and there is none; move it above new".to_owned()
     })
 }
 

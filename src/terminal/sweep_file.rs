@@ -200,7 +200,7 @@ impl Content {
                 .ok_or("has runs that are not part of this sweep")?;
             let ends = self.rows.get_mut(&sheet.beginning(grid, run));
             match (ends.and_then(Vec::pop), missing.last_mut()) {
-                (Some(end), _) if end == sheet.end(grid, run) => left -= 1,
+                (Some(end), _) if sheet.is_end(grid, run, end) => left -= 1,
                 (Some(_), _) => return Err("has the results of another scenario or version"),
                 (None, Some(last)) if last.end == run => last.end += 1,
                 (None, _) => missing.push(run..run + 1),

@@ -21,7 +21,7 @@ pub(super) struct StoredRow<'a> {
     /// See [`SweepTable::beginning`].
     pub beginning: &'a str,
     pub is_of_this_release: bool,
-    /// See [`SweepTable::end`].
+    /// See [`SweepTable::is_end`].
     pub end: Fingerprint,
 }
 
@@ -34,6 +34,8 @@ pub(super) struct SweepTable {
     kinds: Vec<Kind>,
     /// The settings that do not vary.
     fixed: Vec<(String, String)>,
+    /// The protocol of each point, with the options that vary.
+    protocols: Vec<String>,
     /// The cell [`SCENARIO`] of each point; empty if there is no such column.
     scenarios: Vec<Fingerprint>,
 }
@@ -93,6 +95,14 @@ impl SweepTable {
         room.set_up().map_err(|e| e.to_string())?;
         let is_fixed = |(name, _): &(String, String)| axes.iter().all(|axis| axis.name != name);
         let fixed = settings(&room.simulation).into_iter().filter(is_fixed);
+        let protocol = |point| {
+            let first = *room.simulation.choice();
+            let varied = grid
+                .variations(point)
+                .try_fold(first, |choice, change| change.of_protocol(choice));
+            // A script has taken its place, and has no options.
+            varied.unwrap_or(first).to_string()
+        };
         // Comments, the seed and commands that the sweep replaces are not in these lines.
         let scenario = |point| Ok(fingerprint(&grid.script(point)?.lines()));
         let scenarios: Result<_, String> = (0..grid.sweep().points()).map(scenario).collect();
@@ -101,6 +111,7 @@ impl SweepTable {
             columns: varied.chain(measured).chain(about).collect(),
             kinds,
             fixed: fixed.collect(),
+            protocols: (0..grid.sweep().points()).map(protocol).collect(),
             scenarios: scenarios?,
         })
     }
@@ -127,7 +138,8 @@ impl SweepTable {
         let mut cells = self.parameters(grid, row.run);
         let measured = row.values.iter();
         cells.extend(measured.map(|(measure, value)| Cell::measured(measure, value)));
-        cells.extend(self.about(grid, row.run));
+        let (point, _) = grid.run(row.run);
+        cells.extend(self.about(point, &self.protocols[point as usize]));
         self.format.row(&self.columns, &cells)
     }
 
@@ -142,13 +154,14 @@ impl SweepTable {
         varied.chain([Cell::Text(seed.0.to_string())]).collect()
     }
 
-    /// Returns the cells that tell where a run comes from.
-    fn about(&self, grid: &Grid, run: u64) -> Vec<Cell> {
-        let (point, _) = grid.run(run);
-        let mut cells = vec![
-            Cell::Text(VERSION.to_owned()),
-            Cell::Pairs(self.fixed.clone()),
-        ];
+    /// Returns the cells that tell where the runs of a point come from.
+    fn about(&self, point: u64, protocol: &str) -> Vec<Cell> {
+        let mut fixed = self.fixed.clone();
+        if let Some((_, value)) = fixed.iter_mut().find(|(name, _)| name == "protocol") {
+            protocol.clone_into(value);
+        }
+
+        let mut cells = vec![Cell::Text(VERSION.to_owned()), Cell::Pairs(fixed)];
         let scenario = self.scenarios.get(point as usize);
         cells.extend(scenario.map(|scenario| Cell::Text(scenario.to_string())));
         cells
@@ -161,13 +174,17 @@ impl SweepTable {
         format!("{begin}{},", self.format.cells(&self.columns, &parameters))
     }
 
-    /// Returns the fingerprint of the end of a run's row, after its version. It covers the version of the protocol, so rows with the same
-    /// end have the same results in every release.
-    pub(super) fn end(&self, grid: &Grid, run: u64) -> Fingerprint {
+    /// Returns whether this is the fingerprint of the end of a run's row, after its version. It covers the version of the protocol, so rows
+    /// with the same end have the same results in every release. Up to 1.0.0, every row names the protocol of the first point.
+    pub(super) fn is_end(&self, grid: &Grid, run: u64, stored: Fingerprint) -> bool {
+        let (point, _) = grid.run(run);
         let (_, end) = self.format.ends();
-        let about = &self.about(grid, run)[1..];
-        let last = &self.columns[self.columns.len() - about.len()..];
-        fingerprint(&(self.format.cells(last, about) + end))
+
+        [point as usize, 0].into_iter().any(|named| {
+            let about = &self.about(point, &self.protocols[named])[1..];
+            let last = &self.columns[self.columns.len() - about.len()..];
+            stored == fingerprint(&(self.format.cells(last, about) + end))
+        })
     }
 
     /// Takes a line apart; `None` if it has too few cells for a row.

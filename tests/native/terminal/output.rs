@@ -102,6 +102,24 @@ fn shards_combine_to_a_file_that_can_be_continued() {
 }
 
 #[test]
+fn each_row_names_its_own_protocol_and_a_file_that_names_the_first_is_continued() {
+    let scenario = "protocol rumor\nnew 4\nsweep counter 3, 5, 7, seeds 1\nrun 3s";
+    let (table, _) = done("sweep -", scenario);
+    let rows: Vec<&str> = table.split_inclusive('\n').collect();
+    for (row, option) in rows[1..]
+        .iter()
+        .zip([" counter 3", " counter 5", " counter 7"])
+    {
+        assert!(row.contains(option), "{row}");
+    }
+
+    let begun = rows[..3].concat().replace(" counter 5", " counter 3");
+    write("options.csv", &begun);
+    done("sweep - --output options.csv", scenario);
+    assert_eq!(read("options.csv"), begun + rows[3]);
+}
+
+#[test]
 fn a_part_of_a_sweep_draws_no_conclusion() {
     // The few runs of this shard would not separate the two values, but all runs do.
     let scenario = "new 8\nsweep loss 0%, 90%, seeds 10\nrun 3s";
@@ -110,11 +128,13 @@ fn a_part_of_a_sweep_draws_no_conclusion() {
 
 #[test]
 fn runs_and_sweeps_tell_of_what_they_do_not_use() {
-    const LATE: &str = "set topology links only nodes that are created after it";
+    const LATE: &str = "set topology links only the nodes of a later line like new 12";
     write("weighted.csv", "source,target,weight\nada,bob,1\n");
 
     for (commands, note, is_said) in [
         ("new 3\nset topology line", LATE, true),
+        ("new 3\nset topology line\nnew bob", LATE, true),
+        ("new 3\nset topology line\nnew 2 join 8001", LATE, true),
         ("set topology line\nnew 3", LATE, false),
         ("new 3\nset topology line\nnew 3", LATE, false),
         ("open weighted.csv", "the column weight left out", true),
