@@ -1,5 +1,7 @@
 //! Why nodes lack a rumor: first by the state of the room, then by what the log says of its copies.
 
+use std::collections::BTreeSet;
+
 use uuid::Uuid;
 
 use super::{
@@ -397,12 +399,24 @@ impl Log {
             arrivals: vec![None; members.len()],
             has_restarted: vec![false; members.len()],
             lost: vec![Vec::new(); members.len()],
-            was_sent: !rumor.copies.is_empty() || rumor.has.iter().filter(|has| **has).count() > 1,
             ..Self::default()
         };
         let lacks = |peer: &NodeId| members.place(*peer).is_some_and(|at| !rumor.has[at]);
-        let entries = run.journal().latest_first().map(|(_, entry)| entry);
-        for entry in entries.take_while(|entry| entry.at >= rumor.born_at) {
+        let entries = || {
+            let all = run.journal().latest_first().map(|(_, entry)| entry);
+            all.take_while(|entry| entry.at >= rumor.born_at)
+        };
+
+        // An introducer hands its books to a newcomer with a TTL of 1. That says nothing about a script.
+        let mut joins = BTreeSet::new();
+        for entry in entries().filter(|_| run.choice().about().is_custom) {
+            if let EventKind::Answered { transit, .. } = &entry.what {
+                joins.insert(transit.number);
+            }
+        }
+        let mut has_by_protocol = rumor.has.clone();
+
+        for entry in entries() {
             let Some(at) = members.place(entry.node) else {
                 continue;
             };
@@ -424,7 +438,9 @@ impl Log {
                         }
                         _ => *arrival = arrival.take().or(refused(transit.from)),
                     }
-                    if *onward == Forwarding::Expired
+                    if joins.contains(&transit.parent) {
+                        has_by_protocol[at] &= !matches!(verdict, Verdict::New { .. });
+                    } else if *onward == Forwarding::Expired
                         && members
                             .get(entry.node)
                             .is_some_and(|it| it.node.peers().iter().any(lacks))
@@ -460,6 +476,9 @@ impl Log {
                 }
             }
         }
+
+        log.was_sent |=
+            !rumor.copies.is_empty() || has_by_protocol.iter().filter(|has| **has).count() > 1;
         log
     }
 

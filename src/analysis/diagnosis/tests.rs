@@ -59,6 +59,23 @@ fn a_ttl_is_certain_only_if_peers_cannot_change() {
 }
 
 #[test]
+fn the_books_that_a_newcomer_is_handed_are_not_taken_for_messages_of_a_script() {
+    let stores = "this.books[m.port] = #{ book: m.payload, version: m.version };";
+    for on_message in ["", stores] {
+        let script = format!(
+            "script mine \"fn on_timer() {{ }} fn on_message(m, from) {{ {on_message} }}\""
+        );
+        let found = found(&format!("set gossip 1s\n{script}\nnew ada\nnew 6\nrun 8s"));
+
+        assert_eq!(
+            (found[0].0, found[0].1),
+            ("it was never sent", 5),
+            "{found:?}"
+        );
+    }
+}
+
+#[test]
 fn the_ttl_that_is_offered_is_the_least_for_all_news() {
     let mut run = played(&format!("{LINE}set ttl 2\nnew 9\nrun 5s"));
     let diagnosis = diagnose(&run, Lack::Rumor(NodeId(8005)));
