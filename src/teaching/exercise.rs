@@ -164,6 +164,19 @@ impl Exercise {
         })
     }
 
+    /// Returns a sentence about the first check that does not compile, which every learner would fail.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn broken_check(&self) -> Option<String> {
+        let mut all = self.steps.iter().flat_map(|step| &step.checks);
+        all.find_map(|check| {
+            let error = checks::syntax_error(check)?;
+            Some(format!(
+                "the check \"{}\" has an error: {error}",
+                check.title
+            ))
+        })
+    }
+
     /// Returns why a script cannot solve the exercise, in whole sentences, if it does not declare the exercise's question.
     pub(crate) fn question_mismatch(&self, program: &Program) -> Option<String> {
         let declared = program.question();

@@ -215,7 +215,13 @@ fn exercise(arguments: &ExerciseArguments, default: &str) -> Result<(Exercise, S
     let exercise = match &arguments.exercise {
         None => Exercise::read(default)?,
         Some(name) => {
-            Exercise::read(&exercise_text(name)?).map_err(|why| format!("{name}: {why}"))?
+            let exercise =
+                Exercise::read(&exercise_text(name)?).map_err(|why| format!("{name}: {why}"))?;
+            // With --rooms, no check runs.
+            if let Some(why) = exercise.broken_check().filter(|_| !arguments.rooms) {
+                return Err(format!("{name}: {why}"));
+            }
+            exercise
         }
     };
     if !arguments.rooms {

@@ -74,6 +74,14 @@ pub(super) fn run_all<'a>(
     })
 }
 
+/// Returns the error in the code of a check, if it has one with which it cannot compile together with any script.
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn syntax_error(check: &Check) -> Option<String> {
+    let source = format!("{}\n{}", check.helpers, check_as_source((0, check)));
+    let error = Program::compile_diagnosed(PROTOCOL_NAME, &source).err()?;
+    (error.place.line > check.helpers.split('\n').count()).then_some(error.sentence)
+}
+
 /// Returns the code of a check as a function, and another that calls it and notes that it has ended.
 fn check_as_source((index, check): (usize, &Check)) -> String {
     let code = &check.code;
@@ -104,7 +112,10 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
             Some(Failure::Unmet { hint, values })
         }
         (None, Err(mistake)) if mistake.place.line > learner_line_count => {
-            Some(failure_with_hint(whole(&mistake.sentence)))
+            let sentence = &mistake.sentence;
+            Some(failure_with_hint(whole(&format!(
+                "The exercise's check has stopped: {sentence}"
+            ))))
         }
         (None, Err(mistake)) => Some(Failure::Mistake(mistake.into())),
         (None, Ok(())) if is_finished => None,

@@ -748,6 +748,10 @@ fn hostile_and_broken_checks_fail_with_an_explanation() {
     let expensive_check = "let s = \"\"; s.pad(99999, 'x'); for i in 0..400 { print(s.bytes()); }";
     assert!(failure_of(expensive_check, 500).contains("more than 20 million steps"));
     assert!(failure_of("let = 1;", 2).starts_with("The exercise has an error"));
+    assert!(
+        failure_of("expcet(1, 1, \"\");", 1)
+            .starts_with("The exercise's check has stopped: there is no function expcet")
+    );
 }
 
 #[test]

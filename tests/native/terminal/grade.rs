@@ -235,6 +235,23 @@ fn a_csv_keeps_zeros_and_accents_and_the_manual_says_how_to_import_it() {
 }
 
 #[test]
+fn an_exercise_whose_check_does_not_compile_grades_nobody() {
+    folder("slip", &[("ada.rhai", RIGHT.as_bytes())]);
+    write(
+        "slip.txt",
+        "# Slip\nnew 2\n# step: One\n# check: A round\n#     expect(1, 1 \"One.\");\n",
+    );
+
+    for command in ["grade slip", "run slip/ada.rhai"] {
+        let why = refused(&arguments(&format!("{command} --exercise slip.txt")), "");
+        assert!(
+            why.contains("slip.txt: the check \"A round\" has an error: "),
+            "{why}"
+        );
+    }
+}
+
+#[test]
 fn what_cannot_be_graded_is_refused() {
     folder(
         "odd",
