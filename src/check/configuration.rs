@@ -393,7 +393,11 @@ impl fmt::Display for Configuration {
             }
         }
         if !self.others.is_empty() {
-            writeln!(f, "  not checked: {}", self.listed_others())?;
+            writeln!(
+                f,
+                "  other settings, not modelled: {}",
+                self.listed_others()
+            )?;
         }
         for mistake in self.pools().flat_map(Self::mistakes) {
             let kind = match mistake.severity {

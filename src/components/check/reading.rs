@@ -129,7 +129,7 @@ pub(super) fn mentions_table(configuration: &Configuration, mentions: &[MentionR
             </tr>
         }
     });
-    let unchecked = configuration.listed_others();
+    let others = configuration.listed_others();
     html! {
         <div class="check-card check-read">
             <div class="check-head"><h3>{ "What was read" }</h3></div>
@@ -144,8 +144,8 @@ pub(super) fn mentions_table(configuration: &Configuration, mentions: &[MentionR
             if mentions.len() > MENTIONS_MAX {
                 { paragraph("note", format!("{} more are not shown.", mentions.len() - MENTIONS_MAX)) }
             }
-            if !unchecked.is_empty() {
-                { paragraph("note", format!("Not checked: {unchecked}.")) }
+            if !others.is_empty() {
+                { paragraph("note", format!("Other settings, not modelled: {others}.")) }
             }
         </div>
     }
