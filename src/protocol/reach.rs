@@ -1,4 +1,6 @@
 //! What a protocol says about the ways that its news can take. A run is called stuck only on these answers.
+//!
+//! A membership protocol also offers its own packets as such a way here. That stays out of the public trait.
 
 use super::{Circumstances, Context, Protocol, ProtocolConfig};
 use crate::message::{NodeId, Packet};
