@@ -65,6 +65,8 @@ test("curves: the crosshair follows the pointer and keys and seeks; charts are s
 
   const share = chart(page, "Coverage");
   await more(share);
+  const instants = await share.locator("tbody th").allInnerTexts();
+  assert.equal(new Set(instants).size, 21, instants.join());
   const [csvName, csv] = await save(page, share, "Save as CSV");
   assert.equal(csvName, "empty-room-curve.csv");
   assert.match(csv.toString(), /^time_us,share,theory,/);

@@ -7,8 +7,7 @@ use yew::prelude::*;
 use super::as_table::ChartDataSection;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
-use crate::base::time::tenths;
-use crate::base::time::{SimTime, Span};
+use crate::base::time::{SimTime, Span, seconds, tenths};
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::{
     button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
@@ -497,14 +496,15 @@ fn chart_table(curves: &Curves, chart: Chart) -> Html {
     }
 }
 
-/// Formats an instant with enough digits to tell the table's rows apart.
-fn time_label(curves: &Curves, time: SimTime) -> String {
-    let is_short = curves.until.since(curves.from) < Span::from_millis(100);
-    if is_short {
-        time.to_string()
-    } else {
-        tenths(time)
+/// Formats the instants of a table's rows with enough digits to tell them apart.
+fn time_labels(instants: &[SimTime]) -> Vec<String> {
+    for format in [tenths, seconds] {
+        let labels: Vec<String> = instants.iter().copied().map(format).collect();
+        if labels.windows(2).all(|pair| pair[0] != pair[1]) {
+            return labels;
+        }
     }
+    instants.iter().map(SimTime::to_string).collect()
 }
 
 /// The coverage over time, beside theory and the quantiles of the other seeds.
@@ -514,7 +514,8 @@ fn coverage_table(curves: &Curves) -> Html {
         .map(|step| curves.from + Span::from_micros(duration_us * step / COVERAGE_INTERVALS))
         .collect();
     instants.dedup();
-    let rows = instants.into_iter().map(|time| {
+    let labels = time_labels(&instants);
+    let rows = instants.into_iter().zip(labels).map(|(time, label)| {
         let reading = curves.at(time);
         let share_of_ppm = |ppm: u32| f64::from(ppm) / 1e6;
         let quantile = |index: usize| reading.band.map(|band| share_of_ppm(band[index]));
@@ -525,7 +526,7 @@ fn coverage_table(curves: &Curves) -> Html {
         ];
         let shares = shares.into_iter().chain([0, 1, 2].map(quantile));
         let cells = shares.map(|share| share.map_or("-".to_owned(), percent));
-        number_row(time_label(curves, time), cells)
+        number_row(label, cells)
     });
     html! {
         <table class="numbers">
@@ -537,10 +538,15 @@ fn coverage_table(curves: &Curves) -> Html {
 
 /// The number of messages over time, by outcome.
 fn messages_table(curves: &Curves) -> Html {
-    let rows = curves.bars.iter().map(|bar| {
-        let cells = [bar.news, bar.repeats, bar.lost].map(|count| count.to_string());
-        number_row(time_label(curves, bar.from), cells)
-    });
+    let starts: Vec<SimTime> = curves.bars.iter().map(|bar| bar.from).collect();
+    let rows = curves
+        .bars
+        .iter()
+        .zip(time_labels(&starts))
+        .map(|(bar, label)| {
+            let cells = [bar.news, bar.repeats, bar.lost].map(|count| count.to_string());
+            number_row(label, cells)
+        });
     html! {
         <table class="numbers">
             { table_head("", &["From", "news", "repeats", "lost"]) }

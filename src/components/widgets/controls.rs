@@ -210,7 +210,7 @@ pub fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
     html! { <thead {class}><tr>{ for labels }</tr></thead> }
 }
 
-/// A table row: its header, which is also its key, then its cells, each with its CSS class.
+/// A table row: its header, then its cells, each with its CSS class. It has no key, because headers may repeat.
 pub fn table_row(
     class: &'static str,
     header: impl Into<AttrValue>,
@@ -238,14 +238,8 @@ pub fn table_row_with_last_cells(
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
     last_cells: Html,
 ) -> Html {
-    let header = header.into();
-    html! {
-        <tr key={&*header} {class}>
-            <th scope="row">{ header }</th>
-            { for cells.into_iter().map(table_cell) }
-            { last_cells }
-        </tr>
-    }
+    let header: AttrValue = header.into();
+    html! { <tr {class}><th scope="row">{ header }</th>{ for cells.into_iter().map(table_cell) }{ last_cells }</tr> }
 }
 
 /// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.
