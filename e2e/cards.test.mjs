@@ -248,3 +248,23 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
   assert.equal(await page.locator(".wall").count(), 0);
   assert.deepEqual(await texts(page.locator(".legend span")), ["cut"]);
 });
+
+test("cards: the narrowest ones show names of seven letters whole", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: { width: 1280, height: 720 } });
+  await must(page, "new sembene join ada");
+  await must(page, "new 6");
+  await run(page, "2s");
+
+  const names = page.locator(".card tbody .who", { hasText: /sembene|barbara/ });
+  const isCut = await names.evaluateAll((all) => all.map((one) => one.scrollWidth > one.clientWidth));
+  assert.deepEqual(new Set(isCut), new Set([false]));
+});
+
+test("cards: on a phone the legend of a crowd stays below the picture", async ({ newPage }) => {
+  const page = await open(newPage, { path: "#new%2024", viewport: { width: 390, height: 664 }, hasTouch: true });
+  await playButton(page).tap();
+  await becomes(() => texts(page.locator(".legend .key")), ["who told whom", "has heard"]);
+
+  const tops = await page.locator(".legend .key").evaluateAll((all) => all.map((one) => one.offsetTop));
+  assert.equal(tops[0], tops[1]);
+});

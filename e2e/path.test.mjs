@@ -207,3 +207,24 @@ test("stage: Escape closes what is open, and only then leaves", async ({ newPage
   await page.keyboard.press("Escape");
   await becomes(() => page.locator("html").getAttribute("data-room"), "desk");
 });
+
+test("stage: five people sit in a round ring, beside two rows of cards", async ({ newPage }) => {
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 1920, height: 1080 },
+  ]) {
+    const page = await open(newPage, { path: "?present=1", viewport });
+    const isRound = () =>
+      page.locator(".room g.node").evaluateAll((nodes) => {
+        const places = nodes.map((node) => node.transform.baseVal[0].matrix);
+        const extent = (axis) => Math.max(...places.map((it) => it[axis])) - Math.min(...places.map((it) => it[axis]));
+        return extent("f") < 1.4 * extent("e");
+      });
+    const rows = () =>
+      page.locator(".card.full").evaluateAll((all) => new Set(all.map((one) => one.getBoundingClientRect().top)).size);
+
+    await becomes(isRound, true);
+    await becomes(rows, 2);
+    await page.close();
+  }
+});
