@@ -1,7 +1,7 @@
 // Robustness: large rooms, missing storage, and random input.
 
 import assert from "node:assert/strict";
-import { test } from "./harness.mjs";
+import { drawn, test } from "./harness.mjs";
 import {
   assertSound,
   becomes,
@@ -268,9 +268,12 @@ test("robust: random keys, clicks and commands break nothing", async ({ newPage 
     }
     if (page.problems.length > 0) assert.fail(`${page.problems.join("\n")}\nafter ${done.slice(-12).join(" ; ")}`);
   }
-  // The page still responds.
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("Escape");
+  // The page still responds. Each Escape closes one thing that was left open, and the last one leaves the stage.
+  for (let press = 0; press < 10; press += 1) {
+    await page.keyboard.press("Escape");
+    await drawn(page);
+  }
+  assert.equal(await page.locator(".on-stage").count(), 0);
   await go(page, "Playground");
   if (await isPlaying(page)) await playButton(page).click();
   await becomes(() => isPlaying(page), false);
