@@ -93,9 +93,13 @@ test("loading: a stall before the loader runs is reported too, and the page goes
     const page = await newPage({ site, path: null });
     await page.clock.install();
     await page.goto(`${site.url}?explore`, { waitUntil: "commit" });
+
+    // The stall is reported once, so the page has to be parsed before the clock jumps.
+    const text = () => page.evaluate(() => document.getElementById("loading")?.innerText ?? "");
+    await becomes(text, /Loading/);
     await becomes(async () => {
       await page.clock.fastForward(15_000);
-      return page.evaluate(() => document.getElementById("loading")?.innerText ?? "");
+      return text();
     }, /has stalled/);
     // A browser that still waits for the style sheet takes no picture.
     await page.screenshot();
