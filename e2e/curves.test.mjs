@@ -33,48 +33,51 @@ async function save(page, locator, label) {
   return [saved.suggestedFilename(), await readFile(await saved.path())];
 }
 
-test("curves: the crosshair follows the pointer and keys and seeks; charts are saved as files", async ({ newPage }) => {
-  const page = await open(newPage);
-  await scenario(page, "Empty room");
-  // A grid in which a single rumor is the only traffic.
-  for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`])
-    await must(page, said);
-  await run(page, "2s");
-  await rumorCurves(page);
-  await becomes(() => page.locator(".cursor.cross").count(), 0);
-  const drawing = chart(page, "Messages").locator("svg");
-  const { width } = await drawing.boundingBox();
-  await drawing.hover({ position: { x: width / 2, y: 40 } });
-  await becomes(() => page.locator(".cursor.cross").count(), 2);
-  const xs = await page.locator(".cursor.cross").evaluateAll((all) => all.map((line) => line.getAttribute("x1")));
-  assert.equal(xs[0], xs[1]);
-  await page.mouse.move(2, 2);
-  await becomes(() => page.locator(".cursor.cross").count(), 0);
+test.inBothBuilds(
+  "curves: the crosshair follows the pointer and keys and seeks; charts are saved as files",
+  async ({ newPage }) => {
+    const page = await open(newPage);
+    await scenario(page, "Empty room");
+    // A grid in which a single rumor is the only traffic.
+    for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`])
+      await must(page, said);
+    await run(page, "2s");
+    await rumorCurves(page);
+    await becomes(() => page.locator(".cursor.cross").count(), 0);
+    const drawing = chart(page, "Messages").locator("svg");
+    const { width } = await drawing.boundingBox();
+    await drawing.hover({ position: { x: width / 2, y: 40 } });
+    await becomes(() => page.locator(".cursor.cross").count(), 2);
+    const xs = await page.locator(".cursor.cross").evaluateAll((all) => all.map((line) => line.getAttribute("x1")));
+    assert.equal(xs[0], xs[1]);
+    await page.mouse.move(2, 2);
+    await becomes(() => page.locator(".cursor.cross").count(), 0);
 
-  await crosshair(page).focus();
-  await page.keyboard.press("Home");
-  await becomes(() => reading(page), /^0\.000 s: 4% /);
-  for (let i = 0; i < 3; i += 1) await page.keyboard.press("PageUp");
-  const there = (await becomes(() => reading(page), /^0\.2\d\d s: /)).slice(0, 7);
-  assert.equal(await crosshair(page).getAttribute("aria-valuetext"), await reading(page));
-  await page.keyboard.press("Enter");
-  await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", there]);
-  // A click in the chart goes to that instant as well.
-  await drawing.click({ position: { x: width - 14, y: 40 } });
-  await becomes(() => clock(page), /^0\.[89]\d\d s$/);
+    await crosshair(page).focus();
+    await page.keyboard.press("Home");
+    await becomes(() => reading(page), /^0\.000 s: 4% /);
+    for (let i = 0; i < 3; i += 1) await page.keyboard.press("PageUp");
+    const there = (await becomes(() => reading(page), /^0\.2\d\d s: /)).slice(0, 7);
+    assert.equal(await crosshair(page).getAttribute("aria-valuetext"), await reading(page));
+    await page.keyboard.press("Enter");
+    await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", there]);
+    // A click in the chart goes to that instant as well.
+    await drawing.click({ position: { x: width - 14, y: 40 } });
+    await becomes(() => clock(page), /^0\.[89]\d\d s$/);
 
-  const share = chart(page, "Coverage");
-  await more(share);
-  const instants = await share.locator("tbody th").allInnerTexts();
-  assert.equal(new Set(instants).size, 21, instants.join());
-  const [csvName, csv] = await save(page, share, "Save as CSV");
-  assert.equal(csvName, "empty-room-curve.csv");
-  assert.match(csv.toString(), /^time_us,share,theory,/);
-  const [, svg] = await save(page, share, "Save as SVG");
-  assert.match(svg.toString(), /^<\?xml[^]*<\/svg>\n$/);
-  const [, png] = await save(page, share, "Save as PNG");
-  assert.equal(png.toString("latin1", 1, 4), "PNG");
-});
+    const share = chart(page, "Coverage");
+    await more(share);
+    const instants = await share.locator("tbody th").allInnerTexts();
+    assert.equal(new Set(instants).size, 21, instants.join());
+    const [csvName, csv] = await save(page, share, "Save as CSV");
+    assert.equal(csvName, "empty-room-curve.csv");
+    assert.match(csv.toString(), /^time_us,share,theory,/);
+    const [, svg] = await save(page, share, "Save as SVG");
+    assert.match(svg.toString(), /^<\?xml[^]*<\/svg>\n$/);
+    const [, png] = await save(page, share, "Save as PNG");
+    assert.equal(png.toString("latin1", 1, 4), "PNG");
+  },
+);
 
 test("curves: runs with other seeds can be stopped, and disappear when the run changes", async ({ newPage }) => {
   const page = await open(newPage);
@@ -169,4 +172,16 @@ test("tree: it follows the pointer and keys, and shows whole names if there is r
   const narrow = await named();
   for (const [at, { right }] of narrow.slice(0, -1).entries())
     assert.ok(right <= narrow[at + 1].left, `${right} and ${narrow[at + 1].left}`);
+});
+
+test.inBothBuilds("tree: an origin that begins again after amnesia is drawn and counted once", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "remove all; set gossip off; protocol mail over everyone; new ada; new tod; new 3");
+  for (const line of ["loss 100% to tod", "kill ada; restart ada amnesia; loss 0% to tod"]) {
+    await must(page, `${line}; book ada "Emma"; gossip ada`);
+    await run(page, "2s");
+  }
+  await view(page, "Tree");
+  assert.match(await page.locator("#tree-numbers").innerText(), /reached 5 of 5 /);
+  assert.equal(await page.locator(".tree-node").count(), 5);
 });

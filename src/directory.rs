@@ -251,6 +251,12 @@ impl Directory {
         self.names.len()
     }
 
+    /// Returns the number of nodes that have not been removed.
+    pub(crate) fn present(&self) -> usize {
+        let in_rounds = self.rounds.iter().map(|round| PEOPLE.len() - round.free);
+        self.nodes.len() + in_rounds.sum::<usize>()
+    }
+
     fn place_of(&self, name: &str) -> Result<usize, usize> {
         let name_of = |id: &NodeId| self.name(*id).map(|name| &**name);
         self.nodes

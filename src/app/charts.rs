@@ -8,7 +8,7 @@ use crate::analysis::detection::{Absences, Detection};
 use crate::analysis::measures::Values;
 use crate::analysis::narration::{Narrator, told_apart};
 use crate::analysis::prediction::{Prediction, predict};
-use crate::analysis::spread::{Rumors, Spread, in_flight};
+use crate::analysis::spread::{Rumors, Spread};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
@@ -206,10 +206,10 @@ impl App {
         };
         keep_if_equal(&mut charts.offered, offered);
         if self.stage.view == View::Tree {
-            let tree = charts.spread.as_ref().map_or_else(Tree::default, |spread| {
-                let flying = in_flight(live, &spread.message);
-                Tree::of(spread, live.directory(), flying)
-            });
+            let tree = charts
+                .spread
+                .as_ref()
+                .map_or_else(Tree::default, |spread| Tree::in_run(spread, live));
             keep_if_equal(&mut charts.tree, tree);
             return;
         }

@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::analysis::narration::Narrator;
-use crate::analysis::spread::{Spread, SpreadEvent};
+use crate::analysis::spread::{Spread, SpreadEvent, in_flight};
 use crate::base::english::{capital, counted};
 use crate::base::time::SimTime;
 use crate::base::{csv, sort};
 use crate::directory::Directory;
 use crate::display::snapshot::seconds;
 use crate::message::NodeId;
+use crate::simulation::Simulation;
 
 /// The most nodes with a name in the drawing.
 pub const NAMED_MAX: usize = 60;
@@ -52,7 +53,7 @@ pub struct Heard {
 pub struct Numbers {
     /// The number of nodes that heard it, its origins included.
     pub reached: u64,
-    /// The number of nodes ever created in the room: some that heard it may be dead or have left.
+    /// The number of nodes in the room, also dead ones, and of removed ones that heard it.
     pub nodes: u64,
     /// The number of messages that carried it: the sum of the following four.
     pub messages: u64,
@@ -115,6 +116,30 @@ pub struct TreeLayout {
 }
 
 impl Tree {
+    /// Returns the tree of a rumor in a run.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+    pub(crate) fn in_run(spread: &Spread, run: &Simulation) -> Self {
+        let in_flight = in_flight(run, &spread.message);
+        if spread.is_whole || run.journal().dropped() > 0 {
+            return Self::of(spread, run.directory(), in_flight);
+        }
+
+        // The log is whole, but has no entry for a rumor that an introducer hands over. It began with the sender of its first copy.
+        let mut spread = spread.clone();
+        let first = spread.happened.iter().find_map(|(.., event)| match event {
+            SpreadEvent::First(delivery) => Some((delivery.sent_at, delivery.from?)),
+            _ => None,
+        });
+        if let Some((sent_at, sender)) = first {
+            spread
+                .happened
+                .insert(0, (sent_at, sender, SpreadEvent::Began));
+            spread.began_at = sent_at;
+        }
+        spread.is_whole = true;
+        Self::of(&spread, run.directory(), in_flight)
+    }
+
     /// Returns the tree of a rumor with `in_flight` copies in flight.
     #[must_use]
     pub fn of(spread: &Spread, directory: &Directory, in_flight: u64) -> Self {
@@ -134,7 +159,8 @@ impl Tree {
                     continue;
                 }
                 SpreadEvent::First(delivery) => Some(delivery),
-                SpreadEvent::Began => None,
+                // After amnesia an origin can begin the same rumor again.
+                SpreadEvent::Began if !places.contains_key(id) => None,
                 _ => continue,
             };
             let parent = delivery
@@ -163,10 +189,11 @@ impl Tree {
         }
         let (usefulness, lost) = spread.usefulness();
         let reached = nodes.len() as u64;
+        let removed = nodes.iter().filter(|node| directory.has_left(node.id));
         let messages = usefulness.new + usefulness.duplicates + lost + in_flight;
         let numbers = Numbers {
             reached,
-            nodes: directory.ever() as u64,
+            nodes: (directory.present() + removed.count()) as u64,
             messages,
             news: usefulness.new,
             repeats: usefulness.duplicates,
@@ -354,16 +381,14 @@ impl Tree {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::spread::in_flight;
     use crate::analysis::spread::tests::run_with;
     use crate::base::time::Span;
-    use crate::test_support::latest_spread;
+    use crate::test_support::rooms::Room;
+    use crate::test_support::{at, cases, latest_spread, played, rumors};
 
     fn tree(lines: &[&str], until: Span) -> Tree {
         let run = run_with(1, lines, SimTime::ZERO + until);
-        let spread = latest_spread(&run);
-        let flying = in_flight(&run, &spread.message);
-        Tree::of(&spread, run.directory(), flying)
+        Tree::in_run(&latest_spread(&run), &run)
     }
 
     const SEND: &str = r#"at 1s send 8001 {"uuid":"x","address":"10.0.0.1","port":"80","version":1,"ttl":9,"payload":"Dune"}"#;
@@ -450,6 +475,73 @@ mod tests {
                 .in_words()
                 .contains(", heard by 6 of 6 nodes, last by ")
         );
+    }
+
+    #[test]
+    fn an_origin_that_begins_its_rumor_again_is_listed_once() {
+        let run = played(
+            "set gossip off; protocol mail over everyone; new ada; new 4
+             loss 100% ada -> 8005; book ada \"Emma\"; gossip ada; run 2s; kill ada; restart ada amnesia
+             loss 0% ada -> 8005; book ada \"Emma\"; gossip ada; run 2s",
+        );
+        let spread = latest_spread(&run);
+        let beginnings = spread
+            .happened
+            .iter()
+            .filter(|(.., event)| *event == SpreadEvent::Began);
+        assert_eq!(beginnings.count(), 2);
+
+        let tree = Tree::of(&spread, run.directory(), 0);
+        assert_eq!((tree.numbers.reached, tree.numbers.nodes), (5, 5));
+        assert_eq!((tree.nodes[0].children, tree.nodes[0].below), (4, 5));
+    }
+
+    #[test]
+    fn a_book_that_an_introducer_hands_over_begins_with_the_introducer() {
+        let lines = ["set gossip off", "new ada:8001", "new eve:8002 join ada"];
+        let run = run_with(1, &lines, at(2_000));
+        let rumors = rumors(&run);
+        let of_ada = rumors
+            .with_news()
+            .find(|(_, heading)| heading.message.origin == NodeId(8_001));
+        let (rumor, heading) = of_ada.expect("eve has heard ada's book");
+        let spread = Spread::of(rumor, heading, run.journal()).expect("its copy");
+        assert!(!spread.is_whole);
+
+        let tree = Tree::in_run(&spread, &run);
+        assert_eq!(told(&tree), [(1, None, 0, 0), (2, Some(1), 1, 0)]);
+        assert!(tree.is_whole);
+    }
+
+    #[test]
+    fn a_removed_node_counts_only_if_it_heard_the_rumor() {
+        let mut lines = room("set topology ring", "new 6");
+        lines.insert(4, "new tod");
+        lines.insert(5, "remove 8006,tod");
+        lines.push("at 2s remove 8002");
+        let numbers = tree(&lines, Span::from_secs(3)).numbers;
+        assert_eq!((numbers.reached, numbers.nodes), (5, 5));
+    }
+
+    #[test]
+    fn in_generated_rooms_a_tree_lists_each_node_that_heard_once() {
+        for seed in 0..cases(26, 234) {
+            let Room { run, lines, .. } = Room::of(seed);
+            for (rumor, heading) in rumors(&run).with_news().take(5) {
+                let Some(spread) = Spread::of(rumor, heading, run.journal()) else {
+                    continue;
+                };
+                let tree = Tree::of(&spread, run.directory(), 0);
+                assert_eq!(tree.nodes.len(), spread.reached(), "{lines}");
+
+                let removed = tree
+                    .nodes
+                    .iter()
+                    .filter(|node| run.members().get(node.id).is_none());
+                let nodes = run.members().len() + removed.count();
+                assert_eq!(tree.numbers.nodes, nodes as u64, "{lines}");
+            }
+        }
     }
 
     fn seats(layout: &TreeLayout, tree: &Tree) -> Vec<(u32, f64, u32)> {

@@ -115,11 +115,15 @@ fn check_tree(
     let flying = in_flight(run, &spread.message);
     let tree = Tree::of(spread, run.directory(), flying);
     let words = tree.numbers_in_words();
-    let ever = run.directory().ever() as u64;
+    let removed = tree
+        .nodes
+        .iter()
+        .filter(|node| run.members().get(node.id).is_none());
+    let nodes = (run.members().len() + removed.count()) as u64;
     let all = news + repeats + lost + flying;
     for (after, count) in [
         ("reached", Some(heard)),
-        ("of", Some(ever)),
+        ("of", Some(nodes)),
         ("message", Some(all)),
         ("news", Some(news)),
         ("repeat", Some(repeats)),
@@ -137,10 +141,10 @@ fn check_tree(
             return Err(format!("{words}: the number of {after} is {count:?}"));
         }
     }
-    if heard <= ever {
+    if heard <= nodes {
         Ok(())
     } else {
-        Err(format!("{words}: there were only {ever} nodes"))
+        Err(format!("{words}: there were only {nodes} nodes"))
     }
 }
 
