@@ -10,6 +10,7 @@ import {
   eventually,
   faults,
   focused,
+  inspect,
   messagesInFlight,
   must,
   numbers,
@@ -145,4 +146,38 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   await button(page, "Undo").click();
   await becomes(() => number(page, "Dropped"), 0);
   assert.equal(await inFlight(page), total);
+});
+
+test.inBothBuilds("faults: the inspector lists two faults of one kind", async ({ newPage }) => {
+  const page = await open(newPage);
+  const panel = await faults(page);
+  for (let press = 0; press < 2; press += 1) await button(panel, "Make ada's connection flap").click();
+  await page.keyboard.press("Escape");
+  await inspect(page, "ada");
+  await run(page, "1s");
+  assert.deepEqual(await page.locator("#panel .sign-word").allTextContents(), ["flaps", "flaps"]);
+});
+
+test("faults: the chosen link stays when another node leaves, and a button says how much it heals", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  await must(page, "isolate ada; cut barbara -> leslie; at 1s remove grace");
+  const panel = await faults(page);
+  await panel.locator("#fault-scope").selectOption({ label: "one way" });
+  await panel.locator("#way-from").selectOption({ label: "edsger" });
+  await panel.locator("#way-to").selectOption({ label: "barbara" });
+  await panel.locator("#latency-text").fill("123ms");
+  await panel.getByRole("button", { name: "Heal all: ada is isolated" }).waitFor();
+  await panel.getByRole("button", { name: "Heal: barbara → leslie is cut" }).waitFor();
+
+  // Without a click, which would close the menu.
+  await page.locator("#command-input").evaluate((bar) => {
+    bar.value = "run 2s";
+    bar.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    bar.form.requestSubmit();
+  });
+  await becomes(() => panel.locator("#way-from option").count(), 4);
+  const values = ["#way-from", "#way-to", "#latency-text"].map((field) => panel.locator(field).inputValue());
+  assert.deepEqual(await Promise.all(values), ["8003", "8004", "123ms"]);
 });

@@ -30,6 +30,7 @@ use crate::components::time::playback::Transport;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::sentence::SentenceContext;
 use crate::components::widgets::toolbar::Toolbar;
@@ -503,7 +504,9 @@ impl Component for App {
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
                             if writing.is_some() { { self.view_written_node() } }
                         }
-                        if let Some(at) = self.windows.menu { <NodeMenu key={at.node.0} {dispatch} {at} {snapshot} /> }
+                        if let Some(at) = self.windows.menu {
+                            <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
+                        }
                     </main>
                 } else {
                     { self.view_place(place) }

@@ -7,6 +7,7 @@ use super::App;
 use super::browser::{self, Area};
 use super::marking::MarkingDesk;
 use crate::components::teaching::homework::HomeworkPage;
+use crate::components::widgets::keys::renewed_with;
 use crate::page::action::HomeworkAction;
 use crate::page::route::Route;
 use crate::page::wins::{STUDENT_KEY, Wins, can_store, play_key};
@@ -136,17 +137,20 @@ impl App {
             typed_name, wins, ..
         } = &self.homework;
         let is_open = matches!(self.route, Route::Marking(_));
-        html! {
-            <MarkingDesk key={homework.options()} dispatch={&self.dispatch} homework={homework.clone()} {is_open}>
-                <HomeworkPage
-                    dispatch={&self.dispatch}
-                    homework={homework.clone()}
-                    typed_name={typed_name.clone()}
-                    hand_in={Student::named(typed_name).map(|student| wins.hand_in(&Area::Shared, homework, student))}
-                    on_device={wins.of_all(&Area::Shared, homework)}
-                    warning={self.homework.warning()}
-                />
-            </MarkingDesk>
-        }
+        renewed_with(
+            &homework.options(),
+            html! {
+                <MarkingDesk dispatch={&self.dispatch} homework={homework.clone()} {is_open}>
+                    <HomeworkPage
+                        dispatch={&self.dispatch}
+                        homework={homework.clone()}
+                        typed_name={typed_name.clone()}
+                        hand_in={Student::named(typed_name).map(|student| wins.hand_in(&Area::Shared, homework, student))}
+                        on_device={wins.of_all(&Area::Shared, homework)}
+                        warning={self.homework.warning()}
+                    />
+                </MarkingDesk>
+            },
+        )
     }
 }

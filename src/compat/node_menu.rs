@@ -34,7 +34,7 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
             dispatch.emit(Action::Menu(None));
             dispatch.emit(action.clone());
         });
-        html! { <li key={label} role="none"><button role="menuitem" tabindex="-1" {onclick}>{ label }</button></li> }
+        html! { <li role="none"><button role="menuitem" tabindex="-1" {onclick}>{ label }</button></li> }
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let button = event.target_dyn_into::<HtmlElement>();

@@ -64,7 +64,6 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         let is_selected = tab == selected_tab;
         html! {
             <button
-                key={tab.slug()}
                 id={format!("tab-{}", tab.slug())}
                 role="tab"
                 aria-selected={is_selected.to_string()}

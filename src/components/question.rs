@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{send_on_click, table_head};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::{px, segment};
 use crate::display::people::{Colours, initial};
@@ -152,7 +153,7 @@ pub(crate) fn opinion_cell(opinion: Option<&Seems>) -> Html {
 pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
     let row = |answer: &AnswerView| {
         html! {
-            <tr key={answer.node.0}>
+            <tr key={key_of(answer.node)}>
                 <th scope="row">{ &*answer.name }</th>
                 <td><strong>{ &answer.value }</strong></td>
                 <td>{ verdict_label(answer) }</td>

@@ -8,6 +8,7 @@ pub(crate) mod floating;
 pub(crate) mod handlers;
 pub(crate) mod help;
 pub(crate) mod icons;
+pub(crate) mod keys;
 pub(crate) mod live_region;
 pub(crate) mod lucide;
 pub(crate) mod popover;

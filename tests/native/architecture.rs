@@ -484,6 +484,54 @@ fn components_read_snapshots_and_never_the_run() {
     );
 }
 
+/// Returns whether a line of markup has a key that `key_of` has not made, also in the short form `{key}`.
+fn has_unchecked_key(line: &str) -> bool {
+    let outside_strings: Vec<&str> = line.split('"').step_by(2).collect();
+    let markup = outside_strings.join("\"");
+    let mut attributes = markup.split([' ', '<']);
+    attributes.any(|it| {
+        it.starts_with("{key}") || it.starts_with("key=") && !it.starts_with("key={key_of(")
+    })
+}
+
+#[test]
+fn a_key_is_an_identity() {
+    let mut violations = String::new();
+    for source in sources() {
+        if !source.text.contains("html!") || source.path == "components/widgets/keys.rs" {
+            continue;
+        }
+        for line in source.code().lines().filter(|line| has_unchecked_key(line)) {
+            violations += &format!("src/{}: {}\n", source.path, line.trim());
+        }
+    }
+    assert!(
+        violations.is_empty(),
+        "{violations}Equal keys crash the development build: use key={{key_of(id)}} or renewed_with, of components/widgets/keys.rs."
+    );
+}
+
+#[test]
+fn keys_are_found_in_any_form() {
+    for line in [
+        "<li key={label}>",
+        "key=\"task\"",
+        "<div {key}>",
+        "<key={name}>",
+        "<p class=\"a\" key={name}>",
+    ] {
+        assert!(has_unchecked_key(line), "{line}");
+    }
+    for line in [
+        "<li key={key_of(id)}>",
+        "format!(\"press {key}\")",
+        "<th>{ key }</th>",
+        "<p data-key={name}>",
+    ] {
+        assert!(!has_unchecked_key(line), "{line}");
+    }
+}
+
 #[test]
 fn the_core_has_no_clock_no_entropy_and_no_page() {
     const OUTSIDE: [&str; 10] = [

@@ -13,6 +13,7 @@ use crate::components::widgets::controls::{
     button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
 };
 use crate::components::widgets::handlers::{consume_event, send_if_some, state_setter};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -424,7 +425,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
             let counts: Vec<String> = counts.collect();
             html! {
                 <rect
-                    key={node.id.0}
+                    key={key_of(node.id)}
                     class={classes!("load-row", is_highlighted.then_some("lit"))}
                     data-point={Pointed::Node(node.id).to_string()}
                     x="0.5"

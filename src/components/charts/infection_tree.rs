@@ -14,6 +14,7 @@ use crate::components::widgets::controls::{
     button, index_or_zero, paragraph, save_picture_buttons, table_head, table_row, toggle_button,
 };
 use crate::components::widgets::handlers::{consume_event, store_on_click};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -81,7 +82,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         let is_too_large = node.below as usize > DRAWN_MAX;
         let onclick = store_on_click(&subtree_choice, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
-            <li key={node.id.0} data-point={Pointed::Node(node.id).to_string()}>
+            <li key={key_of(node.id)} data-point={Pointed::Node(node.id).to_string()}>
                 <span>
                     { format!("{} told {}, hop {}", node.name, counted(u64::from(node.children), "node"), node.hop) }
                 </span>
@@ -279,7 +280,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
         let is_future = node_index >= props.heard_count;
         Some(html! {
             <path
-                key={node.id.0}
+                key={key_of(node.id)}
                 d={path}
                 class={classes!("branch", is_highlighted.then_some("lit"), is_future.then_some("future"))}
                 data-point={Pointed::Message(node.message).to_string()}
@@ -332,7 +333,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
         let label = AttrValue::from(accessible_name(tree, node));
         html! {
             <g
-                key={id.0}
+                key={key_of(id)}
                 id={format!("tree-{}", id.0)}
                 {class}
                 role="treeitem"

@@ -16,6 +16,7 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, state_setter};
 use crate::components::widgets::icons::{status_icon, status_word};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
@@ -266,7 +267,6 @@ fn symbol_button(
 ) -> Html {
     html! {
         <button
-            key={label}
             type="button"
             class="mark-button"
             title={label}
@@ -437,7 +437,9 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
     let names = props.lanes.lanes.iter().map(|lane| {
         let style = format!("height: {}px", px(lane_height));
         let Some(id) = lane.id else {
-            return html! { <li key="others" class="others" {style}><span class="lane-name">{ &*lane.name }</span></li> };
+            return html! {
+                <li key={key_of(lane.id)} class="others" {style}><span class="lane-name">{ &*lane.name }</span></li>
+            };
         };
         let is_selected = props.selected == Some(id);
         let class = classes!(
@@ -447,7 +449,7 @@ fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html
             props.highlights.has_node(id).then_some("lit"),
         );
         html! {
-            <li key={id.0} {style} {class} data-point={Pointed::Node(id).to_string()}>
+            <li key={key_of(lane.id)} {style} {class} data-point={Pointed::Node(id).to_string()}>
                 <button
                     type="button"
                     class="lane-name"

@@ -12,6 +12,7 @@ use crate::components::widgets::handlers::{
     consume_event, has_shortcut_modifier, state_setter, store_on_click,
 };
 use crate::components::widgets::icons::{status_icon, status_word};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
@@ -323,7 +324,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         let highlight_class = highlights.has_node(column.id).then_some("lit");
         html! {
             <th
-                key={column.id.0}
+                key={key_of(column.id)}
                 scope="col"
                 {title}
                 class={classes!(highlight_class)}
@@ -342,7 +343,7 @@ fn MatrixTable(props: &MatrixViewProps) -> Html {
         html! {
             <TableRow
                 topic={matrix.topic}
-                key={row.id.0}
+                key={key_of(row.id)}
                 {dispatch}
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
@@ -420,7 +421,7 @@ fn TableRow(props: &TableRowProps) -> Html {
         html! {
             <td
                 data-book={book}
-                key={column.id.0}
+                key={key_of(column.id)}
                 id={is_cursor.then_some("matrix-cursor")}
                 {onclick}
                 title={props.topic.said(&row.name, &column.name, cell)}

@@ -7,6 +7,7 @@ use crate::base::stats::Estimate;
 use crate::components::widgets::controls::{
     button, labelled_select, paragraph, stop_or_continue_button,
 };
+use crate::components::widgets::keys::key_of;
 use crate::experiments::job::Job;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
@@ -28,7 +29,7 @@ pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Htm
     let rows = table.rows.iter().enumerate().map(|(row_index, row)| {
         let cells = row.cells.iter();
         html! {
-            <tr key={row_index}>
+            <tr key={key_of(row_index)}>
                 <th scope="row">
                     { setting_label(row) }
                     { button(dispatch, "", "Open one run", Action::Papers(PapersAction::Open(row_index))) }

@@ -7,6 +7,7 @@ use crate::analysis::rumor_metrics::RumorMetrics;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::components::widgets::controls::{button, paragraph, stop_or_continue_button};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
 use crate::display::snapshot::bytes;
@@ -148,7 +149,7 @@ fn protocol_row(
         |metrics| metric_cells(&metrics, cost, candidate.was_stopped),
     );
     html! {
-        <tr key={index}>
+        <tr key={key_of(index)}>
             <th scope="row">{ button(dispatch, "", name, Action::Contest(ContestAction::Open(index))) }</th>
             { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
         </tr>

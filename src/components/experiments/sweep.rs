@@ -10,6 +10,7 @@ use crate::components::widgets::controls::{
     button, labelled_select, paragraph, send_on_click, stop_or_continue_button,
 };
 use crate::components::widgets::handlers::{field_value, send_on_submit};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
@@ -316,7 +317,7 @@ fn heat_table(dispatch: &Callback<Action>, gauge: Gauge, sweep_job: &SweepJob) -
             heat_cell(dispatch, gauge, point, index, &sweep_job.grid.called(index), largest_result)
         });
         html! {
-            <tr key={row.to_string()}>
+            <tr key={key_of(row)}>
                 <th scope="row">{ if row_axes.is_empty() { String::new() } else { row_values.join(", ") } }</th>
                 { for cells }
             </tr>

@@ -11,6 +11,7 @@ use super::scheduled_faults::ScheduledFaultsPanel;
 use crate::command::{Command, Statement, parse};
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
+use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -69,23 +70,28 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
         .map(|parsed| parsed.line.statement)
     {
         Some(Statement::Do(Command::Release { .. })) => "Release",
-        Some(Statement::Do(Command::Heal { .. })) => "Heal",
+        // A split or an isolation cannot be healed alone.
+        Some(Statement::Do(Command::Heal(None))) => "Heal all",
+        Some(Statement::Do(Command::Heal(Some(_)))) => "Heal",
         _ => "Undo",
     };
     let accessible_name = format!("{label}: {}", fault.what);
-    html! {
-        <li key={fault.what.clone()}>
-            <span>{ &fault.what }</span>
-            <button
-                type="button"
-                class="small"
-                aria-label={accessible_name}
-                onclick={send_on_click(dispatch, Action::Command(fault.undo.clone()))}
-            >
-                { label }
-            </button>
-        </li>
-    }
+    renewed_with(
+        &fault.what,
+        html! {
+            <li>
+                <span>{ &fault.what }</span>
+                <button
+                    type="button"
+                    class="small"
+                    aria-label={accessible_name}
+                    onclick={send_on_click(dispatch, Action::Command(fault.undo.clone()))}
+                >
+                    { label }
+                </button>
+            </li>
+        },
+    )
 }
 
 #[derive(PartialEq, Properties)]
@@ -131,7 +137,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
         };
         html! {
             <button
-                key={node.id.0}
+                key={key_of(node.id)}
                 type="button"
                 class="chip"
                 translate="no"

@@ -8,6 +8,7 @@ use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
+use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
@@ -101,7 +102,7 @@ fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool)
     let name = format!("Run {}", run.name);
     html! {
         <li
-            key={run.id.0}
+            key={key_of(run.id)}
             class={classes!("run-row", run.is_current.then_some("current"))}
             style={format!("--depth: {}", run.depth.min(INDENT_MAX))}
         >
@@ -148,21 +149,24 @@ fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool)
 /// A run from earlier, stored by the browser.
 fn stored_run_item(dispatch: &Callback<Action>, key: &str, label: &str) -> Html {
     let action = Action::Runs(RunAction::BringBack(key.to_owned()));
-    html! {
-        <li key={key.to_owned()} class="run-row">
-            <div class="run-top">
-                <strong>{ label }</strong>
-                <button
-                    type="button"
-                    class="small"
-                    aria-label={format!("Bring back {label}")}
-                    onclick={send_on_click(dispatch, action)}
-                >
-                    { "Bring back" }
-                </button>
-            </div>
-        </li>
-    }
+    renewed_with(
+        key,
+        html! {
+            <li class="run-row">
+                <div class="run-top">
+                    <strong>{ label }</strong>
+                    <button
+                        type="button"
+                        class="small"
+                        aria-label={format!("Bring back {label}")}
+                        onclick={send_on_click(dispatch, action)}
+                    >
+                        { "Bring back" }
+                    </button>
+                </div>
+            </li>
+        },
+    )
 }
 
 /// Properties of [`RenameRunForm`].

@@ -11,7 +11,9 @@ use crate::components::widgets::handlers::{
     field_value, send_if_some, state_setter, target_selected_index, target_value,
     use_select_synced_to,
 };
+use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::display::snapshot::NodeView;
+use crate::message::NodeId;
 use crate::page::action::Action;
 
 /// Latencies: value in the command language, and label.
@@ -126,43 +128,53 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
-    let (chosen_sender_index, chosen_recipient_index) =
-        (use_state_eq(|| 0_usize), use_state_eq(|| 1_usize));
+    let (chosen_sender, chosen_recipient) = (use_state_eq(|| None), use_state_eq(|| None));
     let nodes = &props.nodes;
-    let clamp_index = |index: usize| index.min(nodes.len().saturating_sub(1));
-    let (sender_index, recipient_index) = (
-        clamp_index(*chosen_sender_index),
-        clamp_index(*chosen_recipient_index),
-    );
-    let port = |index: usize| nodes.get(index).map_or(0, |node| node.port);
+    // Before a choice, and after the chosen node has left, the first two nodes stand in.
+    let port_of = |chosen: Option<NodeId>, default_index: usize| {
+        let node = nodes.iter().find(|node| Some(node.id) == chosen);
+        node.or(nodes.get(default_index))
+            .map_or(0, |node| node.port)
+    };
+    let (sender_port, recipient_port) = (port_of(*chosen_sender, 0), port_of(*chosen_recipient, 1));
+    let sender_select = use_select_synced_to(sender_port.to_string(), true);
+    let recipient_select = use_select_synced_to(recipient_port.to_string(), true);
+
     let has_several_nodes = nodes.len() >= 2;
     let scope = if has_several_nodes {
         *chosen_scope
     } else {
         LinkScope::Everywhere
     };
-    let scope_suffix = scope.command_suffix(port(sender_index), port(recipient_index));
+    let scope_suffix = scope.command_suffix(sender_port, recipient_port);
     let on_scope = state_setter(&chosen_scope).reform(|event: Event| {
         let (scope, _) = SCOPES[target_selected_index(&event)];
         scope
     });
     let node_select = |id: &'static str,
                        label: &'static str,
-                       node_index: &UseStateHandle<usize>| {
-        let selected_index = clamp_index(**node_index);
-        let onchange =
-            state_setter(node_index).reform(|event: Event| target_selected_index(&event));
-        let options = nodes.iter().enumerate().map(|(index, node)| {
+                       select: NodeRef,
+                       port: u16,
+                       chosen: &UseStateHandle<Option<NodeId>>| {
+        let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
+        let onchange = state_setter(chosen)
+            .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
+        let options = nodes.iter().map(|node| {
             html! {
-                <option key={index} value={node.port.to_string()} selected={index == selected_index}>
+                <option key={key_of(node.id)} value={node.port.to_string()} selected={node.port == port}>
                     { &*node.name }
                 </option>
             }
         });
-        html! { <label><span class="unseen">{ label }</span><select {id} {onchange}>{ for options }</select></label> }
+        html! {
+            <label>
+                <span class="unseen">{ label }</span>
+                <select {id} ref={select} {onchange}>{ for options }</select>
+            </label>
+        }
     };
     let scope_options = SCOPES.map(|(option, label)| {
-        html! { <option key={label} selected={option == scope}>{ label }</option> }
+        html! { <option selected={option == scope}>{ label }</option> }
     });
 
     // Only the values for all links are known here.
@@ -173,16 +185,12 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     };
     let action_buttons = LINK_ACTIONS.map(|(label, verb)| {
         let action = Action::Command(format!("{verb}{scope_suffix}"));
-        html! {
-            <button key={label} type="button" class="small" onclick={send_on_click(&props.dispatch, action)}>
-                { label }
-            </button>
-        }
+        html! { <button type="button" class="small" onclick={send_on_click(&props.dispatch, action)}>{ label }</button> }
     });
 
     let dispatch = &props.dispatch;
-    // The key makes Yew create the fields anew when other links are chosen.
-    let key = scope_suffix.clone();
+    // The fields are created anew when other links are chosen.
+    let chosen_links = scope_suffix.clone();
     let value_if_everywhere_or =
         |name, value: &str| value_if_everywhere(name).unwrap_or_else(|| value.to_owned());
     let is_everywhere = scope == LinkScope::Everywhere;
@@ -190,6 +198,46 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         .settings
         .iter()
         .any(|(name, value)| *name == "latency" && value == "cities");
+    let fields = html! {
+        <div>
+            <LossFields {dispatch} scope_suffix={scope_suffix.clone()} value={value_if_everywhere_or("loss", "0%")} />
+            <DuplicateSlider
+                {dispatch}
+                scope_suffix={scope_suffix.clone()}
+                value={value_if_everywhere_or("duplicate", "0%")}
+            />
+            <SettingSelect
+                {dispatch}
+                setting="latency"
+                label="Latency"
+                options={&LATENCIES[..]}
+                scope_suffix={scope_suffix.clone()}
+                value={value_if_everywhere("latency")}
+            />
+            <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
+            if uses_city_latencies {
+                { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
+                        A node's city is under One node.")) }
+            }
+            <SettingSelect
+                {dispatch}
+                setting="bandwidth"
+                label="Bandwidth"
+                options={&BANDWIDTHS[..]}
+                scope_suffix={scope_suffix.clone()}
+                value={is_everywhere.then(|| value_if_everywhere_or("bandwidth", "off"))}
+            />
+            <SettingSelect
+                {dispatch}
+                setting="order"
+                label="Order"
+                options={&MESSAGE_ORDERINGS[..]}
+                scope_suffix={scope_suffix.clone()}
+                value={is_everywhere.then(|| value_if_everywhere_or("order", "free"))}
+            />
+        </div>
+    };
+
     html! {
         <>
             <p class="way">
@@ -199,52 +247,14 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                         { for scope_options }
                     </select>
                 </label>
-                if scope.has_sender() { { node_select("way-from", "From", &chosen_sender_index) } }
+                if scope.has_sender() { { node_select("way-from", "From", sender_select, sender_port, &chosen_sender) } }
                 { scope.arrow() }
-                if scope.has_recipient() { { node_select("way-to", "To", &chosen_recipient_index) } }
+                if scope.has_recipient() {
+                    { node_select("way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
+                }
             </p>
             if scope.has_sender() && scope.has_recipient() { <p class="variations">{ for action_buttons }</p> }
-            <div {key}>
-                <LossFields
-                    {dispatch}
-                    scope_suffix={scope_suffix.clone()}
-                    value={value_if_everywhere_or("loss", "0%")}
-                />
-                <DuplicateSlider
-                    {dispatch}
-                    scope_suffix={scope_suffix.clone()}
-                    value={value_if_everywhere_or("duplicate", "0%")}
-                />
-                <SettingSelect
-                    {dispatch}
-                    setting="latency"
-                    label="Latency"
-                    options={&LATENCIES[..]}
-                    scope_suffix={scope_suffix.clone()}
-                    value={value_if_everywhere("latency")}
-                />
-                <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
-                if uses_city_latencies {
-                    { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
-                        A node's city is under One node.")) }
-                }
-                <SettingSelect
-                    {dispatch}
-                    setting="bandwidth"
-                    label="Bandwidth"
-                    options={&BANDWIDTHS[..]}
-                    scope_suffix={scope_suffix.clone()}
-                    value={is_everywhere.then(|| value_if_everywhere_or("bandwidth", "off"))}
-                />
-                <SettingSelect
-                    {dispatch}
-                    setting="order"
-                    label="Order"
-                    options={&MESSAGE_ORDERINGS[..]}
-                    scope_suffix={scope_suffix.clone()}
-                    value={is_everywhere.then(|| value_if_everywhere_or("order", "free"))}
-                />
-            </div>
+            { renewed_with(&chosen_links, fields) }
             { paragraph("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
                 all to, then everywhere.") }
         </>
@@ -349,7 +359,7 @@ fn LossFields(props: &LinkFieldProps) -> Html {
         .iter()
         .any(|(value, _)| *value == burst_length);
     let options = BURST_LENGTHS.map(|(value, label)| {
-        html! { <option key={value} {value} selected={value == burst_length}>{ label }</option> }
+        html! { <option {value} selected={value == burst_length}>{ label }</option> }
     });
     html! {
         <>
@@ -413,7 +423,7 @@ fn SettingSelect(props: &SettingSelectProps) -> Html {
         .any(|(value, _)| *value == current_value);
     let select = use_select_synced_to(current_value.clone(), is_listed);
     let options = props.options.iter().map(|(value, label)| {
-        html! { <option key={*value} value={*value} selected={*value == current_value}>{ *label }</option> }
+        html! { <option value={*value} selected={*value == current_value}>{ *label }</option> }
     });
     let unlisted_label = props.value.clone().unwrap_or_else(|| "choose…".to_owned());
     html! {

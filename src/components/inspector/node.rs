@@ -27,12 +27,7 @@ pub fn node_panel(
 /// A node's name and state, its faults, its numbers and its variables.
 fn node_summary(node: &NodeView) -> Html {
     let faults = node.health.signs.iter().map(|fault| {
-        html! {
-            <li key={fault.word}>
-                <span class="sign-word">{ fault.word }</span>
-                { format!(" {} {}.", node.name, fault.words) }
-            </li>
-        }
+        html! { <li><span class="sign-word">{ fault.word }</span>{ format!(" {} {}.", node.name, fault.words) }</li> }
     });
     html! {
         <>

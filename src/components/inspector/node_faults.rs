@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::command::CITIES;
 use crate::components::widgets::handlers::{target_value, use_select_synced_to};
+use crate::components::widgets::keys::key_of;
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
 
@@ -71,7 +72,7 @@ pub fn node_fault_selects(
 ) -> Html {
     html! {
         <NodeFaultSelects
-            key={node.id.0}
+            key={key_of(node.id)}
             {dispatch}
             id={id_prefix}
             name={node.name.to_string()}
@@ -137,7 +138,7 @@ fn FaultSelect(props: &FaultSelectProps) -> Html {
     });
     let is_listed = props.options.iter().any(|(value, _)| props.value == *value);
     let options = props.options.iter().map(|(value, label)| {
-        html! { <option key={*value} value={*value} selected={props.value == *value}>{ *label }</option> }
+        html! { <option value={*value} selected={props.value == *value}>{ *label }</option> }
     });
     html! {
         <div class="fault">

@@ -29,7 +29,7 @@ pub fn run_panel(
     let (planned, planned_count) = &strip.to_come;
     let (refused, refused_count) = &strip.refused;
     let settings = snapshot.settings.iter().map(|(name, value)| {
-        html! { <span key={*name} class="chip"><span class="chip-name">{ *name }</span>{ format!(" {value}") }</span> }
+        html! { <span class="chip"><span class="chip-name">{ *name }</span>{ format!(" {value}") }</span> }
     });
     let command_item = |(time, command): &(SimTime, String)| {
         html! { <li><span class="at">{ seconds(*time) }</span><code translate="no">{ command }</code></li> }
@@ -201,7 +201,7 @@ fn invariant_list(snapshot: &Snapshot) -> Html {
         });
         let violation = record.violation.as_ref();
         html! {
-            <li key={invariant.name()} {class} title={invariant.why()}>
+            <li {class} title={invariant.why()}>
                 <span class="invariant-name">{ invariant.name() }</span>
                 <span class="invariant-state">{ format!("{state}, {} checks", record.checked) }</span>
                 { for expected_note.map(|sentence| paragraph("", sentence)) }

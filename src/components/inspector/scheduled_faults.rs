@@ -12,6 +12,7 @@ use crate::components::widgets::handlers::{
     field_value, send_on_submit, state_setter, store_on_input, target_selected_index,
     use_select_synced_to,
 };
+use crate::components::widgets::keys::key_of;
 use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -71,7 +72,7 @@ pub fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
     let ScheduledFaultsPanelProps { dispatch, snapshot } = props;
     let schedules = snapshot.schedules.iter();
     let schedules = schedules.map(
-        |schedule| html! { <li key={schedule.number}>{ schedule_item(dispatch, schedule) }</li> },
+        |schedule| html! { <li key={key_of(schedule.number)}>{ schedule_item(dispatch, schedule) }</li> },
     );
     html! {
         <>
@@ -140,7 +141,9 @@ struct NodeFormProps {
 /// Returns the options of a select for nodes; the first is selected at the start.
 fn node_options(nodes: &[Rc<NodeView>]) -> impl Iterator<Item = Html> {
     nodes.iter().take(NODE_OPTIONS_MAX).enumerate().map(|(index, node)| {
-        html! { <option key={node.id.0} value={node.name.to_string()} selected={index == 0}>{ &*node.name }</option> }
+        html! {
+            <option key={key_of(node.id)} value={node.name.to_string()} selected={index == 0}>{ &*node.name }</option>
+        }
     })
 }
 
@@ -172,7 +175,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
         .iter()
         .enumerate()
         .map(|(index, (_, label, _))| {
-            html! { <option key={index} selected={index == *fault_index}>{ *label }</option> }
+            html! { <option selected={index == *fault_index}>{ *label }</option> }
         });
     html! {
         <form class="schedule-form" {onsubmit}>

@@ -8,6 +8,7 @@ use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, paragraph, send_on_click, table_cell, table_head, table_row,
 };
+use crate::components::widgets::keys::key_of;
 use crate::display::snapshot::{
     ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
 };
@@ -88,7 +89,7 @@ pub fn TrafficTables(props: &TrafficTablesProps) -> Html {
             (true, _) => "descending",
         };
         html! {
-            <th key={label} scope="col" aria-sort={aria_sort}>
+            <th scope="col" aria-sort={aria_sort}>
                 <button type="button" class="why" {title} {onclick}>{ label }</button>
             </th>
         }
@@ -141,7 +142,7 @@ fn node_row(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     undelivered += node.into.gone();
     let on_select = send_on_click(dispatch, Action::Select(Some(node.id)));
     html! {
-        <tr key={node.id.0}>
+        <tr key={key_of(node.id)}>
             <th scope="row"><button type="button" class="why" onclick={on_select}>{ &*node.name }</button></th>
             { for [amount_cell(node.out.sent), amount_cell(node.into.sent), amount_cell(undelivered)].map(table_cell) }
         </tr>
@@ -169,7 +170,7 @@ fn traffic_over_time_table(traffic: &TrafficView) -> Html {
         let bar_level = (period.bytes * u64::from(BAR_LEVEL_MAX)).div_ceil(highest_bytes);
         let cells = [period.sent, period.delivered, period.gone].map(|count| table_cell(("", count.to_string().into())));
         html! {
-            <tr key={index}>
+            <tr key={key_of(index)}>
                 <th scope="row">{ format!("from {}", seconds(from)) }</th>
                 { for cells }
                 <td>{ bytes(period.bytes) }<span class="bar" data-level={bar_level.to_string()}><span /></span></td>

@@ -20,32 +20,28 @@ pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
     };
     let hop_items = answer.chain.iter().map(|hop| {
         html! {
-            <li key={hop.number} data-point={Pointed::Message(hop.number).to_string()}>
+            <li data-point={Pointed::Message(hop.number).to_string()}>
                 { seek_button(seconds(hop.at), hop.at) }
                 <span>{ &hop.sentence }</span>
             </li>
         }
     });
-    let missed_chance_items = answer
-        .chances
-        .iter()
-        .enumerate()
-        .map(|(index, missed_chance)| {
-            let cause = missed_chance.cause.as_ref().map(|cause| {
-                let schedule_prefix = match cause.schedule {
-                    None => String::new(),
-                    Some(number) => format!("schedule {number}: "),
-                };
-                let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
-                html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
-            });
-            html! {
-                <li key={index}>
-                    { seek_button(seconds(missed_chance.at), missed_chance.at) }
-                    <span>{ &missed_chance.sentence }{ for cause }</span>
-                </li>
-            }
+    let missed_chance_items = answer.chances.iter().map(|missed_chance| {
+        let cause = missed_chance.cause.as_ref().map(|cause| {
+            let schedule_prefix = match cause.schedule {
+                None => String::new(),
+                Some(number) => format!("schedule {number}: "),
+            };
+            let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
+            html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
         });
+        html! {
+            <li>
+                { seek_button(seconds(missed_chance.at), missed_chance.at) }
+                <span>{ &missed_chance.sentence }{ for cause }</span>
+            </li>
+        }
+    });
     html! {
         <section class="answer" aria-label="Why">
             <div class="run-top">

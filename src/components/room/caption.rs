@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::handlers::send_on_first_click;
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
@@ -60,18 +61,20 @@ pub(super) fn offer_button(
 ) -> Html {
     // A command stays as it is typed.
     let is_command = matches!(&offer.action, Action::Command(line) if *line == offer.label);
-    html! {
-        <button
-            key="task"
-            type="button"
-            {class}
-            data-place="next-step"
-            translate={is_command.then_some("no")}
-            onclick={send_on_first_click(dispatch, offer.action.clone())}
-        >
-            <span>{ sentence(&offer.label) }</span>
-        </button>
-    }
+    renewed_with(
+        "offer",
+        html! {
+            <button
+                type="button"
+                {class}
+                data-place="next-step"
+                translate={is_command.then_some("no")}
+                onclick={send_on_first_click(dispatch, offer.action.clone())}
+            >
+                <span>{ sentence(&offer.label) }</span>
+            </button>
+        },
+    )
 }
 
 /// The words of a caption above its buttons. A story with a lead takes the place of the text; its lead is bold.
@@ -152,16 +155,18 @@ fn action_buttons<'a>(
         let class = (content.primary == Some(index)).then_some("primary");
         // Once it is pressed, the pause button takes its place.
         let focus_slot = (*action == Action::Time(TimeAction::Play)).then_some("play");
-        html! {
-            <button
-                key={&**label}
-                type="button"
-                {class}
-                data-place={focus_slot}
-                onclick={send_on_click(dispatch, action.clone())}
-            >
-                { label }
-            </button>
-        }
+        renewed_with(
+            label,
+            html! {
+                <button
+                    type="button"
+                    {class}
+                    data-place={focus_slot}
+                    onclick={send_on_click(dispatch, action.clone())}
+                >
+                    { label }
+                </button>
+            },
+        )
     })
 }

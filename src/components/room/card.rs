@@ -14,6 +14,7 @@ use crate::components::widgets::handlers::{
     context_menu_action, send_if_some, send_on_first_click,
 };
 use crate::components::widgets::icons::{status_icon, status_word};
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
 use crate::display::geometry::Density;
@@ -158,19 +159,21 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         } else {
             "freeze"
         };
-        Some(html! {
-            <button
-                key={action.label}
-                {class}
-                data-place={place}
-                {tabindex}
-                aria-label={label.clone()}
-                title={label}
-                onclick={send_on_first_click(dispatch, sent)}
-            >
-                { content }
-            </button>
-        })
+        Some(renewed_with(
+            &action.label,
+            html! {
+                <button
+                    {class}
+                    data-place={place}
+                    {tabindex}
+                    aria-label={label.clone()}
+                    title={label}
+                    onclick={send_on_first_click(dispatch, sent)}
+                >
+                    { content }
+                </button>
+            },
+        ))
     });
     let body = match (density, &props.content) {
         (Density::Full, Some(full_content)) => {

@@ -12,6 +12,7 @@ use super::node_form::NodeForm;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::is_within;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::pane::{CardLines, CardNeeds, Pane, Sizes};
@@ -341,7 +342,7 @@ impl CardBuilder<'_> {
         };
         html! {
             <RoomCard
-                key={node.id.0}
+                key={key_of(node.id)}
                 {card_props}
                 {content}
                 colour_index={self.colour_indexes[index]}

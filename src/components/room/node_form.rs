@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{send_on_submit, target_value, use_select_synced_to};
+use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
 use crate::page::room::node_form::NodeFormView;
 
@@ -60,11 +61,14 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
             }
         };
     let option = |name: &Rc<str>| {
-        html! {
-            <option key={&**name} value={name.to_string()} selected={Some(name) == introducer.as_ref()} translate="no">
-                { &**name }
-            </option>
-        }
+        renewed_with(
+            name,
+            html! {
+                <option value={name.to_string()} selected={Some(name) == introducer.as_ref()} translate="no">
+                    { &**name }
+                </option>
+            },
+        )
     };
 
     let draft = &view.draft;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::card::name_with_left_mark;
 use crate::components::widgets::controls::{button, send_on_click};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
@@ -27,7 +28,7 @@ pub fn peer_editor(
         let unlink = Action::Command(format!("unlink {} {label}", node.name));
         let can_unlink = is_in_room(peer.id) && node.status != Status::Dead;
         html! {
-            <span class="peer" translate="no" key={peer.id.0}>
+            <span class="peer" translate="no" key={key_of(peer.id)}>
                 if peer.has_left {
                     <span class="chip">{ name_with_left_mark(&label, true) }</span>
                 } else {
@@ -54,7 +55,7 @@ pub fn peer_editor(
     });
     let options: Vec<Html> = candidates
         .take(CANDIDATES_MAX)
-        .map(|other| html! { <option key={other.id.0} value={other.name.to_string()}>{ &*other.name }</option> })
+        .map(|other| html! { <option key={key_of(other.id)} value={other.name.to_string()}>{ &*other.name }</option> })
         .collect();
     let onchange = {
         let name = Rc::clone(&node.name);

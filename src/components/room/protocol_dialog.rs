@@ -14,6 +14,7 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::dialogs::ModalDialog;
 use crate::components::widgets::handlers::{state_setter, store_on_click};
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
@@ -120,7 +121,7 @@ fn protocol_details(
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
             <p>{ showcase.idea() }</p>
-            <ProtocolPreview key={entry.about.name} {entry} />
+            { renewed_with(entry.about.name, html! { <ProtocolPreview {entry} /> }) }
             { paragraph("note", entry.about.paper) }
             { read_the_code(dispatch, &entry) }
             if !entry.about.options.is_empty() {
@@ -190,20 +191,29 @@ fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
     });
     let has_word_choice = option.words.len() > 1;
     let words = option.words.iter().map(|word| (*word).into()).collect();
-    html! {
-        <div key={format!("{} {index}", entry.about.name)} class="option" title={option.is}>
-            if has_word_choice {
-                { labelled_select(option.words[0], "field column", label, words, word_index, on_word) }
-            }
-            if option.number.is_some() {
-                <label class="field column">
-                    // Beside a select, the number is the parameter that the papers call k.
-                    <span>{ if has_word_choice { "K" } else { label } }</span>
-                    <input class="number" inputmode="numeric" size="5" value={number.to_string()} onchange={on_number} />
-                </label>
-            }
-        </div>
-    }
+    renewed_with(
+        entry.about.name,
+        html! {
+            <div class="option" title={option.is}>
+                if has_word_choice {
+                    { labelled_select(option.words[0], "field column", label, words, word_index, on_word) }
+                }
+                if option.number.is_some() {
+                    <label class="field column">
+                        // Beside a select, the number is the parameter that the papers call k.
+                        <span>{ if has_word_choice { "K" } else { label } }</span>
+                        <input
+                            class="number"
+                            inputmode="numeric"
+                            size="5"
+                            value={number.to_string()}
+                            onchange={on_number}
+                        />
+                    </label>
+                }
+            </div>
+        },
+    )
 }
 
 #[derive(PartialEq, Properties)]

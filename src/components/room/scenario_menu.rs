@@ -98,7 +98,7 @@ fn ScenarioList(props: &ScenarioListProps) -> Html {
         let aria_pressed = (props.selected_index == Some(index)).to_string();
         let onclick = send_on_click(&props.dispatch, Action::Scenario(index));
         html! {
-            <button key={index} type="button" class="scenario" aria-pressed={aria_pressed} {onclick}>
+            <button type="button" class="scenario" aria-pressed={aria_pressed} {onclick}>
                 <span>{ scenario.title() }</span>
                 <small>{ scenario.summary() }</small>
             </button>

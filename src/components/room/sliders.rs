@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::components::widgets::handlers::target_value;
+use crate::components::widgets::keys::renewed_with;
 use crate::page::action::Action;
 use crate::page::sliders::{Slider, sliders};
 use crate::protocol::ProtocolConfig;
@@ -34,19 +35,22 @@ fn slider_field(dispatch: &Callback<Action>, slider: Slider) -> Html {
             .min(last_position);
         Action::Command(commands[position].clone())
     });
-    html! {
-        <div key={name} class="fault">
-            <label for={format!("dial-{name}")}>{ slider.label }</label>
-            <input
-                id={format!("dial-{name}")}
-                type="range"
-                min="0"
-                max={last_position.to_string()}
-                value={slider.place.to_string()}
-                aria-valuetext={value.clone()}
-                {onchange}
-            />
-            <output>{ value }</output>
-        </div>
-    }
+    renewed_with(
+        name,
+        html! {
+            <div class="fault">
+                <label for={format!("dial-{name}")}>{ slider.label }</label>
+                <input
+                    id={format!("dial-{name}")}
+                    type="range"
+                    min="0"
+                    max={last_position.to_string()}
+                    value={slider.place.to_string()}
+                    aria-valuetext={value.clone()}
+                    {onchange}
+                />
+                <output>{ value }</output>
+            </div>
+        },
+    )
 }

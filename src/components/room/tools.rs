@@ -10,6 +10,7 @@ use super::sliders::Sliders;
 use crate::base::english::{capital, counted};
 use crate::components::inspector::faults::NetworkFaults;
 use crate::components::widgets::controls::{button, paragraph, send_on_click, toggle_button};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
@@ -386,7 +387,7 @@ fn view_toolbar(props: &RoomToolbarProps) -> Html {
         };
         html! {
             <button
-                key={kind.kind_label()}
+                key={key_of(kind as usize)}
                 type="button"
                 class="segment"
                 title={kind.meaning()}

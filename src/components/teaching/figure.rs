@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide;
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::shapes::view_box;
@@ -103,7 +104,7 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
     let lines = figure.links.iter().zip(link_curves.iter()).map(|(link, (_, curve))| {
         // The key packs both indexes into one number.
         let (from, to) = link.ends;
-        html! { <path key={from << 16 | to} class={link.stroke.class()} d={curve_path(*curve)} /> }
+        html! { <path key={key_of(from << 16 | to)} class={link.stroke.class()} d={curve_path(*curve)} /> }
     });
     let headings = placing.headings.iter().map(|(spot, heading)| {
         html! { <text class="figure-heading" x={px(spot.x)} y={px(spot.y)}>{ heading }</text> }
@@ -278,7 +279,7 @@ fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
         person.is_marked.then_some("marked")
     );
     html! {
-        <g key={&*person.name} {class} style={format!("transform: translate({}px, {}px)", px(spot.x), px(spot.y))}>
+        <g key={key_of(person.id)} {class} style={format!("transform: translate({}px, {}px)", px(spot.x), px(spot.y))}>
             <title>{ format!("{} {}", person.name, person.state) }</title>
             if person.is_marked { { rounded_rect("figure-ring", ring_size, ring_height * corner_ratio + 1.0) } }
             { rounded_rect("figure-body", size, height * corner_ratio) }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::analysis::why::Answer;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::handlers::store_on_click;
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::NodeView;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
@@ -157,7 +158,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                     { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
                     <Editor
-                        key={drafts.open_count}
+                        key={key_of(drafts.open_count)}
                         {dispatch}
                         editor_ref={&editor_ref}
                         loaded_code={view.loaded.clone()}

@@ -76,7 +76,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
     // The current run has the first curve, and the other run the second.
     let run_name = |index: usize| comparison.lines.get(index).map_or("", |line| &line.name);
     let sentences = comparison.sentences.iter().map(|sentence| {
-        html! { <p key={&**sentence} title={sentence.clone()}>{ sentence }</p> }
+        html! { <p title={sentence.clone()}>{ sentence }</p> }
     });
 
     let (lines, measures) = (&comparison.lines, &comparison.measures);

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::target_value;
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
@@ -127,7 +128,7 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
         let is_current = marker.ats.contains(&now);
         html! {
             <button
-                key={index}
+                key={key_of(index)}
                 type="button"
                 class={classes!("stop", mark_class(marker.kind), is_current.then_some("here"), marker.is_to_come.then_some("to-come"))}
                 style={format!("--at: {:.4}", fraction_of(marker.ats[0]))}

@@ -4,6 +4,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::handlers::{store_on_click, target_selected_index, target_value};
+use super::keys::{key_of, renewed_with};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
 /// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
@@ -33,7 +34,7 @@ pub(crate) fn send_all_on_click(
     })
 }
 
-/// A button with a text label. The label is also its key, so it has to be unique among its siblings.
+/// A button with a text label. With another label it is another element: it never changes its meaning under the focus.
 pub fn button(
     dispatch: &Callback<Action>,
     class: &'static str,
@@ -41,7 +42,10 @@ pub fn button(
     action: Action,
 ) -> Html {
     let label = label.into();
-    html! { <button key={&*label} type="button" {class} onclick={send_on_click(dispatch, action)}>{ label }</button> }
+    renewed_with(
+        &label,
+        html! { <button type="button" {class} onclick={send_on_click(dispatch, action)}>{ &label }</button> },
+    )
 }
 
 /// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
@@ -80,7 +84,7 @@ pub fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html
     }
 }
 
-/// A button that is on or off; without an action it is disabled. Its label is its key, as for [`button`].
+/// A button that is on or off; without an action it is disabled. It is renewed like a [`button`].
 pub fn toggle_button(
     dispatch: &Callback<Action>,
     class: &'static str,
@@ -91,11 +95,10 @@ pub fn toggle_button(
     let label = label.into();
     let disabled = action.is_none();
     let onclick = action.map(|action| send_on_click(dispatch, action));
-    html! {
-        <button key={&*label} type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>
-            { label }
-        </button>
-    }
+    renewed_with(
+        &label,
+        html! { <button type="button" {class} {disabled} aria-pressed={is_on.to_string()} {onclick}>{ &label }</button> },
+    )
 }
 
 /// A select with a label. `selected_index` is the index of the selected option, and `on_choice` gets that of a new one.
@@ -154,7 +157,7 @@ fn Select(props: &SelectProps) -> Html {
         .on_choice
         .reform(|event: Event| target_selected_index(&event));
     let options = props.options.iter().enumerate().map(|(index, option)| {
-        html! { <option key={index} selected={index == props.selected_index}>{ option }</option> }
+        html! { <option key={key_of(index)} selected={index == props.selected_index}>{ option }</option> }
     });
     html! {
         <label class={props.class}>

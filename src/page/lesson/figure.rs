@@ -10,6 +10,7 @@ use crate::base::sort;
 use crate::display::layout::figure::{Plan, Widths, width_of};
 use crate::display::people::{colours, mentions, shortened};
 use crate::display::snapshot::{Dot, Snapshot, Status};
+use crate::message::NodeId;
 use crate::protocol::PacketMark;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::PictureOptions;
@@ -33,6 +34,7 @@ const LETTERS_MAX: usize = 18;
 /// A person in the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Person {
+    pub id: NodeId,
     pub name: Rc<str>,
     /// One or two letters that nobody else in the picture has, for where the name does not fit.
     pub abbreviation: String,
@@ -111,6 +113,7 @@ impl Figure {
         let abbreviations = abbreviations::of(&names);
         let people = states.iter().zip(faults).enumerate();
         let people = people.map(|(at, (state, fault))| Person {
+            id: nodes[at].id,
             name: Rc::clone(&nodes[at].name),
             abbreviation: abbreviations[at].clone(),
             colour: colours[at],

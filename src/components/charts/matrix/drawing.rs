@@ -10,6 +10,7 @@ use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
 use crate::display::matrix::{Cell, Matrix};
@@ -135,7 +136,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                     >
                         <div role="row" aria-rowindex={(row + 1).to_string()}>
                             <span
-                                key={cursor_id.clone()}
+                                key={key_of(row << 16 | column)}
                                 id={cursor_id}
                                 class="unseen"
                                 role="gridcell"

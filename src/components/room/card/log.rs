@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::components::widgets::controls::tab_index;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::{is_within, move_focus};
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::cards::LogLine;
@@ -74,12 +75,10 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     let shown = shown.borrow();
     let is_behind = shown.first() != props.lines.first();
     let items = shown.iter().take(drawn_count).map(|line| {
-        // A message that is received and passed on is one entry, but has two lines.
-        let key = line.number * 2 + u64::from(line.is_outgoing);
         let is_open = props
             .open_message
             .is_some_and(|number| line.messages.contains(&number));
-        html! { <LogItem {key} dispatch={&props.dispatch} {line} {is_open} /> }
+        html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} /> }
     });
     html! {
         <div class="card-events">

@@ -10,6 +10,7 @@ use crate::components::room::favourite_field::FavouriteField;
 use crate::components::widgets::controls::{send_on_click, tab_index, table_head};
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{send_on_first_click, state_setter};
+use crate::components::widgets::keys::key_of;
 use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
@@ -82,7 +83,7 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     });
     html! {
         <tr
-            key={origin.id.0}
+            key={key_of(origin.id)}
             class={classes!(class, origin.colour.map(colour_class), (origin.id == holder).then_some("own"))}
         >
             <th scope="row" class="who" translate="no" title={origin_name.clone()}>{ origin_name }</th>

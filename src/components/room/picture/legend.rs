@@ -107,7 +107,7 @@ impl Legend<'_> {
             .chain(self.puzzle_entries())
             .chain(self.node_entries());
         let entries = entries.filter_map(|(class, label)| {
-            Some(html! { <span key={class} class={classes!("key", class)}>{ self.worded(class, label?) }</span> })
+            Some(html! { <span class={classes!("key", class)}>{ self.worded(class, label?) }</span> })
         });
         let faults = if self.has_nodes_on_canvas {
             fault_names(self.snapshot)

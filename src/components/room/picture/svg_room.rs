@@ -10,6 +10,7 @@ use super::scene::{mark_of, node_description};
 use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::{arc_path, line_path, view_box};
 use crate::display::geometry::{
     Area, HALO, NAME_BELOW, RIM, Seat, Seating, Spot, between_discs, distance, on_circle, px,
@@ -100,7 +101,7 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
             let name_placement = props.name_placements.get(index).copied().unwrap_or(NamePlacement::Hidden);
             html! {
                 <SvgNode
-                    key={node.id.0}
+                    key={key_of(node.id)}
                     {dispatch}
                     node={Rc::clone(node)}
                     doubt_counts={props.doubt_counts.get(index).copied().unwrap_or_default()}
@@ -208,7 +209,7 @@ pub(super) fn group_borders(seating: &Seating) -> Html {
     let boxes = seating.clusters.iter().take(GROUP_BOXES_MAX).map(|cluster| {
         let area = cluster.area;
         html! {
-            <g key={cluster.label.clone()} class="cluster">
+            <g class="cluster">
                 <rect x={px(area.left)} y={px(area.top)} width={px(area.width)} height={px(area.height)} rx="8" />
                 <text x={px(area.left + 8.0)} y={px(area.top + 16.0)}>
                     { &*cluster.label }
@@ -262,7 +263,9 @@ fn Links(props: &LinksProps) -> Html {
             touches_selected.then_some("lit"),
             is_highlighted.then_some("pointed"),
         );
-        Some(html! { <line key={a << 16 | b} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> })
+        Some(html! {
+            <line key={key_of(a << 16 | b)} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
+        })
     });
     let shows_latency =
         link_marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCY_LABELS_MAX;
@@ -272,7 +275,7 @@ fn Links(props: &LinksProps) -> Html {
             ends(a, b).filter(|&(from, to)| seating.wall_between(from, to).is_none())?;
         let disc_radius = seating.disc();
         Some(
-            html! { <g key={mark.link}>{ for link_symbols(mark, from, to, disc_radius, shows_latency) }</g> },
+            html! { <g key={key_of(mark.link)}>{ for link_symbols(mark, from, to, disc_radius, shows_latency) }</g> },
         )
     });
     // Where almost everyone knows everyone, the lines would hide the rest.
@@ -541,7 +544,7 @@ fn knowledge_ring(node: &NodeView, colour_indexes: &[usize], radius: f64) -> Htm
             };
             html! {
                 <path
-                    key={index}
+                    key={key_of(index)}
                     class={classes!("ring-part", state_class, colour_class(*colour_index))}
                     d={arc_path(ring_radius, from, to)}
                     stroke-width={px(line_width)}

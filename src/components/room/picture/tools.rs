@@ -60,7 +60,6 @@ pub(super) fn tools_menu(
         let onclick = callbacks.on_tool.reform(move |_: MouseEvent| tool);
         html! {
             <button
-                key={tool.label()}
                 type="button"
                 class="tool"
                 title={tool.help()}

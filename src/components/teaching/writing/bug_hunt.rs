@@ -7,6 +7,7 @@ use super::case_diagram::CaseDiagram;
 use super::task::{task_heading_and_text, text_with_code_spans};
 use crate::base::english::{capital, counted};
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::bug_hunt::{Answer, Case, Ending, HuntView, Progress};
@@ -65,32 +66,35 @@ pub(super) fn script_search_pane(
     // Until the first search, the button above the editor is the primary one, because the task names that.
     let is_search_primary = !view.is_untried();
     let can_run_again = view.case.is_some() && (has_failing_case || view.is_stale);
-    html! {
-        <>
-            <div key="hunt" id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
-                // The result needs the space.
-                { task_heading_and_text(step_label, title, if view.case.is_some() { "" } else { text }) }
-                { search_result(dispatch, view) }
-                { fault_checkboxes(dispatch, view) }
-            </div>
-            <Toolbar key="hunt-buttons" class="writing-buttons" label="What to do next">
-                { button(dispatch, "quiet", "Back", back_action) }
-                <span />
-                { search_button(dispatch, view, "Search", is_search_primary && !can_run_again) }
-                if can_run_again && view.progress.is_none() {
-                    <button
-                        type="button"
-                        class="primary"
-                        data-place="search"
-                        title="The same case, with the code that is now in the editor"
-                        onclick={send_on_click(dispatch, bug_action(BugAction::Again))}
-                    >
-                        { "Run the case again" }
-                    </button>
-                }
-            </Toolbar>
-        </>
-    }
+    renewed_with(
+        "hunt",
+        html! {
+            <>
+                <div id="hunt" class="task-scroll hunt" tabindex="0" role="group" aria-label="Find a bug">
+                    // The result needs the space.
+                    { task_heading_and_text(step_label, title, if view.case.is_some() { "" } else { text }) }
+                    { search_result(dispatch, view) }
+                    { fault_checkboxes(dispatch, view) }
+                </div>
+                <Toolbar class="writing-buttons" label="What to do next">
+                    { button(dispatch, "quiet", "Back", back_action) }
+                    <span />
+                    { search_button(dispatch, view, "Search", is_search_primary && !can_run_again) }
+                    if can_run_again && view.progress.is_none() {
+                        <button
+                            type="button"
+                            class="primary"
+                            data-place="search"
+                            title="The same case, with the code that is now in the editor"
+                            onclick={send_on_click(dispatch, bug_action(BugAction::Again))}
+                        >
+                            { "Run the case again" }
+                        </button>
+                    }
+                </Toolbar>
+            </>
+        },
+    )
 }
 
 /// The search for a bug in one of `protocols`, with the diagram beside its sentences.

@@ -15,6 +15,7 @@ use crate::components::room::card::table::BooksTable;
 use crate::components::widgets::controls::{paragraph, table_row};
 use crate::components::widgets::handlers::{open_message_action, store_on_click};
 use crate::components::widgets::icons::status_word;
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::Pointed;
@@ -230,9 +231,8 @@ fn log_line(dispatch: &Callback<Action>, line: &LogLine) -> Html {
     let onclick = (!numbers.is_empty()).then(|| {
         dispatch.reform(move |event: MouseEvent| open_message_action(&event, numbers.clone()))
     });
-    // The key tells apart the incoming and the outgoing line of one entry.
     html! {
-        <li key={line.number * 2 + u64::from(line.is_outgoing)} data-point={pointed.to_string()}>
+        <li key={key_of(line.id())} data-point={pointed.to_string()}>
             <button type="button" class={classes!("quiet", line.is_print.then_some("printed"))} {onclick}>
                 { &line.sentence }
             </button>

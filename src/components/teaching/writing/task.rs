@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::cost_chart::cost_chart;
 use crate::base::english::counted;
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
@@ -121,10 +122,10 @@ pub(super) fn exercise_step_pane(
     let is_last_step_done = view.is_done && step_number == step_count;
     html! {
         <>
-            <div key={step_number} class="task-scroll" tabindex="0" role="group" aria-label="Task">
+            <div key={key_of(step_number)} class="task-scroll" tabindex="0" role="group" aria-label="Task">
                 { task_heading_and_text(&format!("Step {step_number} of {all_step_count}"), title, text) }
             </div>
-            <div key="results" class="results" tabindex="0" role="group" aria-label="Results">
+            <div class="results" tabindex="0" role="group" aria-label="Results">
                 <ul class="checks">{ for rows }</ul>
                 <div role="status">
                     if let Some(hint) = &view.hint { { paragraph("unseen", hint.clone()) } }
@@ -140,7 +141,7 @@ pub(super) fn exercise_step_pane(
                 { for report.chart.iter().map(cost_chart) }
                 if !view.printed.is_empty() { <pre translate="no" class="printed">{ view.printed.join("\n") }</pre> }
             </div>
-            <Toolbar key="buttons" class="writing-buttons" label="What to do next">
+            <Toolbar class="writing-buttons" label="What to do next">
                 if let Some(index) = previous_index {
                     { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(index))) }
                 }

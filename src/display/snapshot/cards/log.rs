@@ -46,6 +46,11 @@ pub(crate) struct LogLine {
 }
 
 impl LogLine {
+    /// Returns a number that no other line of its log has. One entry can have an incoming and an outgoing line.
+    pub(crate) fn id(&self) -> u64 {
+        self.number * 2 + u64::from(self.is_outgoing)
+    }
+
     /// Returns a row of the log as the node of this name sees it, for a card that has only a snapshot.
     pub(super) fn of(row: &LogRow, node: &str) -> Self {
         let is_outgoing = *row.from == *node;

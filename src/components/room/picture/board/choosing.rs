@@ -11,6 +11,7 @@ use super::{InteractivePicture, PictureMsg};
 use crate::components::room::action_panel::{ActionPanel, Choice};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::floating::focus_first;
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
 use crate::display::geometry::Spot;
@@ -305,17 +306,19 @@ impl InteractivePicture {
             .collect();
         let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size).clear_of(&of_goal);
 
-        Some(html! {
-            <ActionPanel
-                key={open.menu.title.clone()}
-                menu={&open.menu}
-                picture={self.container.clone()}
-                {anchor}
-                takes_focus={open.clicked_at.is_none()}
-                does_time_wait={self.does_time_wait}
-                on_choice={ctx.link().callback(PictureMsg::Choose)}
-            />
-        })
+        Some(renewed_with(
+            &open.menu.title,
+            html! {
+                <ActionPanel
+                    menu={&open.menu}
+                    picture={self.container.clone()}
+                    {anchor}
+                    takes_focus={open.clicked_at.is_none()}
+                    does_time_wait={self.does_time_wait}
+                    on_choice={ctx.link().callback(PictureMsg::Choose)}
+                />
+            },
+        ))
     }
 
     /// The line above the picture: the invitation to click, the request for a second person, or the command with its Undo.
@@ -325,33 +328,42 @@ impl InteractivePicture {
             ctx.props().has_tools && ctx.props().size.0 >= WIDTH_FOR_HINT_PX * props.text;
 
         match &self.choosing {
-            Choosing::Picking { .. } => html! {
-                <p key="picking" class="thing-note">
-                    <span role="alert">{ "Now pick the other person." }</span>
-                    <button type="button" class="inline" onclick={ctx.link().callback(|_| PictureMsg::Cancel)}>
-                        { "Cancel" }
-                    </button>
-                </p>
-            },
-            Choosing::NoMove(title) => html! {
-                <p key="no-move" class="thing-note">
-                    <span role="alert">{ format!("You cannot pick {title} for this move.") }</span>
-                </p>
-            },
+            Choosing::Picking { .. } => renewed_with(
+                "picking",
+                html! {
+                    <p class="thing-note">
+                        <span role="alert">{ "Now pick the other person." }</span>
+                        <button type="button" class="inline" onclick={ctx.link().callback(|_| PictureMsg::Cancel)}>
+                            { "Cancel" }
+                        </button>
+                    </p>
+                },
+            ),
+            Choosing::NoMove(title) => renewed_with(
+                "no-move",
+                html! {
+                    <p class="thing-note">
+                        <span role="alert">{ format!("You cannot pick {title} for this move.") }</span>
+                    </p>
+                },
+            ),
             Choosing::Sent {
                 line,
                 command_count,
             } if *command_count == props.snapshot.commands_given => {
                 let onclick = send_on_click(&props.dispatch, Action::Time(TimeAction::Undo));
-                html! {
-                    <p key="sent" class="thing-note with-undo">
-                        <code translate="no">{ line }</code>
-                        <button type="button" class="inline" aria-label={format!("Undo {line}")} {onclick}>
-                            { icon(lucide::UNDO) }
-                            { "Undo" }
-                        </button>
-                    </p>
-                }
+                renewed_with(
+                    "sent",
+                    html! {
+                        <p class="thing-note with-undo">
+                            <code translate="no">{ line }</code>
+                            <button type="button" class="inline" aria-label={format!("Undo {line}")} {onclick}>
+                                { icon(lucide::UNDO) }
+                                { "Undo" }
+                            </button>
+                        </p>
+                    },
+                )
             }
             _ if is_playground(ctx) && has_room_for_hint && !self.has_acted => html! {
                 <p class="thing-hint">

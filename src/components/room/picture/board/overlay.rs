@@ -9,6 +9,7 @@ use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::{NamePlacement, short_name};
 use crate::components::room::picture::scene::{Hit, node_description};
 use crate::components::room::picture::svg_room::group_borders;
+use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
@@ -92,7 +93,7 @@ impl InteractivePicture {
                 };
 
                 html! {
-                    <text key={node.id.0} class="name below" x={px(seat.place.x)} y={px(y)} {dy}>
+                    <text key={key_of(node.id)} class="name below" x={px(seat.place.x)} y={px(y)} {dy}>
                         { short_name(node) }
                     </text>
                 }
@@ -154,7 +155,7 @@ impl InteractivePicture {
         let painted = nodes.filter(|(node, _)| self.painted_nodes.contains(&node.id));
         let painted = painted.map(|(node, seat)| {
             html! {
-                <g key={node.id.0} class="painted">
+                <g key={key_of(node.id)} class="painted">
                     <circle cx={px(seat.place.x)} cy={px(seat.place.y)} r={px(paint_radius)} />
                 </g>
             }
