@@ -31,7 +31,7 @@ async function check(newPage, configuration, given = {}) {
   return page;
 }
 
-test("check: the advice is a line to copy, and makes the settings safe", async ({ newPage }) => {
+test.inBothBuilds("check: the advice is a line to copy, and makes the settings safe", async ({ newPage }) => {
   const page = await check(newPage, CONSUL, { "Longest pause": "5" });
   assert.match(await verdict(page), /^Not safe\. /);
   assert.deepEqual(await marks(page), ["3 read as 700ms", "4 read as 3"]);
@@ -82,25 +82,28 @@ test("check: a link has the goal and gives the same answer, without the text", a
   assert.doesNotMatch(await text(other).inputValue(), /hush/);
 });
 
-test("check: an unread value, an unknown system and a refused number get no verdict", async ({ newPage }) => {
-  const page = await check(newPage, 'gossip_lan {\n  probe_interval = "${var.interval}"\n}\n');
-  assert.match(await verdict(page), /^Cannot tell\. /);
-  assert.deepEqual(await marks(page), ["2 not read: a variable"]);
-  await text(page).fill("<b>hello</b>");
-  assert.match(await verdict(page), /^Cannot tell\. /);
-  await text(page).fill("");
-  await page.getByLabel("System").selectOption("Redis, Valkey");
-  await becomes(() => verdict(page), /^Cannot tell\. It is empty/);
-  await text(page).fill("cluster-enabled yes");
-  await set(page, "Nodes", "");
-  await becomes(() => verdict(page), /^These are the defaults: .* The timers fit: .* This assumes 20 nodes/);
-  await set(page, "Loss", "some");
-  assert.match(await page.getByRole("alert").innerText(), /^Loss: /);
-  assert.equal(await page.locator(".check-verdict").isVisible(), false);
-  await set(page, "Loss", "0");
-  await set(page, "Nodes", "5,001");
-  assert.match(await verdict(page), /^Cannot tell\. .*2 to 5,?000/);
-});
+test.inBothBuilds(
+  "check: an unread value, an unknown system and a refused number get no verdict",
+  async ({ newPage }) => {
+    const page = await check(newPage, 'gossip_lan {\n  probe_interval = "${var.interval}"\n}\n');
+    assert.match(await verdict(page), /^Cannot tell\. /);
+    assert.deepEqual(await marks(page), ["2 not read: a variable"]);
+    await text(page).fill("<b>hello</b>");
+    assert.match(await verdict(page), /^Cannot tell\. /);
+    await text(page).fill("");
+    await page.getByLabel("System").selectOption("Redis, Valkey");
+    await becomes(() => verdict(page), /^Cannot tell\. It is empty/);
+    await text(page).fill("cluster-enabled yes");
+    await set(page, "Nodes", "");
+    await becomes(() => verdict(page), /^These are the defaults: .* The timers fit: .* This assumes 20 nodes/);
+    await set(page, "Loss", "some");
+    assert.match(await page.getByRole("alert").innerText(), /^Loss: /);
+    assert.equal(await page.locator(".check-verdict").isVisible(), false);
+    await set(page, "Loss", "0");
+    await set(page, "Nodes", "5,001");
+    assert.match(await verdict(page), /^Cannot tell\. .*2 to 5,?000/);
+  },
+);
 
 test("check: a pasted file is scrolled to its setting, and a doubtful system can be chosen", async ({ newPage }) => {
   const page = await check(newPage, "");

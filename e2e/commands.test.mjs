@@ -24,7 +24,7 @@ async function issued(page, line) {
   await becomes(async () => (await commands(page))[0], line);
 }
 
-test("commands: cards, menus, the picture and the inspector give commands", async ({ newPage }) => {
+test.inBothBuilds("commands: cards, menus, the picture and the inspector give commands", async ({ newPage }) => {
   const page = await open(newPage);
   await card(page, "grace").getByRole("button", { name: "Freeze grace", exact: true }).click();
   await issued(page, "freeze grace");

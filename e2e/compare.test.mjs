@@ -56,7 +56,7 @@ async function take(page, label) {
   await becomes(() => chosen(page).then(([hand]) => hand), label);
 }
 
-test("compare: two losses on one clock, with the words and numbers of each run", async ({ newPage }) => {
+test.inBothBuilds("compare: two losses on one clock, with the words and numbers of each run", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "run 12s");
   const before = await fingerprint(page);

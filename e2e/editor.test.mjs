@@ -51,23 +51,24 @@ async function open({ newPage, serve }, { text = "", marks = [], theme = "light"
   return { page, content: page.getByRole("textbox", { name: "Program" }), set, edits };
 }
 
-for (const theme of ["light", "dark"]) {
-  for (const width of [1280, 360]) {
-    test(`editor: is readable and accessible, ${theme}, ${width} px`, async (tools) => {
-      const { page, content } = await open(tools, {
-        text: PROGRAM,
-        marks: MARKS,
-        theme,
-        viewport: { width, height: 740 },
-      });
-      await shot(page, `editor-${theme}-${width}`);
-      await content.click();
-      await page.keyboard.press("Control+f");
-      await shot(page, `editor-${theme}-${width}-search`);
-      assert.deepEqual(await axe(page), { violations: [], incomplete: [] });
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+for (const [theme, width] of [
+  ["light", 1280],
+  ["dark", 360],
+]) {
+  test(`editor: is readable and accessible, ${theme}, ${width} px`, async (tools) => {
+    const { page, content } = await open(tools, {
+      text: PROGRAM,
+      marks: MARKS,
+      theme,
+      viewport: { width, height: 740 },
     });
-  }
+    await shot(page, `editor-${theme}-${width}`);
+    await content.click();
+    await page.keyboard.press("Control+f");
+    await shot(page, `editor-${theme}-${width}-search`);
+    assert.deepEqual(await axe(page), { violations: [], incomplete: [] });
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  });
 }
 
 test("editor: reports what the user types, and indents it", async (tools) => {

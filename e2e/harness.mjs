@@ -281,7 +281,7 @@ function waitForDrawing(page) {
 
 // ---- Accessibility and screenshots ----
 
-const AXE = createRequire(import.meta.url)("axe-core").source;
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
 /**
@@ -292,7 +292,8 @@ export async function axe(page, rules) {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
   const runOnly = rules ? { type: "rule", values: rules } : { type: "tag", values: AXE_TAGS };
   const { violations, incomplete } = await page.evaluate(
-    (only) => window.axe.run(document, { runOnly: only }),
+    // Without `resultTypes` axe also describes every element that passes.
+    (only) => window.axe.run(document, { runOnly: only, resultTypes: ["violations", "incomplete"] }),
     runOnly,
   );
   const lines = ({ id, impact, help, nodes }) =>
@@ -325,15 +326,20 @@ export function test(name, fn) {
   tests.push({ name, fn });
 }
 
+/** Adds a test that `make e2e-dev` also runs on the development build, in which Yew and our own code check more. */
+test.inBothBuilds = (name, fn) => tests.push({ name, fn, isForBothBuilds: true });
+
 /**
  * Runs the tests whose names contain `filter`, in parallel browsers, and returns whether all passed. Each browser runs one test
  * at a time.
  */
-export async function run(filter = "") {
+export async function run(filter = "", { onlyForBothBuilds = false } = {}) {
   if (!existsSync(join(DIST, "index.html"))) throw new Error("dist/ is missing: run 'make dist' first.");
   rmSync(OUT, { recursive: true, force: true });
   mkdirSync(OUT, { recursive: true });
-  const wanted = tests.filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase()));
+  const wanted = tests
+    .filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase()))
+    .filter(({ isForBothBuilds }) => isForBothBuilds || !onlyForBothBuilds);
   const began = performance.now();
   const site = await serve();
 

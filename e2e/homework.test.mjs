@@ -135,7 +135,7 @@ test("homework: marking has its own view, which takes a zip and leads back", asy
   await page.getByText("1 student.").waitFor();
 });
 
-test("homework: a dropped folder gives a table, a CSV and replays", async ({ newPage }) => {
+test.inBothBuilds("homework: a dropped folder gives a table, a CSV and replays", async ({ newPage }) => {
   // Browsers list a hundred files at a time.
   const folder = fileURLToPath(new URL("out/class/", import.meta.url));
   mkdirSync(`${folder}late`, { recursive: true });

@@ -2,6 +2,7 @@
 // tests/native/simulation/hostile.
 
 import assert from "node:assert/strict";
+import { openHeld, passUntil, release } from "./clock.mjs";
 import { test } from "./harness.mjs";
 import { link } from "./links.mjs";
 import { becomes, button, caption, cards, clock, echo, eventually, give, isPlaying, must, open } from "./page.mjs";
@@ -9,12 +10,16 @@ import { fileOf, storms } from "./storms.mjs";
 
 const [instant, , , restarts] = storms;
 
+/** Lets frames pass until the caption matches. The work then waits, however long the test takes to stop it. */
+const passUntilCaption = (page, words) => passUntil(page, async () => assert.match(await caption(page), words));
+
 test("hostile: a link that causes much work asks, continues, and can be stopped without loss", async ({ newPage }) => {
-  const page = await open(newPage, { path: `#${restarts.link}` });
-  await becomes(() => caption(page), /^This may take a while\. .*Setting up: \d+%\.$/);
+  const page = await openHeld(newPage, { path: `#${restarts.link}` });
+  await passUntilCaption(page, /^This may take a while\. .*Setting up: \d+%\.$/);
   await button(page, "Go on").click();
-  await becomes(() => caption(page), /^Opening A run from a link\. Setting up: \d+%\.$/);
+  await passUntilCaption(page, /^Opening A run from a link\. Setting up: \d+%\.$/);
   await button(page, "Stop opening").click();
+  await release(page);
   await becomes(() => echo(page), /^stopped opening A run from a link; /);
   await becomes(() => cards(page).count(), 5);
   await must(page, "run 1s");
@@ -32,12 +37,13 @@ test("hostile: a link to a distant moment asks, and can be stopped", async ({ ne
 });
 
 test("hostile: an endless instant can be stopped", async ({ newPage }) => {
-  const page = await open(newPage);
+  const page = await openHeld(newPage);
   await page.locator("#open-file").setInputFiles(fileOf("storm.txt", instant.first.slice(0, -1).join("\n")));
-  await becomes(() => echo(page), /^opened storm\.txt/);
+  await passUntil(page, async () => assert.match(await echo(page), /^opened storm\.txt/));
   await give(page, "at 0s freeze");
-  await becomes(() => caption(page), /^Running to freeze: .*0\.000 s, [\d,]+ events\.$/);
+  await passUntilCaption(page, /^Running to freeze: .*0\.000 s, [\d,]+ events\.$/);
   await button(page, "Stop here").click();
+  await release(page);
   await becomes(() => page.getByRole("button", { name: "Stop here", exact: true }).count(), 0);
   assert.equal(await clock(page), "0.000 s");
 });

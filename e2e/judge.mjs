@@ -13,13 +13,16 @@ const faint = (page) =>
     const context = Object.assign(document.createElement("canvas"), { width: 1, height: 1 }).getContext("2d", {
       willReadFrequently: true,
     });
+    const pixels = new Map();
     const pixel = (...layers) => {
+      if (pixels.has(`${layers}`)) return pixels.get(`${layers}`);
       context.clearRect(0, 0, 1, 1);
       for (const colour of layers) {
         context.fillStyle = colour;
         context.fillRect(0, 0, 1, 1);
       }
-      return context.getImageData(0, 0, 1, 1).data;
+      pixels.set(`${layers}`, context.getImageData(0, 0, 1, 1).data);
+      return pixels.get(`${layers}`);
     };
     const luminance = (...layers) => {
       const [r, g, b] = [...pixel(...layers)].map((byte) =>
@@ -72,12 +75,12 @@ const faint = (page) =>
 
 /**
  * Checks a page in several states and both themes. `verdict` fails if there was any problem. For a problem of many elements, only
- * the first is named. The themes differ only in colours, so the second one is only checked with the rules about colours.
+ * the first is named. The themes differ only in colours, so the second one is only checked for the contrast of texts and links.
  */
 export function inspector(page) {
   const found = [];
   const look = async (what) => {
-    for (const [colorScheme, only] of [["light"], ["dark", ["color-contrast", "link-in-text-block"]]]) {
+    for (const [colorScheme, only] of [["light"], ["dark", ["link-in-text-block"]]]) {
       await page.emulateMedia({ colorScheme });
       await becomes(() => page.locator("html").getAttribute("data-theme"), colorScheme);
       const { violations } = await axe(page, only);

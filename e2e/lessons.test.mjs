@@ -1,4 +1,4 @@
-// The lessons: the path from the first screen to the last lesson, at every size, by keyboard, from files and links.
+// The lessons: the path from the first screen to the last lesson, by keyboard, from files and links.
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
@@ -27,12 +27,6 @@ async function goOn(page, press = () => next(page).click()) {
   await becomes(async () => (await text(page)) !== before && (await next(page).innerText()) !== "Skip ahead", true);
 }
 
-const SIZES = {
-  "at a desk": {},
-  "on a telephone": { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true },
-  "on a projector": { path: "?lesson=gossip&present=1" },
-};
-
 /** Returns the people whom the caption names, but who lack a ring of the same colour in the picture. */
 const unmarked = (page) =>
   page.evaluate(() => {
@@ -46,72 +40,70 @@ const unmarked = (page) =>
     });
   });
 
-for (const [where, options] of Object.entries(SIZES)) {
-  test(`lessons: all eight by Page Down alone, with everything to try, ${where}`, async ({ newPage }) => {
-    const page = await lesson(newPage, options);
-    const { height, width } = page.viewportSize();
-    const pageDown = () => page.keyboard.press("PageDown");
-    const pressed = [];
-    for (let at = 1; at <= 8; at += 1) {
-      await becomes(() => place(page), new RegExp(`^Lesson ${at} of 8`));
-      const buttons = await page.locator(".lesson-steps").boundingBox();
-      for (let step = 0; !/^(Next lesson|Explore freely)$/.test(await next(page).innerText()); step += 1) {
-        assert.ok(step < 9, "the lesson ends");
-        if (at === 1 || at === 7) await shot(page, `lesson-${where}-${at}-${step}`);
-        assert.deepEqual(await unmarked(page), []);
-        const { y, height: high } = await page.locator(".figure-room").boundingBox();
-        assert.ok(high > height / 4 && y + high <= height, `the picture has ${high} pixels`);
-        pressed.push(await next(page).innerText());
-        await goOn(page, pageDown);
-        // Everything is visible, and the button does not move.
-        assert.ok((await page.evaluate(() => document.documentElement.scrollHeight)) <= height, "nothing to scroll to");
-        assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
-        const now = await page.locator(".lesson-steps").boundingBox();
-        assert.equal(Math.round(now.y + now.height), Math.round(buttons.y + buttons.height), "the buttons do not move");
-      }
-      if (at < 8) await pageDown();
+// phone.test.mjs walks them on a phone.
+test("lessons: all eight by Page Down alone, with everything to try, on a projector", async ({ newPage }) => {
+  const page = await lesson(newPage, { path: "?lesson=gossip&present=1" });
+  const { height, width } = page.viewportSize();
+  const pageDown = () => page.keyboard.press("PageDown");
+  const pressed = [];
+  for (let at = 1; at <= 8; at += 1) {
+    await becomes(() => place(page), new RegExp(`^Lesson ${at} of 8`));
+    const buttons = await page.locator(".lesson-steps").boundingBox();
+    for (let step = 0; !/^(Next lesson|Explore freely)$/.test(await next(page).innerText()); step += 1) {
+      assert.ok(step < 9, "the lesson ends");
+      if (at === 1 || at === 7) await shot(page, `lesson-${at}-${step}`);
+      assert.deepEqual(await unmarked(page), []);
+      const { y, height: high } = await page.locator(".figure-room").boundingBox();
+      assert.ok(high > height / 4 && y + high <= height, `the picture has ${high} pixels`);
+      pressed.push(await next(page).innerText());
+      await goOn(page, pageDown);
+      // Everything is visible, and the button does not move.
+      assert.ok((await page.evaluate(() => document.documentElement.scrollHeight)) <= height, "nothing to scroll to");
+      assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
+      const now = await page.locator(".lesson-steps").boundingBox();
+      assert.equal(Math.round(now.y + now.height), Math.round(buttons.y + buttons.height), "the buttons do not move");
     }
-    assert.equal(
-      pressed.filter((label) => !/^(Start|Next)$/.test(label)).length,
-      11,
-      "ten things to try, and the wall",
-    );
-    assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
-    assert.equal(await page.locator(".lesson-recap .gallery button").count(), 3);
-    assert.deepEqual((await axe(page)).violations, []);
-    await pageDown();
-    await page.locator(".transport").waitFor();
-    await becomes(() => page.locator(".room g.node").count(), 5);
-    assert.equal(await isPlaying(page), true);
-  });
-}
-
-test("lessons: a guess starts the news, which stops by itself, and is judged at the end", async ({ newPage }) => {
-  const page = await lesson(newPage);
-  assert.match(await text(page), /^Ada has a new favourite book/);
-  assert.equal(await count(page), "0 of 19 have heard");
-  assert.equal(await page.locator(".transport, .command, .inspector").count(), 0, "nothing else to learn first");
-  await button(page, "10 s").click();
-  await becomes(() => text(page), "Ada tells the four people she knows.");
-  await next(page).click();
-  await becomes(() => text(page), /12 have heard\.$/);
-  assert.equal(
-    await page.locator(".figure .figure-person.is-full").count(),
-    13,
-    "Ada and those who have heard are coloured",
-  );
-  await button(page, "Back").click();
-  await becomes(() => text(page), "Ada tells the four people she knows.");
-  for (let step = 0; step < 3; step += 1) await goOn(page);
-  assert.match(await page.locator(".lesson-lead").first().innerText(), /^You guessed 10\ss\. It was 4\ss\.$/);
-  await button(page, "Kill Seymour, who told four people").click();
-  await next(page).click();
-  await becomes(() => text(page), /^The other 18 have heard/);
+    if (at < 8) await pageDown();
+  }
+  assert.equal(pressed.filter((label) => !/^(Start|Next)$/.test(label)).length, 11, "ten things to try, and the wall");
+  assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
+  assert.equal(await page.locator(".lesson-recap .gallery button").count(), 3);
   assert.deepEqual((await axe(page)).violations, []);
-  await button(page, "Open it in the playground").click();
-  await becomes(() => cards(page).count(), 5);
-  assert.match(await page.locator(".room-tools").innerText(), /Scuttlebutt/);
+  await pageDown();
+  await page.locator(".transport").waitFor();
+  await becomes(() => page.locator(".room g.node").count(), 5);
+  assert.equal(await isPlaying(page), true);
 });
+
+test.inBothBuilds(
+  "lessons: a guess starts the news, which stops by itself, and is judged at the end",
+  async ({ newPage }) => {
+    const page = await lesson(newPage);
+    assert.match(await text(page), /^Ada has a new favourite book/);
+    assert.equal(await count(page), "0 of 19 have heard");
+    assert.equal(await page.locator(".transport, .command, .inspector").count(), 0, "nothing else to learn first");
+    await button(page, "10 s").click();
+    await becomes(() => text(page), "Ada tells the four people she knows.");
+    await next(page).click();
+    await becomes(() => text(page), /12 have heard\.$/);
+    assert.equal(
+      await page.locator(".figure .figure-person.is-full").count(),
+      13,
+      "Ada and those who have heard are coloured",
+    );
+    await button(page, "Back").click();
+    await becomes(() => text(page), "Ada tells the four people she knows.");
+    for (let step = 0; step < 3; step += 1) await goOn(page);
+    assert.match(await page.locator(".lesson-lead").first().innerText(), /^You guessed 10\ss\. It was 4\ss\.$/);
+    await button(page, "Kill Seymour, who told four people").click();
+    await next(page).click();
+    await becomes(() => text(page), /^The other 18 have heard/);
+    assert.deepEqual((await axe(page)).violations, []);
+    await button(page, "Open it in the playground").click();
+    await becomes(() => cards(page).count(), 5);
+    assert.match(await page.locator(".room-tools").innerText(), /Scuttlebutt/);
+  },
+);
 
 test("lessons: a show of hands ends in bars beside the answer", async ({ newPage }) => {
   const page = await lesson(newPage);

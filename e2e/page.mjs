@@ -287,22 +287,16 @@ export async function run(page, time) {
   await rest(page);
 }
 
-/**
- * Lets the page press the Stop button inside `part` as soon as there is one, and `count` elements match `after`. The test itself could come
- * after the end of the job.
- */
-export const stopSoon = (page, part, after = part, count = 1) =>
-  page.evaluate(
-    ([part, after, count]) => {
-      new MutationObserver((_, observer) => {
-        const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === "Stop");
-        if (!stop || document.querySelectorAll(after).length < count) return;
-        observer.disconnect();
-        stop.click();
-      }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
-    },
-    [part, after, count],
-  );
+/** Lets the page press the Stop button inside `part` as soon as there is one. The test itself could come after the end of the job. */
+export const stopSoon = (page, part) =>
+  page.evaluate((part) => {
+    new MutationObserver((_, observer) => {
+      const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === "Stop");
+      if (!stop) return;
+      observer.disconnect();
+      stop.click();
+    }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+  }, part);
 
 /** Moves the scrubber. The place is in thousandths of the run. */
 export const seek = (page, place) => page.locator("#scrubber").fill(String(place));

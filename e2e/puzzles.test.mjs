@@ -25,49 +25,52 @@ async function point(page, from, to = from, share = 0.5) {
   return [between(a.x + a.width / 2, b.x + b.width / 2), between(a.y + a.height / 2, b.y + b.height / 2)];
 }
 
-test("puzzles: a loss shows why, Undo gives the move back, and a win is kept and shared", async ({ newPage }) => {
-  const page = await puzzle(newPage, "?lesson=late");
-  const delay = async (from, to) => {
-    await page.mouse.click(...(await point(page, from, to, 0.35)));
-    await shot(page, "puzzle-turn");
-    await action(page, "Delay by 2 s").click();
-    await button(page, "Play to the end").click();
-  };
+test.inBothBuilds(
+  "puzzles: a loss shows why, Undo gives the move back, and a win is kept and shared",
+  async ({ newPage }) => {
+    const page = await puzzle(newPage, "?lesson=late");
+    const delay = async (from, to) => {
+      await page.mouse.click(...(await point(page, from, to, 0.35)));
+      await shot(page, "puzzle-turn");
+      await action(page, "Delay by 2 s").click();
+      await button(page, "Play to the end").click();
+    };
 
-  const nextTurn = async (number) => {
-    await button(page, "Next turn").click();
-    await becomes(() => page.locator(".puzzle-turn").innerText(), `Turn ${number} of 5`);
-  };
+    const nextTurn = async (number) => {
+      await button(page, "Next turn").click();
+      await becomes(() => page.locator(".puzzle-turn").innerText(), `Turn ${number} of 5`);
+    };
 
-  await nextTurn(2);
-  await button(page, "Begin again").click();
-  await nextTurn(2);
-  await nextTurn(3);
-  await delay(TONY, DONALD);
-  await says(page, /^Not solved\. Barbara has Solaris\. It came from Ada through Grace, Leslie, Frances and Radia\./);
-  await shot(page, "puzzle-lost");
-  assert.deepEqual((await axe(page)).violations, []);
+    await nextTurn(2);
+    await button(page, "Begin again").click();
+    await nextTurn(2);
+    await nextTurn(3);
+    await delay(TONY, DONALD);
+    await says(page, /^Not solved\. Barbara has Solaris\. It came from Ada through Grace, Leslie, Frances and Radia\./);
+    await shot(page, "puzzle-lost");
+    assert.deepEqual((await axe(page)).violations, []);
 
-  await button(page, "Undo").click();
-  await delay(LESLIE, FRANCES);
-  await says(page, /^Solved!/);
+    await button(page, "Undo").click();
+    await delay(LESLIE, FRANCES);
+    await says(page, /^Solved!/);
 
-  await button(page, "Share").click();
-  await button(page, "My solution").click();
-  await shot(page, "puzzle-share");
-  const guest = await puzzle(newPage, new URL(await page.locator(".code-address").innerText()).search);
+    await button(page, "Share").click();
+    await button(page, "My solution").click();
+    await shot(page, "puzzle-share");
+    const guest = await puzzle(newPage, new URL(await page.locator(".code-address").innerText()).search);
 
-  await says(guest, /delay the message from Leslie to Frances/);
+    await says(guest, /delay the message from Leslie to Frances/);
 
-  await page.keyboard.press("Escape");
-  await button(page, "Next puzzle").click();
-  await becomes(() => new URL(page.url()).search, "?lesson=scenic");
-  await go(page, "Learn");
-  assert.match(await page.locator(".gallery .done").innerText(), /^11\. Better never than late/);
-  await shot(page, "puzzle-learn");
-  await go(page, "Playground");
-  await button(page, "Kill ada").waitFor();
-});
+    await page.keyboard.press("Escape");
+    await button(page, "Next puzzle").click();
+    await becomes(() => new URL(page.url()).search, "?lesson=scenic");
+    await go(page, "Learn");
+    assert.match(await page.locator(".gallery .done").innerText(), /^11\. Better never than late/);
+    await shot(page, "puzzle-learn");
+    await go(page, "Playground");
+    await button(page, "Kill ada").waitFor();
+  },
+);
 
 test("puzzles: moves outlast a reload and a visit to the list, and watched ones earn nothing", async ({ newPage }) => {
   const page = await puzzle(newPage, "?lesson=shortcut");

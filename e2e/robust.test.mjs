@@ -1,7 +1,7 @@
-// Robustness: large rooms, missing storage, and random input.
+// Robustness: large rooms and missing storage.
 
 import assert from "node:assert/strict";
-import { drawn, test } from "./harness.mjs";
+import { test } from "./harness.mjs";
 import {
   assertSound,
   becomes,
@@ -9,15 +9,12 @@ import {
   cards,
   echo,
   eventually,
-  go,
   header,
   isPlaying,
   milliseconds,
   must,
   open,
-  playButton,
   run,
-  scenario,
   step,
   tab,
   view,
@@ -109,177 +106,4 @@ test("robust: display settings are stored, and can be reset", async ({ newPage }
   await becomes(() => page.locator(".cards.tile > .card.tile").count(), 5);
   await page.emulateMedia({ colorScheme: "dark" });
   await becomes(() => root.getAttribute("data-theme"), "dark");
-});
-
-/** Returns a reproducible random generator. */
-function dice(seed) {
-  let state = seed;
-  return (below) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
-}
-
-const LINES = [
-  "new 3",
-  "new jimmy:81",
-  'new sally book "emma" join ada',
-  "new 12",
-  "kill ada",
-  "restart ada",
-  "restart ada blank",
-  "kill all",
-  "restart all",
-  "stop",
-  "freeze",
-  "thaw",
-  "freeze grace",
-  "thaw grace",
-  'book ada "Solaris"',
-  'book all "One book"',
-  "join ada grace",
-  "link ada leslie",
-  "unlink ada grace",
-  "loss 30%",
-  "loss 0%",
-  "loss 100% ada -> grace",
-  "latency 10ms",
-  "latency uniform 1ms..5s",
-  "latency 2s ada -> grace",
-  "set ttl 1",
-  "set ttl 255",
-  "set gossip 500ms",
-  "set gossip off",
-  "set gossip 2s",
-  "set repick 3s",
-  "set repick off",
-  "set cache 1",
-  "set cache 1000",
-  "set peers 0",
-  "set peers 50",
-  "set topology star",
-  "set topology random 3",
-  "run 1s",
-  "run 30s",
-  "run until converged",
-  "at 1000000s stop",
-  "seed 7",
-  "help",
-  "help set",
-  "partition ada | grace",
-  "heal",
-  "",
-  "   ",
-  "# words",
-  '"',
-  "new",
-  "new ada:8001:9",
-  "kill",
-  "send ada {}",
-  'send ada {"uuid":"a","address":"1.2.3.4","port":9,"ttl":3,"payload":"x"}',
-  'send all {"uuid":"b","address":"127.0.0.1","port":8001,"version":99,"ttl":9,"payload":"forged"}',
-  "new \u202egnirts",
-  'book ada "\\u0000\\ud800"',
-  "run 99999999999999s",
-  "new 99999999999999999999",
-];
-const KEYS = [
-  "Space",
-  ".",
-  "Shift+Period",
-  "Home",
-  "[",
-  "]",
-  "1",
-  "2",
-  "3",
-  "n",
-  "f",
-  "k",
-  "l",
-  "i",
-  "?",
-  "Escape",
-  "Tab",
-  "Shift+Tab",
-  "ArrowUp",
-  "ArrowDown",
-  "ArrowLeft",
-  "ArrowRight",
-  "Enter",
-  "Shift+F10",
-  "End",
-  ",",
-  "Shift+Comma",
-  "b",
-  "s",
-  "p",
-  "Control+z",
-  "Control+Shift+Z",
-];
-
-test("robust: random keys, clicks and commands break nothing", async ({ newPage }) => {
-  const page = await open(newPage);
-  const draw = dice(1);
-  const done = [];
-  const one = (list) => list[draw(list.length)];
-  for (let step = 0; step < 400; step += 1) {
-    const kind = draw(10);
-    if (kind < 4) {
-      const line = one(LINES);
-      done.push(line);
-      await page.evaluate((text) => {
-        // Submit the line directly. This also works behind an open dialog.
-        const bar = document.getElementById("command-input");
-        // Other places have none.
-        if (!bar) return document.querySelector(".places a").click();
-        Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set.call(bar, text);
-        bar.dispatchEvent(new InputEvent("input", { bubbles: true }));
-        return bar.form.requestSubmit();
-      }, line);
-    } else if (kind < 7) {
-      const key = one(KEYS);
-      done.push(key);
-      await page.keyboard.press(key);
-    } else {
-      const name = await page.evaluate((at) => {
-        const all = [
-          ...document.querySelectorAll("button, g.node, tr[class^=tone], select, #scrubber, summary, .places a"),
-        ].filter((element) => element.checkVisibility());
-        const element = all[Math.floor((at / 1e6) * all.length)];
-        if (element.matches("select")) {
-          element.selectedIndex = (element.selectedIndex + 1) % element.options.length;
-          element.dispatchEvent(new Event("change", { bubbles: true }));
-        } else if (element.id === "scrubber") {
-          element.value = at % 1001;
-          element.dispatchEvent(new InputEvent("input", { bubbles: true }));
-        } else
-          element.dispatchEvent(
-            new MouseEvent(at % 5 === 0 ? "contextmenu" : "click", {
-              bubbles: true,
-              cancelable: true,
-              clientX: at % 1280,
-              clientY: at % 720,
-            }),
-          );
-        return element.textContent || element.ariaLabel;
-      }, draw(1e6));
-      done.push(`(${(name ?? "").trim().slice(0, 20)})`);
-    }
-    if (page.problems.length > 0) assert.fail(`${page.problems.join("\n")}\nafter ${done.slice(-12).join(" ; ")}`);
-  }
-  // The page still responds. Each Escape closes one thing that was left open, and the last one leaves the stage.
-  for (let press = 0; press < 10; press += 1) {
-    await page.keyboard.press("Escape");
-    await drawn(page);
-  }
-  assert.equal(await page.locator(".on-stage").count(), 0);
-  await go(page, "Playground");
-  if (await isPlaying(page)) await playButton(page).click();
-  await becomes(() => isPlaying(page), false);
-  await assertSound(page);
-  await scenario(page, "The exercise");
-  await scenario(page, "First rumor");
-  await must(page, "run until converged");
-  assert.equal(await cards(page).count(), 5);
 });

@@ -1,8 +1,11 @@
-// Runs every e2e/*.test.mjs. An argument selects the tests whose names contain it.
+// Runs every e2e/*.test.mjs. Arguments select the tests whose names contain them, and `--both-builds` those marked for that.
 
 import { readdirSync } from "node:fs";
+import { parseArgs } from "node:util";
 import { run } from "./harness.mjs";
 
 const files = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".test.mjs"));
 for (const file of files.sort()) await import(`./${file}`);
-process.exitCode = (await run(process.argv.slice(2).join(" "))) ? 0 : 1;
+
+const { values, positionals } = parseArgs({ options: { "both-builds": { type: "boolean" } }, allowPositionals: true });
+process.exitCode = (await run(positionals.join(" "), { onlyForBothBuilds: values["both-builds"] })) ? 0 : 1;

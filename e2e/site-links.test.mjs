@@ -10,6 +10,16 @@ const linksOf = (page) =>
     .locator("a[href], link[href], img")
     .evaluateAll((all) => all.map(({ href, src }) => href ?? src).filter((href) => href.startsWith?.(location.origin)));
 
+/** Returns the links and the IDs of a page of the site, without opening it. */
+const read = (page, file) =>
+  page.evaluate(async (file) => {
+    const parsed = new DOMParser().parseFromString(await (await fetch(file)).text(), "text/html");
+    const links = [...parsed.querySelectorAll("a[href], link[href], img")]
+      .map((element) => new URL(element.getAttribute("href") ?? element.getAttribute("src"), file).href)
+      .filter((href) => href.startsWith(location.origin));
+    return { links, ids: [...parsed.querySelectorAll("[id]")].map(({ id }) => `#${id}`) };
+  }, file);
+
 test("site: every link of the page and of the manual leads somewhere", async ({ newPage, site }) => {
   const page = await open(newPage);
   const links = new Set(await linksOf(page));
@@ -32,14 +42,15 @@ test("site: every link of the page and of the manual leads somewhere", async ({ 
       const isThere = (await page.request.get(file)).ok();
       files.set(file, isThere ? [] : null);
       if (isThere && file.endsWith(".html")) {
-        await page.goto(file);
-        await collect();
-        files.set(file, await page.locator("[id]").evaluateAll((all) => all.map(({ id }) => `#${id}`)));
+        const found = await read(page, file);
+        for (const further of found.links) links.add(further);
+        files.set(file, found.ids);
       }
     }
     // After the address of the app itself, a `#` begins a run.
     const needsId = hash !== "" && file !== site.url;
     if (!files.get(file) || (needsId && !files.get(file).includes(hash))) dead.push(link);
   }
+  assert.ok(files.get(`${site.url}manual-limits.html`).length > 0, "the manual was read");
   assert.deepEqual(dead, []);
 });

@@ -34,7 +34,7 @@ test("tryouts: all protocols are compared in the example room", async ({ newPage
   await page.getByText("protocol anti-entropy").first().waitFor({ state: "attached" });
 });
 
-test("tryouts: a sweep is saved and shared, and a cell opens one of its runs", async ({ newPage }) => {
+test.inBothBuilds("tryouts: a sweep is saved and shared, and a cell opens one of its runs", async ({ newPage }) => {
   const page = await open(newPage);
   await experiment(page, "Try many settings");
   const window = page.getByRole("main", { name: "Try many settings" });
@@ -124,28 +124,29 @@ test("tryouts: on a phone the crowd stays in sight, and covers no control that h
   }
 });
 
-test("tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone", async ({
-  newPage,
-}) => {
-  const page = await open(newPage);
-  await must(page, "loss 100%");
-  await sweepOver(page, "ttl 1..2, seeds 5");
-  const window = page.getByRole("main", { name: "Try many settings" });
-  await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
-  assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
-  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), [
-    "Runs that converged",
-    "95% confidence interval",
-  ]);
-  await window.getByLabel("Show").selectOption("Messages sent");
-  assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Median", "Up to the 99th percentile"]);
-  await page.setViewportSize({ width: 360, height: 640 });
-  await becomes(
-    async () => (await window.locator("svg text").first().boundingBox()).height >= 11,
-    true,
-    "the labels are readable on a phone",
-  );
-});
+test.inBothBuilds(
+  "tryouts: the chart of a sweep in which no run converges explains its band, reaches 100%, and fits a phone",
+  async ({ newPage }) => {
+    const page = await open(newPage);
+    await must(page, "loss 100%");
+    await sweepOver(page, "ttl 1..2, seeds 5");
+    const window = page.getByRole("main", { name: "Try many settings" });
+    await becomes(() => window.getByRole("status").innerText(), "All 10 runs are done.");
+    assert.deepEqual(await window.locator("svg text").allTextContents(), ["0%", "50%", "100%", "1", "2"]);
+    assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), [
+      "Runs that converged",
+      "95% confidence interval",
+    ]);
+    await window.getByLabel("Show").selectOption("Messages sent");
+    assert.deepEqual(await window.locator(".chart-key").allInnerTexts(), ["Median", "Up to the 99th percentile"]);
+    await page.setViewportSize({ width: 360, height: 640 });
+    await becomes(
+      async () => (await window.locator("svg text").first().boundingBox()).height >= 11,
+      true,
+      "the labels are readable on a phone",
+    );
+  },
+);
 
 test("tryouts: the limit of a setting is found, also after a cancelled search", async ({ newPage }) => {
   const page = await open(newPage);

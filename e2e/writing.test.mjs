@@ -275,32 +275,33 @@ test("writing: 24 lines, the memory and the answer to why are in sight, and the 
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 720);
 });
 
-test("writing: every room has a result, and a failed one opens at its moment with the node selected", async ({
-  newPage,
-}) => {
-  const page = await open(newPage, { path: "?write", viewport: LAPTOP });
-  await openFile(
-    page,
-    "two.txt",
-    "# Two\nnew 3\n# step: Tell\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 7 s\n",
-  );
-  await page.getByRole("heading", { name: "1 of 1: Tell" }).waitFor();
-  await write(page, SOLUTION);
-  await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
-  await becomes(
-    () => page.locator(".checks > li").evaluateAll((rows) => rows.map((row) => row.classList[0])),
-    ["fails", "passes"],
-  );
-  await page.getByRole("button", { name: "Show me: Split" }).click();
-  await rest(page);
-  assert.match(await clock(page), /^4\.0/);
-  await page
-    .getByRole("region", { name: /^Node / })
-    .getByRole("heading", { name: /^Why does \w+ not know/ })
-    .waitFor();
-  await page.locator("code-editor .cm-line.ran .line-note").first().waitFor();
-  assert.equal(await page.locator("#draft option:checked").innerText(), "My protocol");
-});
+test.inBothBuilds(
+  "writing: every room has a result, and a failed one opens at its moment with the node selected",
+  async ({ newPage }) => {
+    const page = await open(newPage, { path: "?write", viewport: LAPTOP });
+    await openFile(
+      page,
+      "two.txt",
+      "# Two\nnew 3\n# step: Tell\n# room: Split, within 4 s -> partition 8001 | 8002,8003\n# room: Quiet, within 7 s\n",
+    );
+    await page.getByRole("heading", { name: "1 of 1: Tell" }).waitFor();
+    await write(page, SOLUTION);
+    await page.getByRole("button", { name: /^Try \d+ rooms/ }).click();
+    await becomes(
+      () => page.locator(".checks > li").evaluateAll((rows) => rows.map((row) => row.classList[0])),
+      ["fails", "passes"],
+    );
+    await page.getByRole("button", { name: "Show me: Split" }).click();
+    await rest(page);
+    assert.match(await clock(page), /^4\.0/);
+    await page
+      .getByRole("region", { name: /^Node / })
+      .getByRole("heading", { name: /^Why does \w+ not know/ })
+      .waitFor();
+    await page.locator("code-editor .cm-line.ran .line-note").first().waitFor();
+    assert.equal(await page.locator("#draft option:checked").innerText(), "My protocol");
+  },
+);
 
 test("writing: a file or a link with a script shows that script, and changes no draft", async ({ newPage, site }) => {
   const page = await open(newPage, { path: "?write" });
@@ -362,7 +363,7 @@ test("writing: a typed run stops at an error, and a silent script is searched fo
   await page.locator(".sentences").first().waitFor({ timeout: LONG });
 });
 
-test("writing: a line of the log puts its values beside the code", async ({ newPage }) => {
+test.inBothBuilds("writing: a line of the log puts its values beside the code", async ({ newPage }) => {
   const page = await open(newPage, { path: "?write", viewport: LAPTOP });
   await write(page, SOLUTION);
   await button(page, "Run it here").click();
