@@ -6,14 +6,22 @@ WITH := scripts/with.sh
 WASM := --target wasm32-unknown-unknown
 # The benchmarks and comparisons that are packages of their own.
 BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
-# The suites that "make test" leaves out. Each part is a job on GitHub.
+# The suites of "make test-all". Each part is a job on GitHub.
 PARTS ?= core page packages
-SUITES_core := fmt lint tools test-native test-idioms test-comparisons
-SUITES_page := test-browser test-wasm doc dist e2e e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
-SUITES_packages := test-npm deny lint-benches packages
+SUITES_core := test test-native test-idioms test-comparisons fmt lint tools
+SUITES_page := test-browser test-wasm doc dist e2e e2e-dev e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
+SUITES_packages := deny lint-benches packages
+# CONTRIBUTING.md says when to run these.
+NOT_IN_CI := test-comparisons e2e-firefox e2e-webkit
+# The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
+LANE_site := dist e2e e2e-dev packages e2e-firefox e2e-webkit
+LANE_tests := test test-native test-idioms test-browser test-wasm
+LANE_linters := fmt tools deny lint doc lint-benches test-comparisons
+LINTERS_DIR := --target-dir target/linters
+run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LANE_$(lane)))")
 FEW_CASES := , and most cases of the slowest property tests
-# These tests run for seconds, so optimising them would take longer than it saves.
-TEST_WASM := cargo test $(WASM) --profile dev --config profile.dev.package.rhai.opt-level=0
+# The profile of "make serve", whose build these tests share.
+TEST_WASM := cargo test $(WASM) --profile dev
 # With their folders, which change when a file is deleted.
 SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html $(wildcard *.md) \
 	$(shell find .cargo docs editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
@@ -24,8 +32,8 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test test-more check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-all test-rest test-native test-idioms test-comparisons test-npm packages dev-site e2e e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
+.PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
+.PHONY: test-ci test-all test-native test-idioms test-comparisons packages dev-site e2e e2e-dev e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
@@ -38,16 +46,12 @@ test: ## test the core and the page's logic; needs only Rust. CASES=all gives th
 	@echo 'Left out: the terminal command, golden runs, other implementations, browsers, linters, packages$(if $(filter all,$(CASES)),,$(FEW_CASES)).'
 	@echo '"make test-all" runs everything.'
 
+test-ci: ## run make test and the other suites that CI runs, and install their tools
+	@$(call run_suites,$(filter-out $(NOT_IN_CI),$(SUITES_core) $(SUITES_page) $(SUITES_packages)))
+
 test-all: export CASES := all
-test-all: ## run all tests and linters, and install their tools: make test, then make test-rest
-	@$(MAKE) --no-print-directory test
-	@$(MAKE) --no-print-directory test-rest
-
-test-rest: ## run all that make test leaves out; PARTS picks some of core, page and packages
-	@scripts/test.sh $(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages)))
-
-test-more: ## run the suites that seldom fail: deny, lint-benches and packages
-	@scripts/test.sh deny lint-benches packages
+test-all: ## run all of make test-ci, all property cases, the comparisons, Firefox and WebKit; PARTS picks some of core, page and packages
+	@$(call run_suites,$(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages))))
 
 check: clippy test-core ## lint the core and the page, and run the native tests
 
@@ -59,8 +63,9 @@ fmt: ## check the formatting and the length of lines
 
 clippy:
 	@$(WITH) checkers wasm32
-	cargo clippy --all-targets -- -D warnings
-	cargo clippy $(WASM) --lib --bins --tests --example released-api --example seek --example throughput -- -D warnings
+	cargo clippy $(LINTERS_DIR) --all-targets -- -D warnings
+	cargo clippy $(LINTERS_DIR) $(WASM) --lib --bins --test browser --test fingerprints \
+		--example released-api --example seek --example throughput -- -D warnings
 
 lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
 	@$(WITH) shellcheck e2e
@@ -69,7 +74,7 @@ lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
 
 lint-benches: ## run Clippy on the benchmarks and comparisons that are packages of their own
 	@$(WITH) checkers wasm32
-	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package --target-dir target/benches -- -D warnings || exit; done
+	for package in $(BENCHES); do cargo clippy --locked --all-targets --manifest-path $$package $(LINTERS_DIR) -- -D warnings || exit; done
 
 deny: ## check the licences, sources and duplicate versions of the dependencies (deny.toml)
 	@$(WITH) cargo_deny -- cargo deny --locked check licenses sources bans
@@ -100,8 +105,8 @@ test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js
 test-browser: ## test the components in headless Chromium
 	@$(WITH) wasm32 wasm_bindgen chromium -- $(TEST_WASM) --test browser
 
-doc: ## build the API documentation; warnings are errors
-	@RUSTDOCFLAGS="-D warnings" $(WITH) wasm32 -- cargo doc --no-deps $(WASM)
+doc: ## build the API documentation in target/linters/; warnings are errors
+	@RUSTDOCFLAGS="-D warnings" $(WITH) wasm32 -- cargo doc --no-deps $(LINTERS_DIR) $(WASM)
 
 dist: dist/offline.js ## build the released site in dist/, for any static host, if its sources have changed
 
@@ -116,11 +121,8 @@ package: dist ## build the npm package (docs/embed.md), and the terminal command
 	@tar --format=ustar -cf target/site.tar -C dist .
 	@WATERCOOLER_SITE="$(CURDIR)/target/site.tar" $(WITH) -- cargo build --release --locked --no-default-features --features site --bin watercooler
 
-test-npm: ## test the npm package (run make dist first)
-	@$(WITH) node -- node scripts/packages.test.mjs npm
-
-packages: ## test the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
-	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/packages.test.mjs git
+packages: ## test the npm package, the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
+	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/packages.test.mjs
 
 # What "make serve" builds, without its script for reloading.
 dev-site:
@@ -128,6 +130,9 @@ dev-site:
 
 e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium: that of make dist, or with BUILD=dev that of make serve; E2E="words" picks tests by name
 	@BUILD=$(BUILD) SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
+
+e2e-dev: dev-site ## run the random walk and a few tests of each place on the page of make serve
+	@BUILD=dev $(WITH) chromium headless_shell e2e -- node e2e/run.mjs --both-builds
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/other-browsers.mjs firefox

@@ -1,4 +1,4 @@
-// `make test-npm packages`: tests the packages in a folder outside the clone, as their users have them: the npm package, the
+// `make packages`: tests the packages in a folder outside the clone, as their users have them: the npm package, the
 // command with the page in it, the command and the library from a git URL, and `trunk serve` in a clone. Needs the built site in dist/. An
 // argument picks tests by name.
 
@@ -6,7 +6,6 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
-  appendFileSync,
   copyFileSync,
   cpSync,
   mkdirSync,
@@ -27,26 +26,33 @@ const TARGET = process.env.CARGO_TARGET_DIR ?? join(ROOT, "target");
 /** A repository with the files as they are now. */
 const SOURCE = join(TARGET, "packages");
 const GIT = `file://${SOURCE}`;
+/** The built site, as it is packed into the command. */
+const SITE = join(TARGET, "packages.tar");
 
-/** The settings that compile fastest, the same for both builds. */
-const QUICK = ["--config", "profile.dev.debug=false", "--config", "profile.dev.package.rhai.opt-level=0"];
+/** The profile `dev` of Cargo.toml, which a crate elsewhere does not read. With it, the dependencies are those that the tests compiled. */
+const DEV_PROFILE = ["debug=false", 'lto="off"', "package.rhai.opt-level=3"].flatMap((setting) => [
+  "--config",
+  `profile.dev.${setting}`,
+]);
 
 const folder = mkdtempSync(join(tmpdir(), "watercooler-packages-"));
 /** Runs a program in a folder and returns what it prints. All builds share the compiled dependencies. */
 const run = (cwd, program, ...given) => {
   // The seed is that of .cargo/config.toml, which folders elsewhere do not read: with another one, dependencies are compiled again.
-  const env = { ...process.env, CARGO_TARGET_DIR: TARGET, CONST_RANDOM_SEED: "watercooler" };
+  const env = { ...process.env, CARGO_TARGET_DIR: TARGET, CONST_RANDOM_SEED: "watercooler", WATERCOOLER_SITE: SITE };
   // The same files then give the same commit, which is not compiled again.
   env.GIT_AUTHOR_DATE = env.GIT_COMMITTER_DATE = "2026-01-01T00:00Z";
   return execFileSync(program, given, { cwd, env, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
 };
 
 function makeRepository() {
-  const isLeftOut = /^(target|dist|\.git|(.*\/)?node_modules)$/;
+  const isLeftOut = /^(target|dist|e2e\/out|\.git|(.*\/)?node_modules)$/;
   rmSync(SOURCE, { recursive: true, force: true });
   for (const name of readdirSync(ROOT).filter((name) => !isLeftOut.test(name))) {
     cpSync(join(ROOT, name), join(SOURCE, name), {
       recursive: true,
+      // Cargo then takes the page as it was compiled from the originals.
+      preserveTimestamps: true,
       filter: (path) => !isLeftOut.test(relative(ROOT, path)),
     });
   }
@@ -65,6 +71,13 @@ function makeRepository() {
   git("init", "--quiet");
   git("add", "--all");
   git("commit", "--quiet", "--message", "Files");
+}
+
+function packSite() {
+  run(ROOT, "tar", "--format=ustar", "-cf", SITE, "-C", "dist", ".");
+  // The same site is not compiled in again.
+  const { mtime } = statSync(join(ROOT, "dist/index.html"));
+  utimesSync(SITE, mtime, mtime);
 }
 
 /** Returns a port on which nothing listens. */
@@ -114,18 +127,12 @@ const tests = {
   },
 
   async "the command can be installed from a git URL, and serves the page that was packed into it"() {
-    const site = join(TARGET, "packages.tar");
-    run(ROOT, "tar", "--format=ustar", "-cf", site, "-C", "dist", ".");
-    // The same site is not compiled in again.
-    const { mtime } = statSync(join(ROOT, "dist/index.html"));
-    utimesSync(site, mtime, mtime);
-    process.env.WATERCOOLER_SITE = site;
     run(
       folder,
       "cargo",
       "install",
       "--quiet",
-      ...QUICK,
+      ...DEV_PROFILE,
       "--git",
       GIT,
       "--root",
@@ -135,7 +142,6 @@ const tests = {
       "--features",
       "site",
     );
-    delete process.env.WATERCOOLER_SITE;
     const command = join(folder, "bin/watercooler");
     assert.match(run(folder, command, "run", "first-rumor"), /nodes +5/);
     await whileServing(folder, command, ["serve", "--port", "0"], async (address) => {
@@ -145,8 +151,6 @@ const tests = {
   },
 
   async "trunk serve in a fresh clone of the git repository gives the page with its editor and its manual"() {
-    // The build of the tests in WebAssembly has compiled the dependencies with this setting.
-    appendFileSync(join(SOURCE, ".cargo/config.toml"), "[profile.dev.package.rhai]\nopt-level = 0\n");
     await whileServing(SOURCE, "trunk", ["serve", "--port", `${await freePort()}`], async (address) => {
       // Trunk answers a path that it does not know with the page.
       const parts = { "": 'rel="help"', "editor.js": "customElements.define", "manual-tour.html": "A tour in ten" };
@@ -159,17 +163,20 @@ const tests = {
   "a crate elsewhere gets the library from a git URL, and runs a protocol of its own"() {
     const crate = join(folder, "crate");
     mkdirSync(join(crate, "src"), { recursive: true });
-    const manifest = `[package]\nname = "mine"\nedition = "2024"\n\n[dependencies]\nwatercooler = { git = "${GIT}" }\n`;
+    // With the features of the installed command, whose library is then not compiled again.
+    const dependency = `watercooler = { git = "${GIT}", features = ["site"] }`;
+    const manifest = `[package]\nname = "mine"\nedition = "2024"\n\n[dependencies]\n${dependency}\n`;
     writeFileSync(join(crate, "Cargo.toml"), manifest);
     copyFileSync(join(ROOT, "examples/own_protocol.rs"), join(crate, "src/main.rs"));
     // The same versions, so that nothing is compiled again.
     copyFileSync(join(ROOT, "Cargo.lock"), join(crate, "Cargo.lock"));
-    assert.ok(run(crate, "cargo", "run", "--quiet", ...QUICK).length > 0);
+    assert.ok(run(crate, "cargo", "run", "--quiet", ...DEV_PROFILE).length > 0);
   },
 };
 
 try {
   makeRepository();
+  packSite();
   for (const [name, test] of Object.entries(tests).filter(([name]) => name.includes(process.argv[2] ?? ""))) {
     const began = Date.now();
     await test();

@@ -76,7 +76,7 @@ get_wasm_bindgen() {
   local archive crate optimised=()
   # These crates read and write the page's program, after every edit.
   for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support rustc-demangle; do
-    optimised+=(--config "profile.release.package.$crate.opt-level=1")
+    optimised+=(--config "profile.release.package.$crate.opt-level=3")
   done
   archive=wasm-bindgen-$wasm_bindgen-$(machine musl)
   fetch "wasm-bindgen/wasm-bindgen/releases/download/$wasm_bindgen/$archive.tar.gz" "wasm-bindgen-cli-$wasm_bindgen" \

@@ -48,7 +48,7 @@ jobs:
         if: github.ref == 'refs/heads/main'
         uses: actions/configure-pages@v5
         continue-on-error: true
-      - run: make test-rest PARTS=page
+      - run: make test-all PARTS=page
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       # The jobs below publish the very site that was tested.
@@ -82,7 +82,7 @@ jobs:
         with:
           name: site
           path: dist
-      - run: make test-rest PARTS=packages
+      - run: make test-all PARTS=packages
 
   pages:
     needs: [core, page, packages]
