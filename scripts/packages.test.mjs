@@ -26,8 +26,6 @@ const TARGET = process.env.CARGO_TARGET_DIR ?? join(ROOT, "target");
 /** A repository with the files as they are now. */
 const SOURCE = join(TARGET, "packages");
 const GIT = `file://${SOURCE}`;
-/** The built site, as it is packed into the command. */
-const SITE = join(TARGET, "packages.tar");
 
 /** The profile `dev` of Cargo.toml, which a crate elsewhere does not read. With it, the dependencies are those that the tests compiled. */
 const DEV_PROFILE = ["debug=false", 'lto="off"', "package.rhai.opt-level=3"].flatMap((setting) => [
@@ -39,7 +37,7 @@ const folder = mkdtempSync(join(tmpdir(), "watercooler-packages-"));
 /** Runs a program in a folder and returns what it prints. All builds share the compiled dependencies. */
 const run = (cwd, program, ...given) => {
   // The seed is that of .cargo/config.toml, which folders elsewhere do not read: with another one, dependencies are compiled again.
-  const env = { ...process.env, CARGO_TARGET_DIR: TARGET, CONST_RANDOM_SEED: "watercooler", WATERCOOLER_SITE: SITE };
+  const env = { ...process.env, CARGO_TARGET_DIR: TARGET, CONST_RANDOM_SEED: "watercooler" };
   // The same files then give the same commit, which is not compiled again.
   env.GIT_AUTHOR_DATE = env.GIT_COMMITTER_DATE = "2026-01-01T00:00Z";
   return execFileSync(program, given, { cwd, env, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
@@ -71,13 +69,6 @@ function makeRepository() {
   git("init", "--quiet");
   git("add", "--all");
   git("commit", "--quiet", "--message", "Files");
-}
-
-function packSite() {
-  run(ROOT, "tar", "--format=ustar", "-cf", SITE, "-C", "dist", ".");
-  // The same site is not compiled in again.
-  const { mtime } = statSync(join(ROOT, "dist/index.html"));
-  utimesSync(SITE, mtime, mtime);
 }
 
 /** Returns a port on which nothing listens. */
@@ -127,6 +118,12 @@ const tests = {
   },
 
   async "the command can be installed from a git URL, and serves the page that was packed into it"() {
+    const site = join(TARGET, "packages.tar");
+    run(ROOT, "tar", "--format=ustar", "-cf", site, "-C", "dist", ".");
+    // The same site is not compiled in again.
+    const { mtime } = statSync(join(ROOT, "dist/index.html"));
+    utimesSync(site, mtime, mtime);
+    process.env.WATERCOOLER_SITE = site;
     run(
       folder,
       "cargo",
@@ -142,6 +139,7 @@ const tests = {
       "--features",
       "site",
     );
+    delete process.env.WATERCOOLER_SITE;
     const command = join(folder, "bin/watercooler");
     assert.match(run(folder, command, "run", "first-rumor"), /nodes +5/);
     await whileServing(folder, command, ["serve", "--port", "0"], async (address) => {
@@ -163,9 +161,7 @@ const tests = {
   "a crate elsewhere gets the library from a git URL, and runs a protocol of its own"() {
     const crate = join(folder, "crate");
     mkdirSync(join(crate, "src"), { recursive: true });
-    // With the features of the installed command, whose library is then not compiled again.
-    const dependency = `watercooler = { git = "${GIT}", features = ["site"] }`;
-    const manifest = `[package]\nname = "mine"\nedition = "2024"\n\n[dependencies]\n${dependency}\n`;
+    const manifest = `[package]\nname = "mine"\nedition = "2024"\n\n[dependencies]\nwatercooler = { git = "${GIT}" }\n`;
     writeFileSync(join(crate, "Cargo.toml"), manifest);
     copyFileSync(join(ROOT, "examples/own_protocol.rs"), join(crate, "src/main.rs"));
     // The same versions, so that nothing is compiled again.
@@ -176,7 +172,6 @@ const tests = {
 
 try {
   makeRepository();
-  packSite();
   for (const [name, test] of Object.entries(tests).filter(([name]) => name.includes(process.argv[2] ?? ""))) {
     const began = Date.now();
     await test();
