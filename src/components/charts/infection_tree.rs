@@ -154,7 +154,8 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
                     <HopsChart {tree} />
                     <details class="chart-more">
                         <summary>{ "What the numbers mean" }</summary>
-                        { paragraph("note", "Messages: the copies of this rumor. Messages without it are not counted, nor are \
+                        { paragraph("note", "Reached: out of the nodes in the room, and the removed ones that heard it. \
+                            Messages: the copies of this rumor. Messages without it are not counted, nor are \
                             tables of many favourites that only repeat it. \
                             Last delivery hop (LDH): the most links that any first copy crossed. \
                             Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \

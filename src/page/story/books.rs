@@ -287,6 +287,11 @@ pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
 
 fn everyone_heard(audience: &Audience) -> String {
     let born = audience.hearings[audience.origin].map_or(SimTime::ZERO, |hearing| hearing.at);
+    // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
+    if audience.hearers().any(|(_, hearing)| hearing.at < born) {
+        return "Everyone has heard.".to_owned();
+    }
+
     let hops = audience
         .hearers()
         .map(|(_, hearing)| hearing.hops)

@@ -204,6 +204,20 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
 }
 
 #[test]
+fn news_that_begins_again_after_amnesia_gets_no_duration() {
+    let mut visit = Visit::first_rumor();
+    visit.give("book ada Solaris");
+    assert!(visit.wait(20).contains("It took "), "{}", visit.caption());
+
+    for line in ["kill ada", "restart ada amnesia", "book ada Solaris"] {
+        visit.give(line);
+    }
+    let caption = visit.wait(15);
+    assert!(caption.contains("Everyone has heard."), "{caption}");
+    assert!(!caption.contains("It took"), "{caption}");
+}
+
+#[test]
 fn without_the_user_no_sentence_goes_sooner_in_a_restless_room() {
     for size in [6, 14] {
         let mut visit = Visit::to(played(&format!(
