@@ -307,8 +307,13 @@ export async function axe(page, rules) {
   };
 }
 
-/** Saves a screenshot as e2e/out/NAME.png. */
-export async function shot(page, name, options = {}) {
+/** Saves a screenshot for a person to look at, but only with `make e2e SHOTS=1`: no test reads it. */
+export async function shot(page, name, options) {
+  if (process.env.SHOTS) await saveScreenshot(page, name, options);
+}
+
+/** Saves a screenshot as e2e/out/NAME.png, and returns its path. */
+export async function saveScreenshot(page, name, options = {}) {
   const path = join(OUT, `${name.replace(/[^\w.-]+/g, "-")}.png`);
   await page.screenshot({ path, ...options });
   return path;
@@ -415,7 +420,7 @@ async function runOne({ name, fn }, browser, site) {
   } catch (error) {
     failure = error;
     for (const [index, page] of pages.entries()) {
-      await shot(page, `FAILED-${name}-${index}`).catch(() => {});
+      await saveScreenshot(page, `FAILED-${name}-${index}`).catch(() => {});
     }
   }
   timer.abort();

@@ -1,4 +1,4 @@
-// Layout: nothing overlaps, no text is cut off, and the controls never move. Screenshots go to e2e/out.
+// Layout: nothing overlaps, no text is cut off, and the controls never move.
 
 import assert from "node:assert/strict";
 import { shot, test } from "./harness.mjs";

@@ -12,7 +12,7 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { shot, Skipped, test } from "./harness.mjs";
+import { saveScreenshot, Skipped, test } from "./harness.mjs";
 import { becomes, inspect, menu, must, open, rest, run, scenario, view } from "./page.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -264,7 +264,8 @@ function drawTextExactly() {
 async function looks(page, name) {
   await page.mouse.move(0, 0);
   await page.evaluate(() => document.activeElement?.blur());
-  return readFileSync(await shot(page, `look-${name}`, { animations: "disabled", caret: "hide" })).toString("base64");
+  const path = await saveScreenshot(page, `look-${name}`, { animations: "disabled", caret: "hide" });
+  return readFileSync(path).toString("base64");
 }
 
 /** Compares a page with its picture in looks/, or replaces the picture; returns where they differ, if they do. */

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { axe, drawn, shot, test } from "./harness.mjs";
+import { axe, drawn, saveScreenshot, shot, test } from "./harness.mjs";
 import { becomes, button, choose, open, place, rest } from "./page.mjs";
 import { faultsOfSight } from "./sight.mjs";
 
@@ -70,7 +70,7 @@ function looker(page, faults, mayScroll) {
     const name = `phone-${page.viewportSize().width}-${String((screen += 1)).padStart(3, "0")}-${await openName(page)}`;
     const found = await page.evaluate(faultsOfSight, mayScroll);
     faults.push(...found.map((fault) => `${name}: ${fault}`));
-    if (found.length > 0 || process.env.SHOTS) await shot(page, name, { fullPage: true });
+    if (found.length > 0 || process.env.SHOTS) await saveScreenshot(page, name, { fullPage: true });
   };
 }
 

@@ -208,12 +208,12 @@ fn a_protocol_is_named_in_its_own_file_only() {
         ));
     }
     assert!(names.len() > 3, "only {names:?}");
-    for (path, module, name) in &names {
-        for file in sources.iter().filter(|file| file.path != "internal.rs") {
-            // Packets are exported for the tests of other modules.
-            let code = file
-                .code()
-                .replace("pub(crate) use introducer::packets;", "");
+    for file in sources.iter().filter(|file| file.path != "internal.rs") {
+        // Packets are exported for the tests of other modules.
+        let code = file
+            .code()
+            .replace("pub(crate) use introducer::packets;", "");
+        for (path, module, name) in &names {
             // The default protocol is the example in the grammar.
             let has_name = name != "protocol flooding" && code.contains(name.as_str());
             // Some systems of the check are called like the protocol that they run.
