@@ -16,7 +16,6 @@ use crate::components::inspector::context::PageContext;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{story_caption, welcome_back};
 use crate::components::room::command_bar::CommandBar;
-use crate::components::room::context::RoomContext;
 use crate::components::room::node_form::NodeFormContext;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::{PathCaption, headline};
@@ -45,6 +44,7 @@ use crate::page::action::{
 use crate::page::keys::{self, KeyContext};
 use crate::page::mode::Mode;
 use crate::page::notices::switched;
+use crate::page::room_context::RoomContext;
 use crate::page::route::{Address, Route};
 use crate::page::story::Story;
 use crate::page::things::person;

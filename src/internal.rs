@@ -58,8 +58,9 @@ pub mod components {
     pub mod charts {
         pub mod curves {
             pub use crate::components::charts::curves::{
-                CurvesView, CurvesViewProps, SeedRunsStatus, rumor_select as rumor_choice,
+                CurvesView, CurvesViewProps, rumor_select as rumor_choice,
             };
+            pub use crate::page::panels::SeedRunsStatus;
         }
         pub mod infection_tree {
             pub use crate::components::charts::infection_tree::{TreeView, TreeViewProps};
@@ -76,9 +77,8 @@ pub mod components {
             pub use crate::components::inspector::history::history_panel;
         }
         pub mod panel {
-            pub use crate::components::inspector::panel::{
-                InspectorProps, MessageDraft, PanelData,
-            };
+            pub use crate::components::inspector::panel::{InspectorProps, MessageDraft};
+            pub use crate::page::panels::PanelData;
         }
         pub mod run {
             pub use crate::components::inspector::run::run_panel;
@@ -96,7 +96,8 @@ pub mod components {
         }
     }
     pub mod share {
-        pub use crate::components::share::{ShareData, share_dialog};
+        pub use crate::components::share::share_dialog;
+        pub use crate::page::panels::ShareData;
     }
     pub mod time {
         pub mod comparison {

@@ -13,8 +13,15 @@ pub(crate) mod marking;
 pub(crate) mod message;
 pub mod mode;
 pub mod notices;
+// Only the components export these types.
+#[cfg_attr(
+    not(all(target_arch = "wasm32", feature = "ui")),
+    allow(unreachable_pub)
+)]
+pub(crate) mod panels;
 pub(crate) mod place;
 pub(crate) mod room;
+pub(crate) mod room_context;
 pub(crate) mod route;
 pub(crate) mod scenario_groups;
 pub(crate) mod sliders;

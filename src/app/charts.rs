@@ -12,7 +12,6 @@ use crate::analysis::spread::{Rumors, Spread};
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::components::charts::curves::SeedRunsStatus;
 use crate::components::stage;
 use crate::display::band::{Band, ResilienceCurve};
 use crate::display::chart::tree::Across;
@@ -25,6 +24,7 @@ use crate::experiments::seeds::{BandJob, SeedsKey};
 use crate::history::rumor_replay::RumorReplay;
 use crate::history::runs::{History, PastView, RunId};
 use crate::page::action::View;
+use crate::page::panels::SeedRunsStatus;
 use crate::simulation::Simulation;
 
 /// The most rumors in the selection list.

@@ -6,9 +6,10 @@ use super::{App, browser};
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::components::check::{CheckPageState, share_check_dialog};
+use crate::components::check::share_check_dialog;
 use crate::experiments::job::Job;
 use crate::page::action::{Place, SafetyAction};
+use crate::page::panels::CheckPageState;
 
 impl App {
     pub(super) fn open_check(&mut self) {

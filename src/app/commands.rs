@@ -12,12 +12,12 @@ use crate::command::{
     statements,
 };
 use crate::components::room::command_bar::Echo;
-use crate::components::room::context::NamedCard;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::keys::TimeWord;
+use crate::page::room_context::NamedCard;
 use crate::page::story::rehearsal::ttl_after_growing;
 use crate::scenario::showcase::{Objection, Timing};
 use yew::AttrValue;

@@ -7,11 +7,10 @@ use super::browser::{self, Area};
 use super::state::Revision;
 use crate::base::time::Span;
 use crate::command::{Statement, Sweep, Until, parse};
-use crate::components::check::CheckPageState;
-use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
+use crate::components::experiments::crowd::crowd_page;
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::protocol_comparison_page;
-use crate::components::experiments::sweep::{SweepPageState, sweep_page};
+use crate::components::experiments::sweep::sweep_page;
 use crate::components::room::path::path_steps;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
@@ -28,6 +27,9 @@ use crate::page::action::{
 use crate::page::experiment::ExperimentPage;
 use crate::page::keys::Focus;
 use crate::page::lesson::progress;
+use crate::page::panels::CheckPageState;
+use crate::page::panels::CrowdPageState;
+use crate::page::panels::SweepPageState;
 use crate::page::story::path::Step;
 use crate::scenario::loader::Loader;
 

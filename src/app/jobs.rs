@@ -3,8 +3,8 @@
 
 use super::App;
 use super::browser::Stopwatch;
-use crate::components::charts::curves::SeedRunsStatus;
 use crate::page::action::View;
+use crate::page::panels::SeedRunsStatus;
 
 /// The interval between updates of a progress display, in milliseconds.
 const SHOWN_MS: f64 = 250.0;

@@ -14,7 +14,6 @@ use crate::base::text::printable;
 use crate::check::safety::LINK as CHECK;
 use crate::command::Sweep;
 use crate::components::room::command_bar::Echo;
-use crate::components::share::ShareData;
 use crate::components::widgets::size::is_in_frame;
 use crate::display::chart;
 use crate::display::lanes;
@@ -25,6 +24,7 @@ use crate::experiments::sweep::SweepJob;
 use crate::history::session::Session;
 use crate::page::action::{Action, Dialog, Figure, FileKind, Format, Place, TimeAction};
 use crate::page::notices::Words;
+use crate::page::panels::ShareData;
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
 use crate::scenario::loader::{

@@ -1,7 +1,6 @@
 //! The playground's story on the page: its caption, the news that is followed, and the cards that are open.
 
 use super::App;
-use crate::components::room::context::RoomContext;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
 use crate::display::news::News;
@@ -14,6 +13,7 @@ use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
+use crate::page::room_context::RoomContext;
 use crate::page::story::path::Path;
 use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;

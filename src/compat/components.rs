@@ -46,13 +46,14 @@ pub mod controls {
 }
 pub mod crowd_dialog {
     pub use crate::compat::frame::crowd_dialog;
-    pub use crate::components::experiments::crowd::CrowdPageState as CrowdWindow;
+    pub use crate::page::panels::CrowdPageState as CrowdWindow;
 }
 pub mod curves_view {
     pub use crate::components::charts::curves::{
-        CurvesView, CurvesViewProps, SeedRunsStatus as Seeds, replay_progress as retelling_part,
+        CurvesView, CurvesViewProps, replay_progress as retelling_part,
         rumor_select as rumor_choice,
     };
+    pub use crate::page::panels::SeedRunsStatus as Seeds;
 }
 pub mod dialogs {
     pub use crate::compat::frame::display_dialog;
@@ -161,9 +162,8 @@ pub mod node_panel {
     pub use crate::components::inspector::node::{node_panel, variables_table as variables};
 }
 pub mod panel {
-    pub use crate::components::inspector::panel::{
-        InspectorProps, MessageDraft as Draft, PanelData as Panel,
-    };
+    pub use crate::components::inspector::panel::{InspectorProps, MessageDraft as Draft};
+    pub use crate::page::panels::PanelData as Panel;
 }
 pub mod papers_dialog {
     pub use crate::compat::frame::papers_dialog;
@@ -185,7 +185,7 @@ pub mod run_panel {
 }
 pub mod safety_dialog {
     pub use crate::compat::frame::safety_dialog;
-    pub use crate::components::check::CheckPageState as SafetyWindow;
+    pub use crate::page::panels::CheckPageState as SafetyWindow;
 }
 pub mod send_panel {
     pub use crate::components::inspector::send::send_panel;
@@ -194,13 +194,12 @@ pub mod shapes {
     pub use crate::components::widgets::shapes::shape_elements as shapes;
 }
 pub mod share_dialog {
-    pub use crate::components::share::{
-        ShareData as Shared, qr_code_dialog as code_dialog, share_dialog,
-    };
+    pub use crate::components::share::{qr_code_dialog as code_dialog, share_dialog};
+    pub use crate::page::panels::ShareData as Shared;
 }
 pub mod sweep_dialog {
     pub use crate::compat::frame::sweep_dialog;
-    pub use crate::components::experiments::sweep::SweepPageState as SweepWindow;
+    pub use crate::page::panels::SweepPageState as SweepWindow;
 }
 pub mod timeline {
     pub use crate::components::time::timeline::{Timeline, TimelineProps};

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::compat::contest::Contest;
-use crate::components::check::{CheckPageState, check_page};
-use crate::components::experiments::crowd::{CrowdPageState, crowd_page};
+use crate::components::check::check_page;
+use crate::components::experiments::crowd::crowd_page;
 use crate::components::experiments::papers::papers_page;
 use crate::components::experiments::protocol_comparison::comparison_results;
-use crate::components::experiments::sweep::{SweepPageState, sweep_page};
+use crate::components::experiments::sweep::sweep_page;
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{self, Echo};
 use crate::components::room::sliders::Sliders;
@@ -21,6 +21,9 @@ use crate::display::geometry::Density;
 use crate::experiments::job::Job;
 use crate::experiments::papers::Papers;
 use crate::page::action::{Action, Display, Place, View};
+use crate::page::panels::CheckPageState;
+use crate::page::panels::CrowdPageState;
+use crate::page::panels::SweepPageState;
 use crate::protocol::ProtocolConfig;
 use crate::scenario::file::SCENARIOS;
 

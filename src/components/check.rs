@@ -5,10 +5,8 @@ use yew::prelude::*;
 use super::widgets::controls::paragraph;
 use super::widgets::dialogs::ModalDialog;
 use crate::base::time::Span;
-use crate::check::safety::{Question, SafetyCheck};
-use crate::check::systems::Configuration;
-use crate::experiments::job::Job;
 use crate::page::action::Action;
+use crate::page::panels::CheckPageState;
 
 mod answer;
 mod examples;
@@ -17,21 +15,6 @@ mod question;
 mod reading;
 
 use crate::components::widgets::copy::CopyButton;
-
-/// The state of the page. Its names are public API.
-#[derive(Debug, Default)]
-pub struct CheckPageState {
-    /// The question.
-    pub question: Question,
-    /// The URL of a link to the question.
-    pub address: String,
-    /// The configuration that was read from the question's text.
-    pub read: Option<Configuration>,
-    /// The error: a sentence without a full stop.
-    pub trouble: Option<String>,
-    /// The check, with its results so far.
-    pub job: Option<Job<SafetyCheck>>,
-}
 
 /// The page. `detection_goal` is the time in which a crash has to be noticed, and `copy_result` tells whether the last copying worked.
 pub(crate) fn check_page(

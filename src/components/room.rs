@@ -5,7 +5,6 @@ pub(crate) mod caption;
 pub(crate) mod card;
 pub(crate) mod cards;
 pub(crate) mod command_bar;
-pub(crate) mod context;
 pub(crate) mod favourite_field;
 pub(crate) mod message_panel;
 pub(crate) mod meter;

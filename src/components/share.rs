@@ -8,23 +8,9 @@ use super::widgets::dialogs::ModalDialog;
 use super::widgets::help::manual_link;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind};
+use crate::page::panels::ShareData;
 use crate::page::place::is_local;
 use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
-
-/// The dialog's data.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ShareData {
-    /// The link as a full address.
-    pub address: String,
-    /// The embed code: HTML that shows the run in another page.
-    pub frame: String,
-    /// Some lines of the scenario have no time yet, so the link leaves them out.
-    pub is_open_ended: bool,
-    /// The run is compared with another, which the link leaves out.
-    pub is_beside_another: bool,
-    /// The result of copying, once something was copied.
-    pub copied: Option<Result<(), ()>>,
-}
 
 /// The width of the empty border that scanners need around a QR code, in modules.
 const QUIET_ZONE: i32 = 4;

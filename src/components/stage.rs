@@ -4,13 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::charts::curves::{CurvesView, SeedRunsStatus};
+use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
 use super::question::{AnswerChart, ChildrenProps, WithAnswerChart, use_question};
 use super::room::cards::Cards;
-use super::room::context::RoomContext;
 use super::room::picture::PlaygroundPicture;
 use super::room::rules::BelowRules;
 use super::time::comparison::CompareView;
@@ -29,6 +28,8 @@ use crate::display::snapshot::Snapshot;
 use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
+use crate::page::panels::SeedRunsStatus;
+use crate::page::room_context::RoomContext;
 use crate::protocol::Question;
 
 // Earlier names of this module's public items.

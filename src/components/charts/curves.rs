@@ -8,7 +8,6 @@ use super::as_table::ChartDataSection;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds, tenths};
-use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::{
     button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
 };
@@ -27,6 +26,8 @@ use crate::display::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
+use crate::page::panels::SeedRunsStatus;
+use crate::page::room_context::RoomContext;
 
 /// The heights of the charts, in CSS pixels.
 const TALL_CHART_PX: f64 = 176.0;
@@ -40,22 +41,6 @@ const PAGE_KEY_STEPS: u64 = 10;
 const COVERAGE_INTERVALS: u64 = 20;
 /// The most rows of a table with a row for each node.
 const NODE_ROWS_MAX: usize = 100;
-
-/// The status of the runs with other seeds, which give the chart its band.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum SeedRunsStatus {
-    /// Not requested.
-    #[default]
-    None,
-    /// Running; this many are done.
-    Going(u64),
-    /// Stopped after this many; they can continue.
-    Stopped(u64),
-    /// All done.
-    Done,
-    /// Not possible, with the reason.
-    Refused(String),
-}
 
 /// Properties of [`CurvesView`].
 #[derive(PartialEq, Properties)]

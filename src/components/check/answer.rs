@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::CheckPageState;
 use super::figures::{PauseChart, figure_cards};
 use crate::base::english::{capital, counted};
 use crate::base::time::Span;
@@ -15,6 +14,7 @@ use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::experiments::job::Job;
 use crate::page::action::{Action, SafetyAction};
+use crate::page::panels::CheckPageState;
 
 /// The most doubts that are listed.
 const DOUBTS_MAX: usize = 20;

@@ -16,9 +16,9 @@ use crate::components::widgets::controls::{
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::crowd::{CHART, curves};
-use crate::experiments::crowd::{CrowdConditions, CrowdSpread, Crowds, DEAD, NEVER, SIZES};
-use crate::experiments::job::Job;
+use crate::experiments::crowd::{CrowdConditions, CrowdSpread, DEAD, NEVER, SIZES};
 use crate::page::action::{Action, CrowdAction, Dialog, Place};
+use crate::page::panels::CrowdPageState;
 use crate::scenario::link::Extent;
 use picture::{CrowdPicture, colour_scale_for};
 
@@ -38,13 +38,6 @@ const FANOUTS: [u32; 4] = [1, 2, 3, 4];
 const LOSS_PERCENTS: [u32; 5] = [0, 10, 20, 30, 50];
 /// The numbers of rounds for which the room can be split.
 const SPLIT_ROUNDS: [u32; 4] = [0, 10, 20, 40];
-
-/// The state of the page.
-#[derive(Debug, Default)]
-pub struct CrowdPageState {
-    /// The three rooms, with their results so far.
-    pub job: Option<Job<Crowds>>,
-}
 
 /// The page. A visitor who comes by the path of the first minute brings a `title`.
 ///

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::sweep::EXAMPLE_SWEEP;
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{
     Action, BugAction, Dialog, RunAction, Side, SweepAction, TimeAction, View, WriteAction,
 };
+use crate::page::panels::EXAMPLE_SWEEP;
 use crate::protocol::Dissemination;
 
 /// The setting with which the example compares the run.

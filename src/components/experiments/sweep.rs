@@ -17,6 +17,7 @@ use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
 use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
 use crate::page::action::{Action, FileKind, SweepAction};
+use crate::page::panels::SweepPageState;
 
 /// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.
 const PLOT_WIDTH_MAX: f64 = 520.0;
@@ -24,42 +25,6 @@ const PLOT_HEIGHT: f64 = 200.0;
 
 /// The strongest shading of a cell, which leaves its text readable.
 const HEAT_MAX_PERCENT: f64 = 45.0;
-
-/// The sweep that Experiments offers, and that the form has at first.
-pub(super) const EXAMPLE_SWEEP: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20";
-
-/// The state of the page.
-#[derive(Debug)]
-pub struct SweepPageState {
-    /// The settings to vary, as written after the word `sweep`.
-    pub text: String,
-    /// The error in the text: a sentence without a full stop.
-    pub trouble: Option<String>,
-    /// The sweep, with its results so far.
-    pub job: Option<Job<SweepJob>>,
-    /// The address of a link to the sweep.
-    pub address: String,
-    /// Whether the sweep is repeated with ever smaller steps until the limit is found.
-    pub finds: bool,
-    /// The gauge whose results are shown.
-    pub outcome: Gauge,
-    /// The id of the run that the sweep is based on, and that run's number of commands.
-    pub of: (u32, usize),
-}
-
-impl Default for SweepPageState {
-    fn default() -> Self {
-        Self {
-            text: EXAMPLE_SWEEP.to_owned(),
-            trouble: None,
-            job: None,
-            finds: false,
-            address: String::new(),
-            outcome: Gauge::Share,
-            of: (0, 0),
-        }
-    }
-}
 
 /// The page: the form for the settings to vary, and the results.
 pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepPageState) -> Html {

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::panel::PanelData;
 use crate::display::lanes::RumorColours;
 use crate::display::snapshot::Snapshot;
+use crate::page::panels::PanelData;
 
 /// The context of the whole page. Components also work without it, and then leave out what needs it.
 #[derive(Clone)]

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::context::PageContext;
-use super::panel::{InspectorProps, PanelData};
+use super::panel::InspectorProps;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
@@ -12,6 +12,7 @@ use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction, Side};
+use crate::page::panels::PanelData;
 
 /// The deepest indentation in the tree of runs.
 const INDENT_MAX: usize = 6;

@@ -4,16 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::analysis::why::Answer;
 use crate::base::time::SimTime;
 use crate::display::highlight::Highlights;
-use crate::display::snapshot::{
-    FlightDetail, FlightRow, LogRow, NodeView, Preview, Snapshot, TrafficView,
-};
-use crate::history::runs::CheckpointUsage;
-use crate::history::timeline::{RunRow, Strip};
+use crate::display::snapshot::{NodeView, Preview, Snapshot};
+use crate::history::timeline::Strip;
 use crate::message::NodeId;
 use crate::page::action::{Action, Tab};
+use crate::page::panels::PanelData;
 
 /// A handwritten message in the Send tab, and what it would do.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,41 +25,6 @@ pub struct MessageDraft {
     pub outcome: Option<Result<Rc<Preview>, AttrValue>>,
     /// The time of delivery and its outcome; `None` if it was not delivered, or to another node.
     pub delivered: Option<(SimTime, Rc<Preview>)>,
-}
-
-/// The data of the inspector's panels and of the menu of runs, computed only while they are open. Its names are public API.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct PanelData {
-    /// The selected node in full.
-    pub detail: Option<Rc<NodeView>>,
-    /// The answer to why a node knows something, or does not, if that was asked.
-    pub answer: Option<Rc<Answer>>,
-    /// The log, latest first.
-    pub log: Rc<Vec<Rc<LogRow>>>,
-    /// The number of new entries that the paused log does not show yet.
-    pub log_held_back: u64,
-    /// There are older entries to show.
-    pub log_has_more: bool,
-    /// The number of old entries that were dropped because the log is bounded.
-    pub log_dropped: u64,
-    /// The messages in flight.
-    pub flights: Rc<Vec<FlightRow>>,
-    /// The number of all messages in flight, before the filter and the limit on rows.
-    pub flights_total: usize,
-    /// The traffic of the run, in messages and bytes.
-    pub budget: Option<Rc<TrafficView>>,
-    /// The memory that the checkpoints for going back use, and the bytes that the whole page uses.
-    pub held: Option<(CheckpointUsage, u64)>,
-    /// The selected message in flight.
-    pub caught: Option<Rc<FlightDetail>>,
-    /// The runs stored by the browser: key and title.
-    pub kept: Rc<Vec<(String, String)>>,
-    /// The number of stored runs that need a newer version of Watercooler.
-    pub kept_newer: usize,
-    /// The browser cannot store runs.
-    pub is_storage_refused: bool,
-    /// The runs of this session.
-    pub runs: Rc<Vec<RunRow>>,
 }
 
 /// Properties of the inspector and its panels.

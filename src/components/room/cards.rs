@@ -7,7 +7,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::card::{CardProps, RoomCard};
-use super::context::RoomContext;
 use super::node_form::NodeForm;
 use crate::base::english::grouped;
 use crate::base::time::SimTime;
@@ -24,6 +23,7 @@ use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::joining::Joining;
+use crate::page::room_context::RoomContext;
 use scrolling::{OutOfSight, use_cards_in_sight, use_scroll_to_named, use_scroll_to_top_at_start};
 
 mod scrolling;

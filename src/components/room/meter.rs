@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::context::RoomContext;
 use crate::base::english::{grouped, percent};
 use crate::display::snapshot::{Snapshot, Status};
+use crate::page::room_context::RoomContext;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SpreadMeterProps {

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::action_panel::{ActionPanel, Choice};
-use super::context::RoomContext;
 use crate::components::widgets::floating::{use_dismiss, use_focus_return};
 use crate::display::geometry::Spot;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, MenuAt};
+use crate::page::room_context::RoomContext;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
 

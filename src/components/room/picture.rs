@@ -19,7 +19,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, Side};
 use crate::page::room::following::UNFOLLOWED_MAX;
 
-use super::context::RoomContext;
+use crate::page::room_context::RoomContext;
 use board::InteractivePicture;
 
 mod board;

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::context::RoomContext;
 use super::picture::PlaygroundPicture;
 use super::read_the_code::read_the_code;
 use crate::base::english::capital;
@@ -21,6 +20,7 @@ use crate::display::exchange::view::ExchangeView;
 use crate::display::highlight::Highlights;
 use crate::page::action::{Action, Place, RoomAction};
 use crate::page::lesson::thumbnail::still;
+use crate::page::room_context::RoomContext;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, Purpose, entries};
 use crate::scenario::showcase::{Showcase, Timing};

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::context::RoomContext;
 use super::read_the_code::read_the_code;
 use crate::components::widgets::controls::button;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room_context::RoomContext;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BelowRulesProps {

@@ -9,9 +9,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::base::time::SimTime;
-use crate::components::room::context::NamedCard;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room_context::NamedCard;
 
 /// The part of a card that may show at an edge without counting as in sight, in CSS pixels.
 const SLIVER_PX: f64 = 12.0;

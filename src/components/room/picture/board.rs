@@ -21,13 +21,13 @@ use super::titles::titles_fit;
 use super::tools::{ToolCallbacks, Zoom, tools_menu};
 use super::{PictureProps, following};
 use crate::components::room::action_panel::Choice;
-use crate::components::room::context::RoomContext;
 use crate::display::animation::Subscription;
 use crate::display::geometry::{FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::Tool;
 use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
+use crate::page::room_context::RoomContext;
 use crate::page::things::Thing;
 
 use choosing::{Choosing, listen_for_cancel};

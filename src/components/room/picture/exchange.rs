@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::names::clipped_at;
 use crate::base::time::SimTime;
-use crate::components::room::context::RoomContext;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::{arc_path, line_path, view_box};
@@ -16,6 +15,7 @@ use crate::display::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::display::geometry::{Area, RIM, Seating, Size, Spot, distance, px, segment};
 use crate::display::layout::figure::Way;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room_context::RoomContext;
 
 /// Half the size of an arrow's head and of a cross, in CSS pixels.
 const ARM_PX: f64 = 5.0;

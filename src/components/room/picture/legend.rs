@@ -5,12 +5,12 @@ use yew::prelude::*;
 use super::canvas_room::link_stride;
 use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
-use crate::components::room::context::RoomContext;
 use crate::display::people::shortened;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::prospect::Stop;
 use crate::page::room::shade::Shade;
+use crate::page::room_context::RoomContext;
 use crate::protocol::PacketMark;
 
 /// The legend's entry for a kind of message.

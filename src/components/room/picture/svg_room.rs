@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::exchange;
 use super::names::{NamePlacement, short_name};
 use super::scene::{mark_of, node_description};
-use crate::components::room::context::RoomContext;
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
@@ -27,6 +26,7 @@ use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::shade::Shade;
 use crate::page::room::suspicions::Suspicion;
+use crate::page::room_context::RoomContext;
 
 /// The smallest disc that shows the letter of its side: its radius in CSS pixels.
 const SIDE_BADGE_RADIUS_MIN_PX: f64 = 9.0;
