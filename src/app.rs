@@ -53,8 +53,8 @@ use crate::scenario::link::Extent;
 use browser::{Stopwatch, document};
 use listeners::listen;
 use state::{
-    BarState, InspectorState, Knowledge, LaneState, LessonState, LogState, LookState, Pace,
-    Selection, SendState, Stage, Texts, WindowState,
+    Appearance, BarState, InspectorState, Knowledge, LaneState, LessonState, LogState, Overlays,
+    Pace, Selection, SendState, Stage, Texts,
 };
 
 mod actions;
@@ -155,24 +155,24 @@ pub struct App {
     lesson: LessonState,
     homework: homework::HomeworkState,
     writing: writing::WritingState,
-    voice: Texts,
+    texts: Texts,
     story: story::StoryState,
     /// The label of the button that restores the kept run.
-    offer: Option<String>,
+    last_run_offer: Option<String>,
     /// The run is the one that greets a visitor at the bare address.
     is_greeting: bool,
-    entries: routing::Entries,
+    navigation: routing::Navigation,
     /// The file or link that is being opened.
     opening: Option<sharing::BeingOpened>,
-    keeper: storage::StoredRuns,
+    stored_runs: storage::StoredRuns,
     snapshotter: Snapshotter,
     snapshot: Rc<Snapshot>,
     strip: Rc<Strip>,
-    moving: Animation,
+    animation: Animation,
     pace: Pace,
     inspector: InspectorState,
     /// The run that the current one is compared with.
-    beside: comparison::ComparedRuns,
+    comparison: comparison::ComparedRuns,
     selection: Selection,
     knowledge: Knowledge,
     lanes: LaneState,
@@ -180,13 +180,13 @@ pub struct App {
     stage: Stage,
     bar: BarState,
     focus: focus::FocusKeeper,
-    sending: SendState,
+    send_panel: SendState,
     experiments: experiments::Experiments,
     workers: workers::WorkerPool,
-    windows: WindowState,
-    look: LookState,
+    overlays: Overlays,
+    appearance: Appearance,
     /// The link last read from or written to the address.
-    written: String,
+    address_link: String,
     /// Kept because they stop listening when dropped.
     _listeners: Vec<EventListener>,
 }
@@ -207,17 +207,17 @@ impl Component for App {
             lesson: LessonState::default(),
             homework: homework::HomeworkState::new(),
             writing: writing::WritingState::new(),
-            voice: Texts::default(),
+            texts: Texts::default(),
             story: story::StoryState::default(),
-            offer: None,
+            last_run_offer: None,
             is_greeting: false,
-            entries: routing::Entries::new(),
+            navigation: routing::Navigation::new(),
             opening: None,
-            keeper: storage::StoredRuns::new(),
+            stored_runs: storage::StoredRuns::new(),
             snapshotter: Snapshotter::default(),
             snapshot,
             strip: Rc::default(),
-            moving: Animation::default(),
+            animation: Animation::default(),
             pace: Pace {
                 is_waiting: false,
                 asked: Stopwatch::start(),
@@ -231,7 +231,7 @@ impl Component for App {
                 },
                 ..InspectorState::default()
             },
-            beside: comparison::ComparedRuns::default(),
+            comparison: comparison::ComparedRuns::default(),
             selection: Selection::default(),
             knowledge: Knowledge::default(),
             lanes: LaneState {
@@ -242,20 +242,20 @@ impl Component for App {
             stage: Stage::default(),
             focus: focus::FocusKeeper::new(),
             bar: BarState::default(),
-            sending: SendState::default(),
+            send_panel: SendState::default(),
             experiments: experiments::Experiments::default(),
             workers: workers::WorkerPool::default(),
-            windows: WindowState::default(),
-            look: LookState::default(),
-            written: String::new(),
+            overlays: Overlays::default(),
+            appearance: Appearance::default(),
+            address_link: String::new(),
             _listeners: listen(ctx, mode.is_embedded),
         };
-        app.sending.draft.text = EXAMPLE.into();
-        app.look.display = browser::load_display();
-        app.look.display.theme = mode.theme.unwrap_or(app.look.display.theme);
-        app.look_up_kept();
+        app.send_panel.draft.text = EXAMPLE.into();
+        app.appearance.display = browser::load_display();
+        app.appearance.display.theme = mode.theme.unwrap_or(app.appearance.display.theme);
+        app.list_stored_runs();
         app.arrive();
-        app.written = app.session.link(Extent::Moment, None);
+        app.address_link = app.session.link(Extent::Moment, None);
         if let Some(view) = mode.view {
             app.stage.view = view;
         }
@@ -263,7 +263,7 @@ impl Component for App {
         if app.place() == Place::Write {
             app.follow_room();
         }
-        browser::store_for_crash("link", &app.written);
+        browser::store_for_crash("link", &app.address_link);
         app.announce_lesson();
         app.story.room.has_inspector = app.has_inspector();
         app.note_entry();
@@ -280,7 +280,7 @@ impl Component for App {
         let changed = match msg {
             Msg::Act(action) => self.act_in_page(ctx, action),
             Msg::Frame(now_ms) => {
-                self.pace.animation = None;
+                self.pace.next_frame = None;
                 self.on_frame(now_ms)
             }
             Msg::Key(event) => self
@@ -303,7 +303,7 @@ impl Component for App {
                 true
             }
             Msg::Copied(done) => {
-                self.windows.shared.copied = Some(if done { Ok(()) } else { Err(()) });
+                self.overlays.shared.copied = Some(if done { Ok(()) } else { Err(()) });
                 self.copied_exercise(done);
                 true
             }
@@ -346,7 +346,7 @@ impl Component for App {
         };
         let scene = Scene {
             snapshot,
-            moving: &self.moving,
+            moving: &self.animation,
             selected: self.selection.node,
             view: match self.stage.view {
                 // Beside the editor, the selected node takes the place of the cards.
@@ -355,10 +355,10 @@ impl Component for App {
             },
             layout: self.stage.layout,
             density: self.stage.density,
-            text: f64::from(self.look.display.text) / 100.0 * larger,
+            text: f64::from(self.appearance.display.text) / 100.0 * larger,
             is_presenting: self.mode.is_presenting,
-            is_still: self.look.is_still,
-            is_dark: self.look.is_dark,
+            is_still: self.appearance.is_still,
+            is_dark: self.appearance.is_dark,
             matrix: &self.knowledge.matrix,
             order: self.knowledge.order,
             asked: self.selection.cell,
@@ -369,10 +369,10 @@ impl Component for App {
             range: self.selection.range,
             following: self.selection.rumor,
             charts: self.charts.seen(),
-            beside: self.beside.seen(),
+            beside: self.comparison.seen(),
         };
         let now = if self.session.is_moving() {
-            self.moving.frame().now
+            self.animation.frame().now
         } else {
             snapshot.now
         };
@@ -499,12 +499,12 @@ impl Component for App {
                                 } else {
                                     { story_caption(dispatch, &words, story.unwrap_or(&untold)) }
                                 }
-                                if let Some(label) = &self.offer { { welcome_back(dispatch, label) } }
+                                if let Some(label) = &self.last_run_offer { { welcome_back(dispatch, label) } }
                             </div>
                             if self.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
                             if writing.is_some() { { self.view_written_node() } }
                         }
-                        if let Some(at) = self.windows.menu {
+                        if let Some(at) = self.overlays.menu {
                             <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
                         }
                     </main>
@@ -521,7 +521,7 @@ impl Component for App {
                             strip={&self.strip}
                             panel={self.inspector.panel.clone()}
                             selected={self.selection.node}
-                            draft={self.sending.draft.clone()}
+                            draft={self.send_panel.draft.clone()}
                             title={self.session.title.clone()}
                             story={self.session.story.clone()}
                             switched={switched(self.session.history.beginning().choice(), &self.snapshot.choice)}
@@ -545,7 +545,7 @@ impl Component for App {
                             is_running={self.session.is_seeking()}
                             speed={playback.speed}
                             keeping={playback.keeping().map(AttrValue::from)}
-                            is_primary={self.voice.words.primary.is_none() && writing.is_none() && path.is_none()}
+                            is_primary={self.texts.words.primary.is_none() && writing.is_none() && path.is_none()}
                         />
                     }
                     if is_on_stage {
@@ -568,26 +568,26 @@ impl Component for App {
                         />
                     }
                 </div>
-                { match self.windows.dialog {
+                { match self.overlays.dialog {
                     None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
                     Some(Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs) => Html::default(),
-                    Some(Dialog::Display) => display_preferences_dialog(dispatch, self.look.display, self.stage.density),
+                    Some(Dialog::Display) => display_preferences_dialog(dispatch, self.appearance.display, self.stage.density),
                     Some(Dialog::Share(_) | Dialog::Code) if is_puzzle => self.view_share_puzzle(),
-                    Some(Dialog::Share(_)) if self.route.homework().is_some() => qr_code_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Share(_)) if self.route.homework().is_some() => qr_code_dialog(dispatch, &self.overlays.shared),
                     Some(Dialog::Share(_)) if place == Place::Check => self.view_share_check(),
-                    Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Share(_)) if self.sweep_in_sight().is_some() => share_sweep_dialog(dispatch, &self.overlays.shared),
                     Some(Dialog::Share(_)) if let Some(title) = self.roomless_title() => {
-                        share_screen_dialog(dispatch, title, &self.windows.shared)
+                        share_screen_dialog(dispatch, title, &self.overlays.shared)
                     }
-                    Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.windows.shared),
-                    Some(Dialog::Code) => qr_code_dialog(dispatch, &self.windows.shared),
+                    Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &self.overlays.shared),
+                    Some(Dialog::Code) => qr_code_dialog(dispatch, &self.overlays.shared),
                     Some(Dialog::Protocol) => html! { <ProtocolDialog {dispatch} now={snapshot.choice} /> },
                     Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
                     Some(Dialog::Commands) => commands_dialog(dispatch, None),
                 } }
                 { self.view_message() }
                 { picker(ctx) }
-                { live_region(&self.voice.spoken) }
+                { live_region(&self.texts.spoken) }
             </div>
         };
         let page = html! {
@@ -622,7 +622,7 @@ impl App {
             && address.scenario.is_none()
             && !browser::starts_clean()
         {
-            self.look_for_kept();
+            self.offer_last_run();
             self.refresh_words();
         }
 
@@ -632,7 +632,7 @@ impl App {
             self.go(place);
         }
         // Any other link is played once it has been opened.
-        let is_first_run = ["", &self.written].contains(&hash.trim_start_matches('#'));
+        let is_first_run = ["", &self.address_link].contains(&hash.trim_start_matches('#'));
         self.open_address(&hash, true);
         for note in &address.notes {
             self.add_note(note);
@@ -652,7 +652,8 @@ impl App {
             self.refresh_words();
         }
         // A visitor must have time to read what went wrong.
-        let greets = self.is_greeting && !self.look.is_still && self.bar.echo.refused().is_none();
+        let greets =
+            self.is_greeting && !self.appearance.is_still && self.bar.echo.refused().is_none();
         let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
         if greets || mode.is_playing && is_first_run && is_room_in_sight {
             self.play();
@@ -696,10 +697,10 @@ impl App {
 
     /// Returns what Escape does on the stage, unless something that is open takes the key.
     fn escape_from_stage(&self, event: &KeyboardEvent) -> Option<Action> {
-        let windows = &self.windows;
-        let is_taken = windows.dialog.is_some()
-            || windows.menu.is_some()
-            || windows.message.is_some()
+        let overlays = &self.overlays;
+        let is_taken = overlays.dialog.is_some()
+            || overlays.menu.is_some()
+            || overlays.message.is_some()
             || browser::focus_of(event) == keys::Focus::Field
             || browser::has(".popover[open], .thing-actions, .thing-note:not(.with-undo)");
         if !self.is_on_stage() || is_taken {
@@ -719,12 +720,15 @@ impl App {
     fn has_letter_shortcuts(&self) -> bool {
         let is_guided = self.route.has_lesson() || self.experiments.crowd.is_some();
         let has_no_prompt = self.mode.is_presenting || is_guided || !self.mode.has_command_bar();
-        has_no_prompt && self.look.display.shortcuts
+        has_no_prompt && self.appearance.display.shortcuts
     }
 
     /// Sends a letter that was typed outside a field to the command bar.
     fn type_into_bar(&self, letter: &str, focus: keys::Focus) -> Option<Action> {
-        if focus == keys::Focus::Field || !self.look.display.shortcuts || !self.place().has_room() {
+        if focus == keys::Focus::Field
+            || !self.appearance.display.shortcuts
+            || !self.place().has_room()
+        {
             return None;
         }
 
@@ -753,7 +757,7 @@ impl App {
             || event.alt_key() && keys::is_typed_with_alt(&key);
         let is_command = (event.ctrl_key() || event.meta_key()) && !is_typed;
         let is_roomless = !self.place().has_room() && !self.route.has_lesson();
-        let is_covered = self.windows.dialog.is_some() || self.windows.menu.is_some();
+        let is_covered = self.overlays.dialog.is_some() || self.overlays.menu.is_some();
         if !is_command
             && !is_covered
             && !event.alt_key()
@@ -766,11 +770,11 @@ impl App {
             return self.type_into_bar(&said, browser::focus_of(event));
         }
         match &*key {
-            "Escape" if self.windows.menu.is_some() => return Some(Action::Menu(None)),
-            "Escape" if self.windows.message.is_some() => return Some(Action::Catch(None)),
-            "Escape" if self.windows.dialog.is_some() => return Some(Action::Dialog(None)),
+            "Escape" if self.overlays.menu.is_some() => return Some(Action::Menu(None)),
+            "Escape" if self.overlays.message.is_some() => return Some(Action::Catch(None)),
+            "Escape" if self.overlays.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
-            "b" if self.windows.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
+            "b" if self.overlays.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
             "PageDown" | "b" if self.experiments.crowd.is_some() && !is_command && !is_covered => {
                 return self.crowd_key(&key, browser::focus_of(event));
             }
@@ -797,7 +801,7 @@ impl App {
         let selected = self.selection.node.and_then(|id| self.snapshot.node(id));
         let situation = KeyContext {
             focus: browser::focus_of(event),
-            has_shortcuts: self.look.display.shortcuts,
+            has_shortcuts: self.appearance.display.shortcuts,
             speed: self.session.playback.speed,
             is_presenting: self.mode.is_presenting,
             selected: selected.map(|node| {

@@ -7,7 +7,7 @@
 
 use std::fmt;
 
-use builder::{GraphBuilder, Place, Read, refusal};
+use builder::{GraphBuilder, Location, Read, refusal};
 
 use crate::base::english::{capital, counted};
 use crate::command::FIRST_PORT;
@@ -257,7 +257,7 @@ pub fn read(form: GraphForm, text: &str) -> Result<Graph, ImportError> {
         GraphForm::Unread(what) => {
             let advice = "save it as GraphML, or as CSV with the columns source and target";
             let why = format!("this is a graph in {what}, which is not supported; {advice}");
-            return Err(refusal(Place::File, why).in_text(text));
+            return Err(refusal(Location::File, why).in_text(text));
         }
     };
     let mut builder = GraphBuilder::default();

@@ -35,7 +35,7 @@ impl App {
             Action::Bar(action) => self.act_on_bar(action),
             Action::Time(action) => self.act_on_time(action),
             Action::Runs(action) => self.act_on_runs(action),
-            Action::OpenKept => self.open_kept(),
+            Action::OpenKept => self.open_last_run(),
             Action::GoOn => self.continue_without_limit(),
             Action::StopOpening => self.stop_opening(),
             Action::Present => {
@@ -134,13 +134,13 @@ impl App {
                 if let Some(at) = at {
                     self.select(Some(at.node));
                 }
-                self.windows.menu = at;
+                self.overlays.menu = at;
             }
             Action::View(view) => {
                 self.show_room();
                 self.show_view(view);
                 self.refresh();
-                if view == View::Compare && self.beside.seen().other.is_none() {
+                if view == View::Compare && self.comparison.seen().other.is_none() {
                     browser::focus("under-other".to_owned());
                 }
             }
@@ -173,19 +173,19 @@ impl App {
                 if let Some(page) = dialog.and_then(ExperimentPage::of) {
                     return self.go(Route::Experiment(page));
                 }
-                self.windows.dialog = dialog;
+                self.overlays.dialog = dialog;
                 // A link to this moment must not go stale while the window is open.
                 if matches!(dialog, Some(Dialog::Share(_) | Dialog::Code)) {
-                    self.windows.plays_on |= self.session.is_moving();
+                    self.overlays.plays_on |= self.session.is_moving();
                     self.session.pause();
-                    self.windows.shared.copied = None;
+                    self.overlays.shared.copied = None;
                     self.refresh_shared();
-                } else if std::mem::take(&mut self.windows.plays_on) {
+                } else if std::mem::take(&mut self.overlays.plays_on) {
                     self.play();
                 }
             }
             Action::Display(display) => {
-                self.look.display = display;
+                self.appearance.display = display;
                 self.apply_display();
                 browser::save_display(&display);
             }
@@ -223,7 +223,7 @@ impl App {
     }
 
     fn act_on_time(&mut self, action: TimeAction) {
-        self.voice.notes.clear();
+        self.texts.notes.clear();
         self.close_message();
         match action {
             TimeAction::Toggle if self.session.is_moving() || self.session.is_seeking() => {
@@ -242,7 +242,7 @@ impl App {
                 }
             }
             TimeAction::StepRound => {
-                self.voice.words = crate::page::notices::Words::default();
+                self.texts.words = crate::page::notices::Words::default();
                 // If it fails, the command bar says why.
                 let _ = self.seek_until(&Until::Rounds(1));
             }
@@ -277,7 +277,7 @@ impl App {
             }
             RunAction::Compare(other) => self.compare_with(other),
             RunAction::Vary(side, line) => self.vary(side, &line),
-            RunAction::BringBack(place) => self.open_kept_at(&place),
+            RunAction::BringBack(key) => self.open_stored_run(&key),
         }
     }
 
@@ -298,14 +298,14 @@ impl App {
     fn act_on_draft(&mut self, action: DraftAction) {
         match action {
             DraftAction::Write(text) => {
-                self.sending.draft.text = text.into();
-                self.sending.delivered = None;
+                self.send_panel.draft.text = text.into();
+                self.send_panel.delivered = None;
                 self.refresh_panel();
             }
             DraftAction::About(node) => {
                 if let Some(node) = self.snapshot.node(node) {
-                    self.sending.draft.text = node.message().over_lines().into();
-                    self.sending.delivered = None;
+                    self.send_panel.draft.text = node.message().over_lines().into();
+                    self.send_panel.delivered = None;
                     self.refresh_panel();
                 }
             }
@@ -321,7 +321,7 @@ impl App {
     pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) -> Option<ParkedRun> {
         match Session::scenario(scenario, seed) {
             Ok(session) => {
-                self.voice.notes.clear();
+                self.texts.notes.clear();
                 let left = self.begin(session);
                 self.say_how_to_get_back();
                 Some(left)
@@ -384,15 +384,15 @@ impl App {
         self.is_greeting = false;
         self.writing.forget_run();
         self.session.playback.speed = speed;
-        self.windows.menu = None;
-        self.voice.is_task_done = false;
+        self.overlays.menu = None;
+        self.texts.is_task_done = false;
         self.story.forget_run(true);
         self.selection.range = None;
         self.selection.rumor_chosen_under = None;
         self.charts.forget();
         self.lanes.forget();
         self.lanes.aspect = std::rc::Rc::default();
-        self.beside = super::comparison::ComparedRuns::default();
+        self.comparison = super::comparison::ComparedRuns::default();
         if is_another && !self.mode.is_embedded {
             self.show_view(View::Both);
         }

@@ -60,7 +60,7 @@ pub(super) struct ChartState {
     /// The later rumors with the same news that are part of it.
     repeats: Vec<u64>,
     /// The replay of that rumor from its beginning.
-    pub(super) retelling: Option<RumorReplay>,
+    pub(super) rumor_replay: Option<RumorReplay>,
     /// A rumor that has no beginning, as its replay has shown.
     without_beginning: Option<(RunId, u64)>,
     /// The progress of the replay, in percent.
@@ -214,12 +214,12 @@ impl App {
             return;
         }
         let spread = charts.spread.as_ref().filter(|_| !is_all);
-        let purposed = SeedsKey {
+        let seeds_key = SeedsKey {
             run: history.current().id,
             commands: live.commands().len(),
             rumor: spread.map(|spread| spread.rumor),
         };
-        if charts.job.take_if(|(of, _)| *of != purposed).is_some() {
+        if charts.job.take_if(|(of, _)| *of != seeds_key).is_some() {
             charts.band = None;
         }
         if charts.job.is_none() {
@@ -336,25 +336,28 @@ impl App {
         let of = cut.map(|spread| (run.id, spread.rumor));
         // Such a rumor has no beginning: a message was edited.
         let of = of.filter(|of| charts.without_beginning != Some(*of));
-        if charts.retelling.as_ref().map(RumorReplay::of) == of {
+        if charts.rumor_replay.as_ref().map(RumorReplay::of) == of {
             return;
         }
         let heading = of.and_then(|(_, rumor)| charts.rumors.get(rumor));
-        charts.retelling = heading.and_then(|heading| {
+        charts.rumor_replay = heading.and_then(|heading| {
             RumorReplay::new(run.id, history.beginning().clone(), run.live(), heading)
         });
-        charts.retold = charts.retelling.as_ref().map(|_| 0);
+        charts.retold = charts.rumor_replay.as_ref().map(|_| 0);
     }
 
     /// Shows the progress of the replay of a rumor, or its result.
     pub(super) fn show_rumor_replay(&mut self, is_told: bool) {
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
-        let retelling = charts.retelling.take_if(|_| is_told);
-        charts.retold = charts.retelling.as_ref().map(|replay| replay.percent(live));
-        if let Some(retelling) = retelling {
-            let of = retelling.of();
-            let spread = retelling.told();
+        let rumor_replay = charts.rumor_replay.take_if(|_| is_told);
+        charts.retold = charts
+            .rumor_replay
+            .as_ref()
+            .map(|replay| replay.percent(live));
+        if let Some(rumor_replay) = rumor_replay {
+            let of = rumor_replay.of();
+            let spread = rumor_replay.told();
             charts.without_beginning = (!spread.is_whole).then_some(of);
             charts.follow(Some(spread));
             self.refresh_charts();
@@ -394,13 +397,13 @@ impl App {
                     whole + whole * SEEDS_MARGIN / 100
                 }
             };
-            let purposed = SeedsKey {
+            let seeds_key = SeedsKey {
                 run: current.id,
                 commands: live.commands().len(),
                 rumor: spread.map(|spread| spread.rumor),
             };
             match BandJob::new(live, spread, Span::from_micros(whole)) {
-                Ok(job) => self.charts.job = Some((purposed, Job::of(job))),
+                Ok(job) => self.charts.job = Some((seeds_key, Job::of(job))),
                 Err(why) => {
                     self.say(format!("Other seeds cannot be compared: {why}."));
                     self.charts.seeds = SeedRunsStatus::Refused(why);

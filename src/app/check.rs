@@ -80,7 +80,7 @@ impl App {
 
     pub(super) fn view_share_check(&self) -> Html {
         let window = self.experiments.safety.as_ref();
-        let copied = self.windows.shared.copied;
+        let copied = self.overlays.shared.copied;
         window.map_or_else(Html::default, |it| {
             share_check_dialog(&self.dispatch, it, copied)
         })

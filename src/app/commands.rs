@@ -50,7 +50,7 @@ impl App {
         let before = self.session.run().settings().ttl();
         self.apply_all(&format!("watercooler set ttl {ttl}; watercooler {line}"));
         self.add_to_echo(&format!("with set ttl {ttl}"));
-        self.voice.notes.push(format!(
+        self.texts.notes.push(format!(
             "a TTL of {before} would not reach everyone, so it is now {ttl}"
         ));
     }
@@ -120,14 +120,14 @@ impl App {
         }
 
         let line = &self.session.run().usual_line(line);
-        self.offer = None;
-        self.voice.notes.clear();
+        self.last_run_offer = None;
+        self.texts.notes.clear();
         let verb = |line: &str| {
             let line = line.trim_start_matches("watercooler ");
             line.split(' ').next().unwrap_or_default().to_lowercase()
         };
         let is_task = |(_, task)| verb(task) == verb(line);
-        self.voice.is_task_done |= self.voice.task.is_some_and(is_task);
+        self.texts.is_task_done |= self.texts.task.is_some_and(is_task);
         self.bar.echo = match parse(line) {
             Ok(None) => Echo::Idle,
             Err(e) => Echo::Refused(format!("{}: {e}", printable(line)).into()),
@@ -186,7 +186,7 @@ impl App {
                         return self.say_echo();
                     }
                     (Statement::Help(verb), None) => {
-                        self.windows.dialog =
+                        self.overlays.dialog =
                             Some(verb.map_or(Dialog::Commands, |_| Dialog::Help(verb)));
                         Ok("explained the commands".to_owned())
                     }
@@ -230,7 +230,7 @@ impl App {
             && let Some(Objection { sentence, commands }) =
                 Timing::of(self.session.run()).objection(config)
         {
-            self.voice.notes.push(format!("{sentence} Try: {commands}"));
+            self.texts.notes.push(format!("{sentence} Try: {commands}"));
         }
     }
 
@@ -316,7 +316,7 @@ impl App {
     pub(super) fn send_command(&self) -> Result<(NodeId, Command), String> {
         let selected = self.selection.node;
         let id = selected.ok_or("choose a node to deliver it to")?;
-        let message = WireMessage::read(&self.sending.draft.text)?.message;
+        let message = WireMessage::read(&self.send_panel.draft.text)?.message;
         let port = id.port().ok_or("choose a node of the room")?;
         let target = Target::Node(NodeRef::Port(port));
         Ok((id, Command::Send { target, message }))
@@ -331,7 +331,7 @@ impl App {
         let run = self.session.run();
         if run.commands().len() > before.commands().len() {
             let of = self.session.history.current().id;
-            self.sending.delivered = snapshot::happened(&before, run, id)
+            self.send_panel.delivered = snapshot::happened(&before, run, id)
                 .ok()
                 .map(|happened| (of, run.now(), Rc::new(happened)));
         }

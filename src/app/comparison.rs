@@ -35,7 +35,7 @@ pub(super) struct ComparedRuns {
     /// The current run at the last update.
     current: Option<RunId>,
     other: Option<Other>,
-    comparison: Rc<Comparison>,
+    shown: Rc<Comparison>,
     pub(super) refused: AttrValue,
 }
 
@@ -46,7 +46,7 @@ struct Other {
     follower: Follower,
     snapshotter: Snapshotter,
     snapshot: Rc<Snapshot>,
-    moving: Animation,
+    animation: Animation,
     /// The failures in the current run and in the other one.
     absences: [Absences; 2],
     /// The commands in which they differ, as a sentence, with the number of commands each had then, planned ones included.
@@ -66,7 +66,7 @@ impl Other {
             snapshot: snapshotter.snapshot(follower.simulation(), 0),
             follower,
             snapshotter,
-            moving: Animation::default(),
+            animation: Animation::default(),
             absences: Default::default(),
             setting: None,
             difference: None,
@@ -160,8 +160,8 @@ impl ComparedRuns {
     pub(super) fn seen(&self) -> stage::ComparisonData<'_> {
         let other = self.other.as_ref();
         stage::ComparisonData {
-            comparison: &self.comparison,
-            other: other.map(|other| (&other.snapshot, &other.moving)),
+            comparison: &self.shown,
+            other: other.map(|other| (&other.snapshot, &other.animation)),
             refused: &self.refused,
         }
     }
@@ -218,7 +218,7 @@ impl App {
     pub(super) fn can_compare(&self) -> bool {
         self.stage.view == View::Compare
             || self.session.history.runs().len() > 1
-            || self.keeper.has_others()
+            || self.stored_runs.has_others()
     }
 
     /// Updates the comparison if it is visible.
@@ -226,7 +226,7 @@ impl App {
         if self.stage.view != View::Compare {
             return;
         }
-        self.beside.choose(&self.session.history);
+        self.comparison.choose(&self.session.history);
         let is_moving = self.session.is_moving();
         self.advance_other_run(if is_moving { 0.0 } else { PAUSED_BUDGET_MS });
         let history = &self.session.history;
@@ -236,7 +236,7 @@ impl App {
         let mut comparison = Comparison {
             places: (
                 place(current.id).unwrap_or(0),
-                self.beside.wanted.and_then(place),
+                self.comparison.wanted.and_then(place),
             ),
             lines: vec![CoverageCurve::of(&current.name, current.live())],
             now: history.simulation().now(),
@@ -244,7 +244,7 @@ impl App {
             ..Comparison::default()
         };
         comparison.runs = runs;
-        if let Some(other) = &mut self.beside.other {
+        if let Some(other) = &mut self.comparison.other {
             let follower = &other.follower;
             if follower.simulation().now() < other.snapshot.now {
                 other.snapshotter.forget();
@@ -271,21 +271,21 @@ impl App {
                 comparison.parted_at = Some(at);
             }
         }
-        keep_if_equal(&mut self.beside.comparison, comparison);
+        keep_if_equal(&mut self.comparison.shown, comparison);
         self.refresh_other_frame();
     }
 
     pub(super) fn refresh_other_frame(&self) {
-        if let Some(other) = &self.beside.other {
+        if let Some(other) = &self.comparison.other {
             other
-                .moving
+                .animation
                 .show(self.frame_of(other.follower.simulation()));
         }
     }
 
     /// Lets the other run follow the current one for some milliseconds, but at least for one slice of work.
     pub(super) fn advance_other_run(&mut self, budget_ms: f64) {
-        if let Some(other) = &mut self.beside.other {
+        if let Some(other) = &mut self.comparison.other {
             let stopwatch = Stopwatch::start();
             other.follow(&self.session.history, &|| stopwatch.is_over(budget_ms));
         }
@@ -293,7 +293,7 @@ impl App {
 
     /// Compares the current run with another.
     pub(super) fn compare_with(&mut self, other: RunId) {
-        self.beside.wanted = Some(other);
+        self.comparison.wanted = Some(other);
         self.show_view(View::Compare);
         self.refresh();
     }
@@ -301,7 +301,7 @@ impl App {
     /// Restarts the run with these lines added, as the current run or as the other one, and compares the two.
     pub(super) fn vary(&mut self, side: Side, lines: &str) {
         self.session.pause();
-        self.beside.refused = AttrValue::default();
+        self.comparison.refused = AttrValue::default();
         let before = self.session.history.current().id;
         let history = &mut self.session.history;
         let varied = read(lines).and_then(|added| match side {
@@ -316,9 +316,9 @@ impl App {
             Ok((name, other)) => {
                 if side == Side::Other
                     || self.stage.view != View::Compare
-                    || self.beside.wanted.is_none()
+                    || self.comparison.wanted.is_none()
                 {
-                    self.beside.wanted = Some(other);
+                    self.comparison.wanted = Some(other);
                 }
                 self.show_view(View::Compare);
                 let done = format!("watercooler {lines}: from the start, in run {name}");
@@ -331,9 +331,9 @@ impl App {
                 }
             }
             Err(why) => {
-                self.beside.refused = format!("{lines}: {why}").into();
+                self.comparison.refused = format!("{lines}: {why}").into();
                 self.refresh();
-                return self.say(self.beside.refused.clone());
+                return self.say(self.comparison.refused.clone());
             }
         }
         self.say_echo();

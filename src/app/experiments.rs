@@ -127,7 +127,7 @@ impl App {
 
     /// The page of an experiment.
     pub(super) fn view_page(&self, page: &ExperimentPage) -> Html {
-        let (dispatch, all, look) = (&self.dispatch, &self.experiments, &self.look);
+        let (dispatch, all, look) = (&self.dispatch, &self.experiments, &self.appearance);
         let content = match page.dialog {
             Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
             Dialog::Contest => all
@@ -259,7 +259,7 @@ impl App {
     /// Opens one run of an experiment in the playground.
     pub(super) fn open_one_run(&mut self, text: Option<String>) {
         let text = text.unwrap_or_default();
-        let written = self.written.clone();
+        let written = self.address_link.clone();
         let from = super::sharing::OpenedFrom::File("that run".to_owned());
         self.begin_opening(Loader::file("run.txt", &text), from, written);
     }

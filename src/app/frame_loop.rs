@@ -34,7 +34,7 @@ const AT_ONCE_BUDGET_MS: f64 = 15.0;
 /// could read a message about it.
 const LONG_SEEK_MS: f64 = 300.0;
 /// The computing time per frame for the other run of a comparison during playback.
-const BESIDE_BUDGET_MS: f64 = 10.0;
+const OTHER_RUN_BUDGET_MS: f64 = 10.0;
 /// The interval at which the link for static/stopped.js is updated during playback, in milliseconds.
 const CRASH_LINK_MS: f64 = 5_000.0;
 
@@ -69,9 +69,9 @@ impl App {
             self.workers.close();
         }
         let has_to_draw = self.session.is_moving() || self.is_opening() || is_working;
-        if has_to_draw && self.pace.animation.is_none() {
+        if has_to_draw && self.pace.next_frame.is_none() {
             let link = ctx.link().clone();
-            self.pace.animation = Some(request_animation_frame(move |now_ms| {
+            self.pace.next_frame = Some(request_animation_frame(move |now_ms| {
                 link.send_message(Msg::Frame(now_ms));
             }));
         }
@@ -80,7 +80,7 @@ impl App {
     /// Marks the page's root while something is in progress that ends by itself, such as a seek.
     /// End-to-end tests wait for that instead of a fixed time.
     pub(super) fn mark_busy(&self) {
-        let is_busy = self.pace.animation.is_some() && !self.session.playback.is_playing;
+        let is_busy = self.pace.next_frame.is_some() && !self.session.playback.is_playing;
         browser::mark_root("data-busy", is_busy);
     }
 
@@ -103,7 +103,7 @@ impl App {
             self.apply_next();
         } else if self.session.playback.is_playing
             && !self.pace.is_waiting
-            && self.windows.message.is_none()
+            && self.overlays.message.is_none()
         {
             self.play_on(now_ms, &stopwatch);
             if self.session.run().mistakes() != self.writing.mistakes {
@@ -112,7 +112,7 @@ impl App {
         } else {
             return self.is_working() && self.work(now_ms, &stopwatch);
         }
-        self.advance_other_run(BESIDE_BUDGET_MS);
+        self.advance_other_run(OTHER_RUN_BUDGET_MS);
         let has_changed_place = was_live != self.session.history.is_live();
         if has_changed_place
             || !self.session.is_moving()
@@ -206,12 +206,12 @@ impl App {
         let known = self.session.notes.len();
         let passing = self.session.advance(&|| stopwatch.is_over(budget_ms));
         let new = &self.session.notes[known..];
-        self.voice.notes.extend_from_slice(new);
+        self.texts.notes.extend_from_slice(new);
         match passing {
             Progress::GoesOn => Ok(()),
             Progress::Asks => {
                 self.refresh_words();
-                self.say(self.voice.words.text.clone());
+                self.say(self.texts.words.text.clone());
                 Ok(())
             }
             Progress::Over | Progress::GoalReached | Progress::Ended => {
@@ -434,7 +434,7 @@ impl App {
         self.pace.seek_since_ms = None;
         self.pace.is_unseen = self.session.history.is_seeking();
         if !self.pace.is_unseen {
-            self.voice.words = Words::default();
+            self.texts.words = Words::default();
         }
         self.refresh();
     }

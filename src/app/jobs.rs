@@ -17,7 +17,7 @@ enum Work {
     /// The other run of a comparison, and the search for the first difference.
     Comparison,
     /// The replay of a rumor.
-    Retelling,
+    RumorReplay,
     /// The state of the run in which a rumor began.
     Beginning,
     /// The failures in copies of the run.
@@ -37,7 +37,7 @@ impl Work {
     fn budget_ms(self) -> f64 {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
-            Self::Retelling | Self::Rooms => 12.0,
+            Self::RumorReplay | Self::Rooms => 12.0,
             Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
@@ -54,7 +54,7 @@ impl App {
         let has_rumor = has_curves || self.stage.view == View::Tree;
         let all = [
             (job.is_some_and(|job| job.is_running()), Work::Experiment),
-            (self.beside.is_working(), Work::Comparison),
+            (self.comparison.is_working(), Work::Comparison),
             (is_hunting, Work::Bugs),
             (
                 self.lesson
@@ -64,7 +64,10 @@ impl App {
                 Work::Puzzle,
             ),
             (self.writing.is_trying(), Work::Rooms),
-            (has_rumor && charts.retelling.is_some(), Work::Retelling),
+            (
+                has_rumor && charts.rumor_replay.is_some(),
+                Work::RumorReplay,
+            ),
             (has_curves && charts.looking_back.is_some(), Work::Beginning),
             (has_curves && charts.is_trying_failures(), Work::Failures),
             (
@@ -98,11 +101,11 @@ impl App {
                     !job.is_running()
                 })
             }
-            Work::Comparison => self.beside.work(history, &is_late),
-            Work::Retelling => {
+            Work::Comparison => self.comparison.work(history, &is_late),
+            Work::RumorReplay => {
                 let live = history.current().live();
-                let retelling = charts.retelling.as_mut();
-                retelling.is_none_or(|retelling| retelling.work(live, &is_late))
+                let rumor_replay = charts.rumor_replay.as_mut();
+                rumor_replay.is_none_or(|rumor_replay| rumor_replay.work(live, &is_late))
             }
             Work::Beginning => charts.look_back(history, &is_late),
             Work::Failures => {
@@ -136,7 +139,7 @@ impl App {
             Work::Puzzle => self.refresh(),
             Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
-            Work::Retelling => self.show_rumor_replay(is_done),
+            Work::RumorReplay => self.show_rumor_replay(is_done),
             Work::Failures => self.show_failures(is_done),
             Work::Seeds => self.show_seeds(is_done),
         }

@@ -92,8 +92,8 @@ impl App {
     }
 
     pub(super) fn open_lesson(&mut self, lesson: OpenLesson) {
-        self.voice.notes.clear();
-        self.voice.announcer = Announcer::default();
+        self.texts.notes.clear();
+        self.texts.announcer = Announcer::default();
         self.lesson.problems = Rc::default();
         self.lesson.open = Some(lesson);
         self.follow_cues(vec![Cue::Begin]);
@@ -312,7 +312,7 @@ impl App {
                 view={lesson.view.clone()}
                 step_context={&lesson.step_context}
                 figure={lesson.figure.clone()}
-                animation={self.moving.clone()}
+                animation={self.animation.clone()}
                 file_errors={&lesson.problems}
                 refusal={self.bar.echo.refused().map(str::to_owned)}
                 is_motion_reduced={scene.is_still}
@@ -350,8 +350,8 @@ impl App {
         };
         shown.extend(self.bar.echo.refused().map(str::to_owned));
 
-        if let Some(news) = self.voice.announcer.news(shown) {
-            self.voice.spoken = news.into();
+        if let Some(news) = self.texts.announcer.news(shown) {
+            self.texts.spoken = news.into();
         }
     }
 

@@ -37,7 +37,7 @@ impl App {
                 });
             }
             MessageAction::Copy(number) => {
-                if let Some(open) = &self.windows.message {
+                if let Some(open) = &self.overlays.message {
                     self.open_message(Opening {
                         number,
                         ..open.opening.clone()
@@ -66,8 +66,8 @@ impl App {
         };
 
         self.story.room.open_message = Some(opening.number);
-        self.windows.shared.copied = None;
-        self.windows.message = Some(OpenMessage {
+        self.overlays.shared.copied = None;
+        self.overlays.message = Some(OpenMessage {
             opening,
             view: Rc::new(view),
             revision: self.revision(),
@@ -77,7 +77,7 @@ impl App {
 
     /// Closes the open message and returns it. Playback goes on without a leap.
     pub(super) fn close_message(&mut self) -> Option<Rc<MessageView>> {
-        let open = self.windows.message.take()?;
+        let open = self.overlays.message.take()?;
         self.story.room.open_message = None;
         if self.session.playback.is_playing {
             self.session.playback.play();
@@ -90,7 +90,7 @@ impl App {
     pub(super) fn refresh_message(&mut self) {
         let revision = self.revision();
         if let Some(open) = self
-            .windows
+            .overlays
             .message
             .as_ref()
             .filter(|open| open.revision != revision)
@@ -100,7 +100,7 @@ impl App {
     }
 
     pub(super) fn view_message(&self) -> Html {
-        let Some(open) = &self.windows.message else {
+        let Some(open) = &self.overlays.message else {
             return Html::default();
         };
 
@@ -112,7 +112,7 @@ impl App {
                 has_actions={!self.route.has_lesson()}
                 can_send={self.has_inspector()}
                 does_time_wait={self.session.playback.is_playing}
-                copy_result={self.windows.shared.copied}
+                copy_result={self.overlays.shared.copied}
             />
         }
     }

@@ -96,7 +96,7 @@ impl App {
         }
 
         if shrinks {
-            self.voice
+            self.texts
                 .notes
                 .push("this is the small room again; Undo brings the large one back".to_owned());
         }

@@ -268,7 +268,7 @@ impl App {
             return Vec::new();
         }
 
-        let (frame, nodes) = (self.moving.frame(), &self.snapshot.nodes);
+        let (frame, nodes) = (self.animation.frame(), &self.snapshot.nodes);
         let message = |(number, label): &(u64, String)| {
             let dot = frame.dots.iter().find(|dot| dot.number == *number)?;
             Some(format!(
@@ -282,7 +282,7 @@ impl App {
             "{} left",
             counted(self.lesson.puzzle_view.moves_left as u64, "move")
         )];
-        texts.extend(self.moving.titles().iter().filter_map(message));
+        texts.extend(self.animation.titles().iter().filter_map(message));
         texts
     }
 
@@ -290,7 +290,7 @@ impl App {
     pub(super) fn shared_moves(&self) -> Option<String> {
         let moves = self
             .own_solution()
-            .filter(|_| self.windows.dialog == Some(SHARE_SOLUTION))?;
+            .filter(|_| self.overlays.dialog == Some(SHARE_SOLUTION))?;
         Some(format!("moves={moves}"))
     }
 
@@ -310,7 +310,7 @@ impl App {
             &self.dispatch,
             self.own_solution().is_some(),
             self.shared_moves().is_some(),
-            &self.windows.shared,
+            &self.overlays.shared,
         )
     }
 

@@ -55,7 +55,7 @@ impl App {
             browser::report(summary.time_us, summary.coverage, summary.sent);
         }
         let mut strip = timeline::strip(&self.session.history);
-        strip.before = self.keeper.before().map(str::to_owned);
+        strip.before = self.stored_runs.before().map(str::to_owned);
         keep_if_equal(&mut self.strip, strip);
         self.refresh_lesson();
         self.refresh_following();
@@ -103,9 +103,9 @@ impl App {
         let simulation = self.session.run();
         if self.stage.view == View::Compare {
             let panel = &mut self.inspector.panel;
-            keep_if_equal(&mut panel.kept, self.keeper.others().collect());
-            panel.kept_newer = self.keeper.newer;
-            panel.is_storage_refused = self.keeper.is_refused();
+            keep_if_equal(&mut panel.kept, self.stored_runs.others().collect());
+            panel.kept_newer = self.stored_runs.newer;
+            panel.is_storage_refused = self.stored_runs.is_refused();
             panel.runs = Rc::new(timeline::runs(&self.session.history));
         }
         if !self.inspector.is_open && !is_writing {
@@ -183,11 +183,11 @@ impl App {
     /// Updates what the handwritten message would do, and what it has done.
     fn refresh_draft(&mut self) {
         let (simulation, command) = (self.session.run(), self.send_command());
-        let draft = &mut self.sending.draft;
+        let draft = &mut self.send_panel.draft;
         // The effect of a delivery stays visible until the user goes back before it or to another run.
         let (run, now) = (self.session.history.current().id, simulation.now());
         let delivered = self
-            .sending
+            .send_panel
             .delivered
             .as_ref()
             .filter(|(of, at, happened)| {
@@ -276,14 +276,14 @@ impl App {
         let run = self.session.run();
         if let Some(puzzle) = &self.lesson.puzzle {
             let mut frame = self.frame_of(run);
-            self.moving
+            self.animation
                 .set_titles(puzzle.label_messages(run, &mut frame));
-            return self.moving.show(frame);
+            return self.animation.show(frame);
         }
         let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
         if has_picture {
             let followed = self.followed_news().map(|news| news.origin);
-            self.moving.set_titles(if self.route.has_lesson() {
+            self.animation.set_titles(if self.route.has_lesson() {
                 self.lesson_titles()
             } else if self.story.room.exchange.is_some() {
                 Vec::new()
@@ -291,7 +291,7 @@ impl App {
                 playground_titles(run, followed)
             });
         }
-        self.moving.show(if has_picture {
+        self.animation.show(if has_picture {
             self.frame_of(run)
         } else {
             // In other views only the clock moves.
@@ -310,14 +310,14 @@ impl App {
     }
 
     pub(super) fn refresh_shared(&mut self) {
-        let extent = match self.windows.dialog {
+        let extent = match self.overlays.dialog {
             Some(Dialog::Share(extent)) => extent,
             Some(Dialog::Code) => Extent::default(),
             _ => return,
         };
-        let copied = self.windows.shared.copied;
-        self.windows.shared = self.share(extent);
-        self.windows.shared.copied = copied;
+        let copied = self.overlays.shared.copied;
+        self.overlays.shared = self.share(extent);
+        self.overlays.shared.copied = copied;
     }
 
     // -- words --
@@ -328,10 +328,10 @@ impl App {
             return;
         }
         if let Some(words) = self.progress_caption() {
-            self.voice.words = words;
+            self.texts.words = words;
             return;
         }
-        self.voice.task = self.open_task();
+        self.texts.task = self.open_task();
         if is_playing && self.story.teller.shown().is_some() {
             return;
         }
@@ -389,13 +389,13 @@ impl App {
             offer,
             ..Story::plain(text)
         });
-        self.voice.words.notes = notes;
+        self.texts.words.notes = notes;
     }
 
     /// Returns the caption with the notes on what was opened that it does not contain already.
     pub(super) fn caption_with_notes(&self) -> Words {
-        let mut words = self.voice.words.clone();
-        let later = self.voice.notes.iter().map(|note| capital(note) + ".");
+        let mut words = self.texts.words.clone();
+        let later = self.texts.notes.iter().map(|note| capital(note) + ".");
         for note in std::mem::take(&mut words.notes).into_iter().chain(later) {
             if !words.text.contains(&note) && !words.notes.contains(&note) {
                 words.notes.push(note);
@@ -436,7 +436,7 @@ impl App {
     /// Tells screen readers a text. A lesson has [its own words](Self::announce_lesson), which nothing may cut short.
     pub(super) fn say(&mut self, text: impl Into<AttrValue>) {
         if !self.route.has_lesson() {
-            self.voice.spoken = text.into();
+            self.texts.spoken = text.into();
         }
     }
 
@@ -467,7 +467,7 @@ impl App {
     }
 
     pub(super) fn apply_display(&mut self) {
-        let (look, is_presenting) = (&mut self.look, self.mode.is_presenting);
+        let (look, is_presenting) = (&mut self.appearance, self.mode.is_presenting);
         look.is_still = look.display.still || browser::prefers("(prefers-reduced-motion: reduce)");
         look.is_dark = match look.display.theme {
             // Dark colours look washed out on projectors.

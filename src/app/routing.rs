@@ -27,7 +27,7 @@ const NEAR_ROOMS: u32 = 3;
 
 /// The current entry in the browser's history, and the rooms of the others.
 #[derive(Default)]
-pub(super) struct Entries {
+pub(super) struct Navigation {
     /// The options of the route that the entry stands for.
     options: String,
     query: String,
@@ -41,7 +41,7 @@ pub(super) struct Entries {
     plays_on: bool,
 }
 
-impl Entries {
+impl Navigation {
     pub(super) fn new() -> Self {
         Self {
             room: browser::room_of_entry().unwrap_or(0),
@@ -79,8 +79,8 @@ impl App {
     }
 
     fn close_screen(&mut self, next: &Route) {
-        self.windows.dialog = None;
-        self.windows.menu = None;
+        self.overlays.dialog = None;
+        self.overlays.menu = None;
         self.close_experiment();
         if next.experiment() != Some(&CROWD_PAGE) {
             self.story.crowd_title = None;
@@ -129,7 +129,7 @@ impl App {
             Place::Check => self.open_check(),
             _ => {}
         }
-        if place.has_room() && take(&mut self.entries.plays_on) {
+        if place.has_room() && take(&mut self.navigation.plays_on) {
             self.play();
         }
         self.say(match &self.route {
@@ -140,7 +140,7 @@ impl App {
         });
 
         if let Some(showcase) = self.route.showcase() {
-            self.offer = None;
+            self.last_run_offer = None;
             self.load(showcase.index, None);
             self.show_view(View::Both);
         }
@@ -150,14 +150,14 @@ impl App {
     /// Pauses the run, if it is in sight, until the user comes back to it.
     fn hold_run(&mut self) {
         if self.place().has_room() {
-            self.entries.plays_on = self.session.playback.is_playing;
+            self.navigation.plays_on = self.session.playback.is_playing;
             self.session.pause();
         }
     }
 
     /// Goes to a place with the room, and leaves the run paused.
     pub(super) fn go_paused(&mut self, place: Place) {
-        self.entries.plays_on = false;
+        self.navigation.plays_on = false;
         self.go(place);
     }
 
@@ -172,11 +172,11 @@ impl App {
     pub(super) fn choose_scenario(&mut self, scenario: usize) {
         let is_from_lesson = self.route.has_lesson();
         // It may have been chosen in a dialog.
-        self.windows.dialog = None;
-        self.offer = None;
+        self.overlays.dialog = None;
+        self.last_run_offer = None;
         self.hold_run();
         self.settle();
-        let was_playing = take(&mut self.entries.plays_on);
+        let was_playing = take(&mut self.navigation.plays_on);
 
         let left = if is_from_lesson {
             self.leave_lesson_for(scenario)
@@ -188,14 +188,14 @@ impl App {
             self.go(Place::Playground);
         }
         if !self.mode.is_embedded {
-            self.entries
-                .leave_room(left, was_playing, self.entries.room + 1);
-            self.entries.chosen = Some(scenario);
-            self.written = self.session.link(Extent::Moment, None);
+            self.navigation
+                .leave_room(left, was_playing, self.navigation.room + 1);
+            self.navigation.chosen = Some(scenario);
+            self.address_link = self.session.link(Extent::Moment, None);
         }
 
         // After a lesson it runs, unless the user wants no motion or could not stop it.
-        if is_from_lesson && !self.look.is_still && self.mode.has_transport() {
+        if is_from_lesson && !self.appearance.is_still && self.mode.has_transport() {
             self.play();
             self.say(format!("{}, running.", self.session.title));
         } else if !is_from_lesson && self.showcase().is_some() {
@@ -227,8 +227,8 @@ impl App {
     fn follow_history(&mut self) {
         let (query, hash) = (browser::query(), browser::hash());
         let (address, link) = (Address::read(&query), hash.trim_start_matches('#'));
-        let is_elsewhere = query != self.entries.query;
-        let other_room = browser::room_of_entry().filter(|room| *room != self.entries.room);
+        let is_elsewhere = query != self.navigation.query;
+        let other_room = browser::room_of_entry().filter(|room| *room != self.navigation.room);
         let is_room_back = other_room.map(|room| self.return_to_room(room, address.scenario));
 
         if link.starts_with(CHECK) || link.starts_with(LESSON) {
@@ -240,7 +240,7 @@ impl App {
             self.go(address.route);
             if is_room_back {
                 // The browser may yet report the entry's link, which is no newer than the room.
-                link.clone_into(&mut self.written);
+                link.clone_into(&mut self.address_link);
             } else {
                 self.open_address(&hash, true);
             }
@@ -261,39 +261,40 @@ impl App {
         }
         self.hold_run();
 
-        let Some((parked, plays_on)) = self.entries.parked.remove(&number) else {
+        let Some((parked, plays_on)) = self.navigation.parked.remove(&number) else {
             let left = self.load(scenario.unwrap_or(0), None);
-            let was_playing = take(&mut self.entries.plays_on);
-            self.entries.leave_room(left, was_playing, number);
+            let was_playing = take(&mut self.navigation.plays_on);
+            self.navigation.leave_room(left, was_playing, number);
             return false;
         };
 
         let left = self.resume(parked);
-        self.entries
-            .leave_room(Some(left), self.entries.plays_on, number);
-        self.entries.plays_on = plays_on;
+        self.navigation
+            .leave_room(Some(left), self.navigation.plays_on, number);
+        self.navigation.plays_on = plays_on;
         self.bar.echo = Echo::Done(format!("back in {}", self.session.title).into());
         true
     }
 
     fn link_in_address(&self) -> &str {
-        let is_worth_it = self.is_own_run() && self.written.len() <= ADDRESS_CHARS_MAX;
-        if is_worth_it { &self.written } else { "" }
+        let is_worth_it = self.is_own_run() && self.address_link.len() <= ADDRESS_CHARS_MAX;
+        if is_worth_it { &self.address_link } else { "" }
     }
 
     /// Takes the current entry in the browser's history for that of the route and the room.
     pub(super) fn note_entry(&mut self) {
-        self.entries.options = self.route.options();
-        self.entries.query = browser::query();
+        self.navigation.options = self.route.options();
+        self.navigation.query = browser::query();
         if !self.mode.is_embedded {
-            browser::set_room_of_entry(self.entries.room);
+            browser::set_room_of_entry(self.navigation.room);
         }
     }
 
     /// Adds an entry to the browser's history if the route has changed, or a scenario was chosen.
     pub(super) fn add_entry(&mut self) {
-        let chosen = self.entries.chosen.take();
-        if self.mode.is_embedded || chosen.is_none() && self.route.options() == self.entries.options
+        let chosen = self.navigation.chosen.take();
+        if self.mode.is_embedded
+            || chosen.is_none() && self.route.options() == self.navigation.options
         {
             return;
         }
@@ -320,13 +321,13 @@ impl App {
                 if let Some(why) = self.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 { match (place, &self.experiments.safety) {
                     (Place::Check, Some(safety)) => {
-                        check_page(dispatch, safety, self.experiments.detect_within, self.windows.shared.copied)
+                        check_page(dispatch, safety, self.experiments.detect_within, self.overlays.shared.copied)
                     }
                     (Place::Experiments, _) => html! { <Overview {dispatch} run_title={self.session.title.clone()} /> },
                     _ if let Route::PlanEnd(plan) = &self.route => plan_end(dispatch, plan),
                     _ if let Some(homework) = self.route.homework() => self.view_homework(homework),
                     _ => html! {
-                        <Learn {dispatch} finished_slugs={progress::finished(&Area::Shared)} copy_result={self.windows.shared.copied} />
+                        <Learn {dispatch} finished_slugs={progress::finished(&Area::Shared)} copy_result={self.overlays.shared.copied} />
                     },
                 } }
             </main>

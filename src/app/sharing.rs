@@ -56,7 +56,7 @@ pub(super) struct BeingOpened {
 
 /// A stored run that is being restored.
 pub(super) struct Returning {
-    pub(super) place: String,
+    pub(super) key: String,
     pub(super) kept: SavedRun,
     /// The message for when it is open.
     pub(super) what: &'static str,
@@ -67,7 +67,7 @@ pub(super) enum OpenedFrom {
     /// The address; whether the page was loaded with it.
     Link(bool),
     File(String),
-    Kept(Returning),
+    Stored(Returning),
 }
 
 impl App {
@@ -76,12 +76,12 @@ impl App {
     /// Opens the link in an address, given from `#` on, if there is one.
     pub(super) fn open_address(&mut self, hash: &str, is_loaded_with: bool) {
         let link = hash.trim_start_matches('#');
-        if link == self.written && matches!(self.bar.echo, Echo::Refused(_)) {
+        if link == self.address_link && matches!(self.bar.echo, Echo::Refused(_)) {
             // The user came back from a link that did not open.
             self.bar.echo = Echo::Idle;
             self.refresh_words();
         }
-        if link.is_empty() || link == self.written {
+        if link.is_empty() || link == self.address_link {
             return;
         }
         if let Some(lesson) = link.strip_prefix(LESSON) {
@@ -95,7 +95,7 @@ impl App {
                 }
                 Err(why) => {
                     let from = OpenedFrom::Link(is_loaded_with);
-                    self.not_opened(&from, self.written.clone(), &why);
+                    self.not_opened(&from, self.address_link.clone(), &why);
                 }
             };
         }
@@ -103,7 +103,7 @@ impl App {
             return self.open_check_link(check);
         }
         let opening = Loader::link(link);
-        let written = std::mem::replace(&mut self.written, link.to_owned());
+        let written = std::mem::replace(&mut self.address_link, link.to_owned());
         self.begin_opening(opening, OpenedFrom::Link(is_loaded_with), written);
     }
 
@@ -146,7 +146,7 @@ impl App {
             Ok(bytes) => Loader::bytes(name, bytes),
             Err(why) => Err(format!("{name} cannot be read: {why}")),
         };
-        let written = self.written.clone();
+        let written = self.address_link.clone();
         self.begin_opening(opening, OpenedFrom::File(name.to_owned()), written);
     }
 
@@ -158,7 +158,7 @@ impl App {
         written: String,
     ) {
         self.session.pause();
-        self.voice.notes.clear();
+        self.texts.notes.clear();
         // The address of another place also has the run that waits in the playground.
         if !matches!(from, OpenedFrom::Link(true)) {
             self.show_room();
@@ -193,7 +193,7 @@ impl App {
             }
             Ok(LoadProgress::Asks) => {
                 self.refresh_words();
-                self.say(self.voice.words.text.clone());
+                self.say(self.texts.words.text.clone());
             }
             Ok(LoadProgress::Opened(opened)) => {
                 match self.opening.take().map(|being_opened| being_opened.from) {
@@ -204,11 +204,13 @@ impl App {
                             self.add_note(&format!("this is no lesson yet: {why}"));
                         }
                     }
-                    Some(OpenedFrom::Kept(returning)) => self.returned(*opened, returning),
+                    Some(OpenedFrom::Stored(returning)) => self.show_stored_run(*opened, returning),
                     Some(OpenedFrom::Link(is_loaded_with)) => {
-                        let place = is_loaded_with.then(|| self.recognize()).flatten();
-                        let is_own = place.is_some() || is_loaded_with && is_reloaded();
-                        self.open(*opened, "opened the link", place);
+                        let stored_at = is_loaded_with
+                            .then(|| self.stored_at_of_address())
+                            .flatten();
+                        let is_own = stored_at.is_some() || is_loaded_with && is_reloaded();
+                        self.open(*opened, "opened the link", stored_at);
                         self.show_script_of_run(is_own);
                         if let Some(view) = self.mode.view.filter(|_| is_loaded_with) {
                             self.show_view(view);
@@ -232,7 +234,7 @@ impl App {
 
     /// Reports that something was not opened.
     fn not_opened(&mut self, from: &OpenedFrom, written: String, why: &str) {
-        self.written = written;
+        self.address_link = written;
         self.refresh_words();
         if !matches!(from, OpenedFrom::Link(_)) {
             return self.refuse(why.to_owned());
@@ -254,7 +256,7 @@ impl App {
     /// Stops opening something and keeps the current run.
     pub(super) fn stop_opening(&mut self) {
         if let Some(being_opened) = self.opening.take() {
-            self.written = being_opened.written;
+            self.address_link = being_opened.written;
             let (what, title) = (being_opened.opening.title(), &self.session.title);
             let sentence = format!("stopped opening {what}; this is still {title}");
             self.bar.echo = Echo::Done(short(&sentence).into());
@@ -307,27 +309,27 @@ impl App {
         Some(words)
     }
 
-    /// Shows what was opened; `place` is its key and link in the browser's storage, if it is there
+    /// Shows what was opened; `stored_at` is its key and link in the browser's storage, if it is there
     /// already.
-    pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, place: Option<StoredAt>) {
+    pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, stored_at: Option<StoredAt>) {
         // A lesson would cover it with its own captions.
         self.leave_lesson_for(0);
         restore_failure_story(&mut opened);
         let selected = opened.selected;
         let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
-        self.windows.dialog = None;
+        self.overlays.dialog = None;
         self.begin(Session::opened(opened));
         if self.route.showcase().is_some() {
             self.go(Place::Playground);
         }
         let echo = self.session.done_message().map_or(echo, str::to_owned);
         self.bar.echo = Echo::Done(echo.into());
-        self.set_stored_at(place);
+        self.set_stored_at(stored_at);
         self.say_how_to_get_back();
         if self.session.is_seeking() {
             // Only the caption of the run's start has them.
-            self.voice.notes.extend_from_slice(&self.session.notes);
+            self.texts.notes.extend_from_slice(&self.session.notes);
             // If it fails, the command bar says why.
             let _ = self.advance_at_once();
         }
@@ -366,7 +368,7 @@ impl App {
         } else {
             self.refuse(why.clone());
         }
-        self.voice.notes.push(why);
+        self.texts.notes.push(why);
     }
 
     // -- sharing --
@@ -443,7 +445,7 @@ impl App {
             address: format!("{base}{query}{hash}"),
             frame,
             is_open_ended: has_run && self.session.history.current().is_open_ended(),
-            is_beside_another: has_run && self.beside.seen().other.is_some(),
+            is_beside_another: has_run && self.comparison.seen().other.is_some(),
             copied: None,
         }
     }
@@ -533,7 +535,8 @@ impl App {
 
     /// Returns whether the user has given or undone a command since the last update of the address.
     fn has_unsettled_commands(&self) -> bool {
-        !self.session.history.is_untouched() && self.keeper.settled != Some(self.run_and_commands())
+        !self.session.history.is_untouched()
+            && self.stored_runs.settled != Some(self.run_and_commands())
     }
 
     /// Writes the current position into the address and the run into the browser's storage.
@@ -545,20 +548,20 @@ impl App {
         if is_arriving || self.opening.is_some() {
             return false;
         }
-        self.keeper.settled = Some(self.run_and_commands());
+        self.stored_runs.settled = Some(self.run_and_commands());
         let link = self.store_link_for_crash();
         // A lesson or a part of a plan begins again when the page is loaded again, and its run is not stored.
-        if link == self.written || self.route.is_guided() || self.is_only_greeting() {
+        if link == self.address_link || self.route.is_guided() || self.is_only_greeting() {
             return false;
         }
         let is_too_long = link.len() > ADDRESS_CHARS_MAX;
-        let said = self.keep_run(false);
+        let said = self.store_run(false);
         if let Some(said) = &said {
             self.add_to_echo(said);
             self.say(said.clone());
         }
         browser::write_hash(if is_too_long { "" } else { &link });
-        self.written = link;
+        self.address_link = link;
         said.is_some()
     }
 
@@ -569,7 +572,7 @@ impl App {
             return;
         }
         let link = self.session.link(Extent::Moment, self.selection.node);
-        if link != self.written || link.len() > ADDRESS_CHARS_MAX {
+        if link != self.address_link || link.len() > ADDRESS_CHARS_MAX {
             // If this fails, a reload opens the link in the address.
             let _ = Area::Tab.set(RELOAD_KEY, &link);
         }

@@ -114,7 +114,7 @@ pub(super) struct Pace {
     pub(super) worked_ms: f64,
     /// Playback waits for a choice in the picture.
     pub(super) is_waiting: bool,
-    pub(super) animation: Option<AnimationFrame>,
+    pub(super) next_frame: Option<AnimationFrame>,
     pub(super) settling: Option<Timeout>,
 }
 
@@ -216,7 +216,7 @@ pub(super) struct OpenMessage {
 
 /// The open menu or window.
 #[derive(Default)]
-pub(super) struct WindowState {
+pub(super) struct Overlays {
     pub(super) menu: Option<MenuAt>,
     pub(super) message: Option<OpenMessage>,
     pub(super) dialog: Option<Dialog>,
@@ -227,7 +227,7 @@ pub(super) struct WindowState {
 
 /// The user's display settings, and those of the system.
 #[derive(Default)]
-pub(super) struct LookState {
+pub(super) struct Appearance {
     pub(super) display: Display,
     pub(super) is_dark: bool,
     pub(super) is_still: bool,

@@ -76,8 +76,8 @@ impl StoredRuns {
     /// Reads the stored runs and deletes damaged ones; also returns an error about the first of those.
     fn shelf_and_error(&self) -> (SavedRuns, Option<String>) {
         let (shelf, damaged) = SavedRuns::read(self.texts());
-        for (place, _) in &damaged {
-            browser::forget(place);
+        for (key, _) in &damaged {
+            browser::forget(key);
         }
         let why = damaged.into_iter().next().map(|(_, why)| {
             format!("the last run stored in this browser cannot be opened: {why}; it was deleted")
@@ -88,34 +88,34 @@ impl StoredRuns {
     /// Returns the key and the text of each run, stored or not.
     fn texts(&self) -> Vec<(String, String)> {
         let mut all = browser::all_kept(PREFIX);
-        all.retain(|(place, _)| !self.is_unsaved(place));
+        all.retain(|(key, _)| !self.is_unsaved(key));
         all.extend(self.unsaved.clone());
         all
     }
 
-    fn is_unsaved(&self, place: &str) -> bool {
-        self.unsaved.contains_key(place)
+    fn is_unsaved(&self, key: &str) -> bool {
+        self.unsaved.contains_key(key)
     }
 
     /// Stores a run under a key. If the storage is full, deletes the oldest other runs to make room, and returns them.
-    fn write(&mut self, shelf: &mut SavedRuns, place: &str, text: String) -> Vec<SavedRun> {
-        self.unsaved.remove(place);
+    fn write(&mut self, shelf: &mut SavedRuns, key: &str, text: String) -> Vec<SavedRun> {
+        self.unsaved.remove(key);
         let mut gone = Vec::new();
-        let mut is_kept = browser::keep(place, &text);
+        let mut is_kept = browser::keep(key, &text);
         while !is_kept
             && let Some((oldest, kept)) =
-                shelf.drop_oldest(|other, _| other != place && !self.is_unsaved(other))
+                shelf.drop_oldest(|other, _| other != key && !self.is_unsaved(other))
         {
             browser::forget(&oldest);
             gone.push((oldest, kept));
-            is_kept = browser::keep(place, &text);
+            is_kept = browser::keep(key, &text);
         }
         if !is_kept {
             // Deleting them did not help, so they are stored again.
-            for (place, kept) in gone.drain(..) {
-                browser::keep(&place, &kept.text());
+            for (key, kept) in gone.drain(..) {
+                browser::keep(&key, &kept.text());
             }
-            self.unsaved.insert(place.to_owned(), text);
+            self.unsaved.insert(key.to_owned(), text);
         }
         gone.into_iter().map(|(_, kept)| kept).collect()
     }
@@ -137,19 +137,19 @@ impl App {
 
     /// Stores the open run; `is_left` means that another is about to replace it. Returns a message if the storage refused it, or if other
     /// runs were deleted for it.
-    pub(super) fn keep_run(&mut self, is_left: bool) -> Option<String> {
+    pub(super) fn store_run(&mut self, is_left: bool) -> Option<String> {
         if !self.is_own_run() {
             return None;
         }
         let link = self.session.link(Extent::Moment, self.selection.node);
-        let keeper = &mut self.keeper;
-        let mut shelf = keeper.shelf();
+        let stored = &mut self.stored_runs;
+        let mut shelf = stored.shelf();
         // A duplicated tab starts with the same key: neither tab may overwrite the other's run.
-        let open = keeper.open.as_ref();
+        let open = stored.open.as_ref();
         let open = open.filter(|open| shelf.is_own(&open.key, &open.link));
         let open = open.map(|open| open.key.clone());
         let unlike =
-            browser::fresh_seed().map_or_else(|_| keeper.page.clone(), |seed| seed.to_string());
+            browser::fresh_seed().map_or_else(|_| stored.page.clone(), |seed| seed.to_string());
         let is_built_in = self.session.scenario.is_some();
         let story: &[String] = if is_built_in {
             &[]
@@ -157,18 +157,18 @@ impl App {
             &self.session.story
         };
         let run = (self.session.title.as_str(), story, link.clone());
-        let (place, text, gone) = shelf.take(&keeper.page, open.as_deref(), &unlike, run, is_left);
-        for (place, _) in &gone {
-            browser::forget(place);
-            keeper.unsaved.remove(place);
+        let (key, text, gone) = shelf.take(&stored.page, open.as_deref(), &unlike, run, is_left);
+        for (key, _) in &gone {
+            browser::forget(key);
+            stored.unsaved.remove(key);
         }
-        let was_refused = keeper.is_refused();
+        let was_refused = stored.is_refused();
         let mut gone: Vec<SavedRun> = gone.into_iter().map(|(_, kept)| kept).collect();
-        gone.extend(keeper.write(&mut shelf, &place, text));
-        keeper.open = Some(StoredAt { key: place, link });
-        self.look_up_kept();
+        gone.extend(stored.write(&mut shelf, &key, text));
+        stored.open = Some(StoredAt { key, link });
+        self.list_stored_runs();
         // This is reported when it first happens, and again whenever a run is left.
-        if self.keeper.is_refused() && (is_left || !was_refused) {
+        if self.stored_runs.is_refused() && (is_left || !was_refused) {
             return Some(
                 "this browser cannot store runs, so they are lost when you close the page; \
                 use Share to save a run as a file"
@@ -181,28 +181,28 @@ impl App {
 
     /// Stores the open run before another replaces it; returns where.
     pub(super) fn leave_run(&mut self) -> Option<StoredAt> {
-        let said = self.keep_run(true);
+        let said = self.store_run(true);
         if self.is_own_run() {
             let said = said.map_or(String::new(), |said| format!("; {said}"));
-            self.keeper.left = Some(said);
+            self.stored_runs.left = Some(said);
         }
-        let stored_at = self.keeper.open.take();
-        self.look_up_kept();
+        let stored_at = self.stored_runs.open.take();
+        self.list_stored_runs();
         stored_at
     }
 
     /// Goes on storing a run that was left.
     pub(super) fn resume_run(&mut self, stored_at: Option<StoredAt>) {
-        self.keeper.left = None;
+        self.stored_runs.left = None;
         self.set_stored_at(stored_at);
     }
 
     /// Adds to the command bar's message how to get back to the run that was left. A seek in progress says it again at its end.
     pub(super) fn say_how_to_get_back(&mut self) {
-        let Some(said) = self.keeper.left.take() else {
+        let Some(said) = self.stored_runs.left.take() else {
             return;
         };
-        let is_next = !self.session.history.can_undo() && self.keeper.open.is_none();
+        let is_next = !self.session.history.can_undo() && self.stored_runs.open.is_none();
         let back = if is_next {
             "Undo brings back the previous run"
         } else {
@@ -228,82 +228,82 @@ impl App {
     }
 
     /// Updates the list of stored runs. Reading the storage at every rendering would take too long.
-    pub(super) fn look_up_kept(&mut self) {
+    pub(super) fn list_stored_runs(&mut self) {
         if self.mode.is_embedded {
             return;
         }
-        let shelf = self.keeper.shelf();
+        let shelf = self.stored_runs.shelf();
         let named = |(key, kept): (&str, &SavedRun)| ListedRun {
             key: key.to_owned(),
             label: kept.label(),
         };
-        let open = self.keeper.open.as_ref().map(|open| open.key.as_str());
-        self.keeper.before = shelf.before(&self.keeper.page, open).map(named);
-        self.keeper.newer = shelf.newer();
-        self.keeper.others = shelf.others(open).into_iter().map(named).collect();
+        let open = self.stored_runs.open.as_ref().map(|open| open.key.as_str());
+        self.stored_runs.before = shelf.before(&self.stored_runs.page, open).map(named);
+        self.stored_runs.newer = shelf.newer();
+        self.stored_runs.others = shelf.others(open).into_iter().map(named).collect();
     }
 
     /// Opens the run that this tab had open before; returns whether there is one.
     pub(super) fn back_to_run_before(&mut self) -> bool {
-        let Some(before) = self.keeper.before.clone() else {
+        let Some(before) = self.stored_runs.before.clone() else {
             return false;
         };
-        self.open_kept_at(&before.key);
+        self.open_stored_run(&before.key);
         true
     }
 
     /// Opens the run that is stored under a key.
-    pub(super) fn open_kept_at(&mut self, place: &str) {
-        let shelf = self.keeper.shelf();
-        match shelf.at(place) {
-            Some(kept) => self.bring_back(place, kept.clone(), "went back to"),
+    pub(super) fn open_stored_run(&mut self, key: &str) {
+        let shelf = self.stored_runs.shelf();
+        match shelf.at(key) {
+            Some(kept) => self.bring_back(key, kept.clone(), "went back to"),
             None => {
-                self.look_up_kept();
+                self.list_stored_runs();
                 self.refuse("this run is no longer stored".to_owned());
             }
         }
     }
 
     /// Starts to open a stored run. It is the user's own, so it may take as long as it needs.
-    fn bring_back(&mut self, place: &str, kept: SavedRun, what: &'static str) {
+    fn bring_back(&mut self, key: &str, kept: SavedRun, what: &'static str) {
         let opening = Loader::link(&kept.link).map(|mut opening| {
             opening.lift_limit();
             opening
         });
-        let written = self.written.clone();
+        let written = self.address_link.clone();
         let returning = Returning {
-            place: place.to_owned(),
+            key: key.to_owned(),
             kept,
             what,
         };
-        self.begin_opening(opening, OpenedFrom::Kept(returning), written);
+        self.begin_opening(opening, OpenedFrom::Stored(returning), written);
     }
 
     /// Shows a stored run once it is open.
-    pub(super) fn returned(&mut self, mut opened: LoadedRun, returning: Returning) {
-        let Returning { place, kept, what } = returning;
+    pub(super) fn show_stored_run(&mut self, mut opened: LoadedRun, returning: Returning) {
+        let Returning { key, kept, what } = returning;
         if opened.scenario.is_none() {
             opened.title.clone_from(&kept.title);
             opened.story.clone_from(&kept.story);
         }
-        let is_own = kept.is_of(&self.keeper.page);
+        let is_own = kept.is_of(&self.stored_runs.page);
         self.open(
             opened,
             what,
             is_own.then_some(StoredAt {
-                key: place,
+                key,
                 link: kept.link,
             }),
         );
     }
 
     /// Opens the run that was stored last.
-    pub(super) fn open_kept(&mut self) {
-        self.offer = None;
-        let (shelf, damaged) = self.keeper.shelf_and_error();
+    pub(super) fn open_last_run(&mut self) {
+        self.last_run_offer = None;
+        let (shelf, damaged) = self.stored_runs.shelf_and_error();
         match (shelf.latest().next(), damaged) {
-            (Some((place, kept)), _) => {
-                self.bring_back(place, kept.clone(), "went on with the last run");
+            (Some((key, kept)), _) => {
+                self.bring_back(key, kept.clone(), "went on with the last run");
             }
             (None, Some(why)) => self.refuse(why),
             (None, None) => self.refuse("this browser has stored no run".to_owned()),
@@ -311,19 +311,20 @@ impl App {
     }
 
     /// Offers to open the run that was stored last.
-    pub(super) fn look_for_kept(&mut self) {
-        let (shelf, damaged) = self.keeper.shelf_and_error();
+    pub(super) fn offer_last_run(&mut self) {
+        let (shelf, damaged) = self.stored_runs.shelf_and_error();
         if let Some(why) = damaged {
             self.refuse(why);
         }
         let last = shelf.latest().next();
-        self.offer = last.map(|(_, kept)| format!("Go on with {}", kept.label()));
+        self.last_run_offer = last.map(|(_, kept)| format!("Go on with {}", kept.label()));
     }
 
     /// Returns where the open run is after a reload: this tab has stored it with the link that is in the address.
-    pub(super) fn recognize(&self) -> Option<StoredAt> {
-        let shelf = self.keeper.shelf();
-        let is_it = |kept: &SavedRun| kept.is_of(&self.keeper.page) && kept.link == self.written;
+    pub(super) fn stored_at_of_address(&self) -> Option<StoredAt> {
+        let shelf = self.stored_runs.shelf();
+        let is_it =
+            |kept: &SavedRun| kept.is_of(&self.stored_runs.page) && kept.link == self.address_link;
         let found = shelf.latest().find(|(_, kept)| is_it(kept));
         found.map(|(key, kept)| StoredAt {
             key: key.to_owned(),
@@ -332,8 +333,8 @@ impl App {
     }
 
     /// Notes where the open run is stored.
-    pub(super) fn set_stored_at(&mut self, place: Option<StoredAt>) {
-        self.keeper.open = place;
-        self.look_up_kept();
+    pub(super) fn set_stored_at(&mut self, stored_at: Option<StoredAt>) {
+        self.stored_runs.open = stored_at;
+        self.list_stored_runs();
     }
 }

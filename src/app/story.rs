@@ -135,7 +135,7 @@ impl App {
         let story = self.current_story();
         self.show_story(story);
         self.refresh_panel();
-        self.say(self.voice.words.text.clone());
+        self.say(self.texts.words.text.clone());
     }
 
     /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
@@ -191,7 +191,7 @@ impl App {
     /// Returns the scenario's task, until the user has given a command of that kind.
     pub(super) fn open_task(&self) -> Option<(&'static str, &'static str)> {
         let scenario = SCENARIOS.get(self.session.scenario?)?;
-        scenario.task().filter(|_| !self.voice.is_task_done)
+        scenario.task().filter(|_| !self.texts.is_task_done)
     }
 
     /// Returns the scenario's task as something to try.
@@ -240,7 +240,7 @@ impl App {
         });
         if has_new_step && is_playing {
             let headlines = self.current_story().headlines();
-            if let Some(news) = self.voice.announcer.news(headlines) {
+            if let Some(news) = self.texts.announcer.news(headlines) {
                 self.say(news);
             }
         }
@@ -295,7 +295,7 @@ impl App {
 
     /// Puts a story into the caption at once.
     pub(super) fn show_story(&mut self, story: Story) {
-        self.voice.words = Words {
+        self.texts.words = Words {
             text: story.text(),
             ..Words::default()
         };
@@ -307,11 +307,11 @@ impl App {
         let story = self.current_story();
         let is_new = self.story.teller.advance(story, now_ms);
         let shown = self.story.teller.shown();
-        self.voice.words.text = shown.map(Story::text).unwrap_or_default();
+        self.texts.words.text = shown.map(Story::text).unwrap_or_default();
         if is_new {
-            self.voice.words.notes.clear();
+            self.texts.words.notes.clear();
             let headlines = shown.map(Story::headlines).unwrap_or_default();
-            if let Some(news) = self.voice.announcer.news(headlines) {
+            if let Some(news) = self.texts.announcer.news(headlines) {
                 self.say(news);
             }
         }

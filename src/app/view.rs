@@ -26,9 +26,9 @@ impl App {
         self.stage.view = view;
         if view == View::Compare {
             // Another tab may have saved runs since.
-            self.look_up_kept();
+            self.list_stored_runs();
         } else {
-            self.beside.hide();
+            self.comparison.hide();
         }
         if view != View::Lanes {
             self.lanes.forget();

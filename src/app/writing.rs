@@ -329,7 +329,7 @@ impl App {
 
     /// Opens the editor with what was put aside, or else with the last draft.
     pub(super) fn open_editor(&mut self) {
-        self.voice.notes.retain(|note| note != HAS_SCRIPT);
+        self.texts.notes.retain(|note| note != HAS_SCRIPT);
         let writing = match self.writing.parked.take() {
             Some(writing) => writing,
             None if self.writing.open.is_none() => Box::new(self.writing.drafts.open_last()),
@@ -440,7 +440,7 @@ impl App {
         }
         self.writing.hunt = None;
         self.writing.parked = Some(Box::new(writing));
-        self.voice.notes.push(HAS_SCRIPT.to_owned());
+        self.texts.notes.push(HAS_SCRIPT.to_owned());
     }
 
     /// Opens a run of the code in the editor, and points something out when it has reached its moment.

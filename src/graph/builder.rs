@@ -15,7 +15,7 @@ const UNUSED_NAMED_MAX: usize = 20;
 
 /// The part of a file that an error is about.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) enum Place {
+pub(super) enum Location {
     #[default]
     File,
     /// A line, counted from 1.
@@ -29,23 +29,23 @@ pub(super) enum Place {
 /// The reason why a graph cannot be read, in one sentence without a full stop.
 #[derive(Debug)]
 pub(super) struct Refusal {
-    place: Place,
+    place: Location,
     sentence: String,
 }
 
 pub(super) type Read<T = ()> = Result<T, Refusal>;
 
-pub(super) fn refusal(place: Place, sentence: impl Into<String>) -> Refusal {
+pub(super) fn refusal(place: Location, sentence: impl Into<String>) -> Refusal {
     let sentence = sentence.into();
     Refusal { place, sentence }
 }
 
-pub(super) fn refuse<T>(place: Place, sentence: impl Into<String>) -> Read<T> {
+pub(super) fn refuse<T>(place: Location, sentence: impl Into<String>) -> Read<T> {
     Err(refusal(place, sentence))
 }
 
 /// Returns the refusal of a file that has more than `most` of something.
-pub(super) fn too_many(place: Place, most: usize, what: &str) -> Refusal {
+pub(super) fn too_many(place: Location, most: usize, what: &str) -> Refusal {
     let why = format!("there are more than {most} {what}, the limit; open a part of the graph");
     refusal(place, why)
 }
@@ -54,10 +54,10 @@ impl Refusal {
     /// Returns the error with its line and column in a text.
     pub(super) fn in_text(self, text: &str) -> ImportError {
         let (line, column) = match self.place {
-            Place::File => (0, 0),
-            Place::Line(line) => (line, 0),
-            Place::Column(line, column) => (line, column),
-            Place::Byte(byte) => {
+            Location::File => (0, 0),
+            Location::Line(line) => (line, 0),
+            Location::Column(line, column) => (line, column),
+            Location::Byte(byte) => {
                 // A sign that replaces a longer one, like a curly quote, may stand in the middle of that.
                 let place = message::Place::of(text, text.floor_char_boundary(byte));
                 (place.line, place.column)
@@ -93,7 +93,7 @@ pub(super) struct GraphBuilder {
 
 impl GraphBuilder {
     /// Returns the index of a node, which is added if it is new.
-    pub(super) fn node(&mut self, label: &str, at: Place) -> Read<usize> {
+    pub(super) fn node(&mut self, label: &str, at: Location) -> Read<usize> {
         if let Some(&place) = self.places.get(label) {
             return Ok(place);
         }
@@ -116,7 +116,7 @@ impl GraphBuilder {
     }
 
     /// Adds nodes that are called 1, 2, 3 and so on.
-    pub(super) fn numbered(&mut self, count: usize, at: Place) -> Read {
+    pub(super) fn numbered(&mut self, count: usize, at: Location) -> Read {
         (1..=count).try_for_each(|number| self.node(&number.to_string(), at).map(drop))
     }
 
@@ -126,7 +126,7 @@ impl GraphBuilder {
     }
 
     /// Returns the index of the node at an end of an edge: its source or its target.
-    pub(super) fn end(&self, end: &str, id: Option<&str>, at: Place) -> Read<usize> {
+    pub(super) fn end(&self, end: &str, id: Option<&str>, at: Location) -> Read<usize> {
         let Some(id) = id else {
             return refuse(at, format!("this edge has no {end}"));
         };
@@ -213,7 +213,7 @@ impl GraphBuilder {
     }
 
     /// Links two nodes.
-    pub(super) fn edge(&mut self, a: usize, b: usize, at: Place) -> Read {
+    pub(super) fn edge(&mut self, a: usize, b: usize, at: Location) -> Read {
         self.edges += 1;
         if self.edges > EDGES_MAX {
             return Err(too_many(at, EDGES_MAX, "edges"));
@@ -242,7 +242,7 @@ impl GraphBuilder {
 
     /// Links a node to one in its list of neighbours, unless that one has already listed it: most adjacency lists have
     /// each link at both its ends.
-    pub(super) fn neighbour(&mut self, a: usize, b: usize, at: Place) -> Read {
+    pub(super) fn neighbour(&mut self, a: usize, b: usize, at: Location) -> Read {
         let is_new = self.listed.insert((a, b));
         if is_new && a != b && self.listed.contains(&(b, a)) {
             return Ok(());
@@ -254,7 +254,7 @@ impl GraphBuilder {
     pub(super) fn matrix(
         &mut self,
         size: usize,
-        place: impl Fn(usize) -> Place,
+        place: impl Fn(usize) -> Location,
         is_joined: impl Fn(usize, usize) -> bool,
     ) -> Read<bool> {
         // Whether there are links only below the diagonal, only above it, and on both sides.
@@ -278,7 +278,7 @@ impl GraphBuilder {
     pub(super) fn finish(mut self) -> Read<Graph> {
         if self.labels.is_empty() {
             let why = "this graph has no nodes; add some, or open an empty room";
-            return refuse(Place::File, why);
+            return refuse(Location::File, why);
         }
         let fields = Vec::from_iter(std::mem::take(&mut self.unused_fields));
         self.note_unused("field", &fields);

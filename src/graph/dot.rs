@@ -4,7 +4,7 @@
 
 use std::borrow::Cow;
 
-use super::builder::{GraphBuilder, Place, Read, refuse, too_many};
+use super::builder::{GraphBuilder, Location, Read, refuse, too_many};
 use crate::base::sort;
 use crate::base::text::quoted;
 
@@ -26,7 +26,7 @@ enum Kind {
 struct DotToken<'a> {
     kind: Kind,
     text: Cow<'a, str>,
-    place: Place,
+    place: Location,
 }
 
 /// Returns whether a text without leading comments begins like DOT.
@@ -48,7 +48,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     let mut reader = DotReader {
         tokens: &lex(text)?,
         next: 0,
-        end: Place::Byte(text.len()),
+        end: Location::Byte(text.len()),
         builder,
         was_flattened: false,
     };
@@ -64,7 +64,7 @@ fn is_word(c: char) -> bool {
 fn lex(text: &str) -> Read<Vec<DotToken<'_>>> {
     let (mut tokens, mut at) = (Vec::new(), 0);
     while let Some(c) = text[at..].chars().next() {
-        let (rest, place) = (&text[at..], Place::Byte(at));
+        let (rest, place) = (&text[at..], Location::Byte(at));
         let is_first = at == 0 || text[..at].ends_with('\n');
         let skipped = match c {
             _ if c.is_whitespace() => c.len_utf8(),
@@ -153,13 +153,13 @@ fn html(rest: &str) -> Option<usize> {
 struct DotReader<'a> {
     tokens: &'a [DotToken<'a>],
     next: usize,
-    end: Place,
+    end: Location,
     builder: &'a mut GraphBuilder,
     was_flattened: bool,
 }
 
 impl DotReader<'_> {
-    fn place(&self) -> Place {
+    fn place(&self) -> Location {
         let token = self.tokens.get(self.next);
         token.map_or(self.end, |token| token.place)
     }

@@ -4,7 +4,7 @@
 //! See Himsolt, GML: A portable Graph File Format, 1996. Nodes are named by their labels, or else their
 //! ids.
 
-use super::builder::{GraphBuilder, Place, Read, refuse};
+use super::builder::{GraphBuilder, Location, Read, refuse};
 use super::unescaped;
 
 /// The keys that a file can begin with.
@@ -39,13 +39,13 @@ struct GmlLexer<'a> {
 }
 
 impl<'a> GmlLexer<'a> {
-    fn next(&mut self) -> Read<Option<(GmlToken<'a>, Place)>> {
+    fn next(&mut self) -> Read<Option<(GmlToken<'a>, Location)>> {
         let mut rest = self.text[self.at..].trim_start();
         while rest.starts_with('#') {
             rest = rest[rest.find('\n').unwrap_or(rest.len())..].trim_start();
         }
         self.at = self.text.len() - rest.len();
-        let place = Place::Byte(self.at);
+        let place = Location::Byte(self.at);
         let Some(first) = rest.chars().next() else {
             return Ok(None);
         };
@@ -72,7 +72,7 @@ impl<'a> GmlLexer<'a> {
 struct GmlPiece<'a> {
     depth: usize,
     is_edge: bool,
-    place: Place,
+    place: Location,
     id: Option<&'a str>,
     label: Option<&'a str>,
     source: Option<&'a str>,
@@ -153,11 +153,11 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     }
     if let Some(key) = open.last() {
         let why = format!("the file ends where a ] should close the list {key:.40}");
-        return refuse(Place::Byte(text.len()), why);
+        return refuse(Location::Byte(text.len()), why);
     }
     if graphs != 1 {
         let why = format!("there are {graphs} graphs in it; only one can be opened");
-        return refuse(Place::File, why);
+        return refuse(Location::File, why);
     }
     for edge in edges {
         let a = builder.end("source", edge.source, edge.place)?;

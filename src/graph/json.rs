@@ -3,7 +3,7 @@
 
 use serde_json::{Map, Value};
 
-use super::builder::{GraphBuilder, Place, Read, Refusal, refusal, refuse, too_many};
+use super::builder::{GraphBuilder, Location, Read, Refusal, refusal, refuse, too_many};
 use super::{heading, list, literal, members};
 use crate::base::english::counted;
 
@@ -59,7 +59,7 @@ pub(super) fn is_graph(text: &str) -> bool {
 /// Reads a graph.
 pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     if text.matches(',').count() > COMMAS_MAX {
-        return Err(too_many(Place::File, COMMAS_MAX, "commas"));
+        return Err(too_many(Location::File, COMMAS_MAX, "commas"));
     }
     let plain = || literal::to_json(super::without_comments(text));
     let value: Value = match serde_json::from_str(text) {
@@ -80,7 +80,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
                 let e = if place(&later) > place(&e) { later } else { e };
                 let why = e.to_string();
                 let why = why.rsplit_once(" at line").map_or(&*why, |(why, _)| why);
-                let place = Place::Column(e.line(), e.column());
+                let place = Location::Column(e.line(), e.column());
                 return refuse(place, format!("this is not JSON: {why}"));
             }
         },
@@ -101,13 +101,13 @@ fn is_rows(text: &str) -> bool {
 fn unknown() -> Refusal {
     let why = "this JSON is neither a Watercooler recording nor a graph";
     let advice = "a graph has the lists nodes and links, with source and target";
-    refusal(Place::File, format!("{why}; {advice}"))
+    refusal(Location::File, format!("{why}; {advice}"))
 }
 
 /// Refuses a link, by its index in the list.
 fn no_link<T>(at: usize, why: &str) -> Read<T> {
     let why = format!("link {} of the list has {why}", at + 1);
-    refuse(Place::File, why)
+    refuse(Location::File, why)
 }
 
 fn get<'a>(map: &'a Map<String, Value>, keys: &[&str]) -> Option<&'a Value> {
@@ -180,7 +180,7 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         }
         let graphs = counted(graphs.len() as u64, "graph");
         let why = format!("there are {graphs} in it; take one into a file of its own");
-        return refuse(Place::File, why);
+        return refuse(Location::File, why);
     }
     if let Some(Value::Array(items)) = map.get("members") {
         return members::read_named(items.iter().filter_map(member), builder);
@@ -196,7 +196,7 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         }
         Some(Value::Object(nodes)) => {
             for (id, inside) in nodes {
-                let node = builder.node(id, Place::File)?;
+                let node = builder.node(id, Location::File)?;
                 label(node, inside, builder);
             }
             nodes.values().collect()
@@ -218,7 +218,7 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
                 }
                 // An undirected link is listed at both its ends.
                 if b >= at || !builder.has_edge(at, b) {
-                    builder.edge(at, b, Place::File)?;
+                    builder.edge(at, b, Location::File)?;
                 }
             }
         }
@@ -248,12 +248,12 @@ fn member(item: &Value) -> Option<(&str, &str)> {
 fn read_tree(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
     let mut left = vec![(None, map)];
     while let Some((parent, map)) = left.pop() {
-        let node = builder.node(&builder.labels.len().to_string(), Place::File)?;
+        let node = builder.node(&builder.labels.len().to_string(), Location::File)?;
         let label = get(map, LABELS).or(get(map, IDS)).and_then(scalar);
         builder.call(node, &label.unwrap_or_default());
         skip_fields(map, &[IDS, LABELS, &[CHILDREN]], builder);
         if let Some(parent) = parent {
-            builder.edge(parent, node, Place::File)?;
+            builder.edge(parent, node, Location::File)?;
         }
         let children = list_of(map, &[CHILDREN]).into_iter().flatten();
         let children = children.rev().filter_map(Value::as_object);
@@ -310,9 +310,9 @@ fn read_list(a: usize, list: &Value, builder: &mut GraphBuilder) -> Read {
     }
 
     for id in ids {
-        let b = builder.node(&id, Place::File)?;
+        let b = builder.node(&id, Location::File)?;
         if a <= b || !builder.has_edge(a, b) {
-            builder.edge(a, b, Place::File)?;
+            builder.edge(a, b, Location::File)?;
         }
     }
     Ok(())
@@ -333,10 +333,10 @@ fn read_node(at: usize, item: &Value, builder: &mut GraphBuilder) -> Read {
     // A node without an id is known by its index, as in D3.
     let id = id.unwrap_or_else(|| at.to_string());
     let before = builder.labels.len();
-    let node = builder.node(&id, Place::File)?;
+    let node = builder.node(&id, Location::File)?;
     if node < before {
         let what = format!("node {} of the list has the id {id:.40}", at + 1);
-        return refuse(Place::File, format!("{what}, the same as another"));
+        return refuse(Location::File, format!("{what}, the same as another"));
     }
     label(node, item, builder);
     Ok(())
@@ -369,7 +369,7 @@ fn read_links<'a>(
         };
         let a = end(id_of(source), at, has_nodes, builder)?;
         let b = end(id_of(target), at, has_nodes, builder)?;
-        builder.edge(a, b, Place::File)?;
+        builder.edge(a, b, Location::File)?;
 
         for data in link.as_array().into_iter().flatten().skip(2) {
             skip_link_data(data, builder);
@@ -406,7 +406,7 @@ fn end(value: &Value, at: usize, has_nodes: bool, builder: &mut GraphBuilder) ->
         return Ok(node);
     }
     if !has_nodes {
-        return builder.node(&id, Place::File);
+        return builder.node(&id, Location::File);
     }
     let place = value.as_u64().and_then(|place| usize::try_from(place).ok());
     match place.filter(|place| *place < builder.labels.len()) {
@@ -439,7 +439,7 @@ fn read_neighbours(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read
         return Err(unknown());
     }
     for id in map.keys() {
-        builder.node(id, Place::File)?;
+        builder.node(id, Location::File)?;
     }
     if read_lists(&map.values().collect::<Vec<_>>(), builder)? {
         for node in map.values().filter_map(Value::as_object) {
@@ -469,14 +469,14 @@ fn read_matrix(items: &[Value], builder: &mut GraphBuilder) -> Read {
         let cell = &items[i][j];
         cell.as_bool() == Some(true) || cell.as_f64().is_some_and(|number| number != 0.0)
     };
-    builder.matrix(items.len(), |_| Place::File, is_joined)?;
+    builder.matrix(items.len(), |_| Location::File, is_joined)?;
     Ok(())
 }
 
 /// Reads a list of pairs, links or elements, or a matrix.
 fn read_array(items: &[Value], builder: &mut GraphBuilder) -> Read {
     if is_matrix(items) {
-        builder.numbered(items.len(), Place::File)?;
+        builder.numbered(items.len(), Location::File)?;
         let nodes = counted(items.len() as u64, "node");
         builder.note(format!("its {nodes} are numbered from 1"));
         return read_matrix(items, builder);

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::adjacency::{self, Lists, adjacency};
-use super::builder::{GraphBuilder, Place, Read, refusal, refuse};
+use super::builder::{GraphBuilder, Location, Read, refusal, refuse};
 use super::cleaning::cleaned;
 use super::fields::{is_data, is_number, is_whole};
 use super::headed::ListHeading;
@@ -29,7 +29,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
             return Ok(());
         }
         let what = "every line is a comment: lines that begin with # or % are ignored";
-        return refuse(Place::File, what);
+        return refuse(Location::File, what);
     }
     if is_size(&table) {
         return coordinates(&table, builder);
@@ -88,7 +88,7 @@ pub(super) fn read_coordinates(text: &str, builder: &mut GraphBuilder) -> Read {
     let head = text.lines().next().unwrap_or_default().to_lowercase();
     if head.starts_with("%%matrixmarket") && !head.contains("coordinate") {
         let why = "this is a Matrix Market array; save it in the coordinate format";
-        return refuse(Place::Line(1), why);
+        return refuse(Location::Line(1), why);
     }
     let table = table(text, Some(Separator::Blanks), builder)?;
     match table.len() {

@@ -1,7 +1,7 @@
 //! Reads lists of members, as `serf members`, `nodetool status` and similar commands print them, and the services of a Docker Compose
 //! file. Such lists do not say who knows whom, so each member is linked to all others.
 
-use super::builder::{GraphBuilder, Place, Read};
+use super::builder::{GraphBuilder, Location, Read};
 use super::heading;
 use super::naming::first_of;
 
@@ -150,12 +150,12 @@ fn link_all<'a>(
             State::Up => {}
         }
         if state != State::Gone {
-            builder.node(name, Place::File)?;
+            builder.node(name, Location::File)?;
         }
     }
     for a in 0..builder.labels.len() {
         for b in a + 1..builder.labels.len() {
-            builder.edge(a, b, Place::File)?;
+            builder.edge(a, b, Location::File)?;
         }
     }
     builder.note("read as a list of members: each is linked to all others");

@@ -1,6 +1,6 @@
 //! Reads Pajek's networks: numbered vertices, then edges, arcs, lists of them or a matrix.
 
-use super::builder::{GraphBuilder, Place, Read, refusal, refuse};
+use super::builder::{GraphBuilder, Location, Read, refusal, refuse};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
@@ -19,7 +19,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     // Whether the vertices that follow belong to another object, such as a partition or a vector.
     let mut is_of_other = false;
     for (number, line) in (1..).zip(text.lines()) {
-        let (line, place) = (line.trim(), Place::Line(number));
+        let (line, place) = (line.trim(), Location::Line(number));
         if line.is_empty() || line.starts_with(['%', '#']) || line.starts_with("/*") {
             continue;
         }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::builder::{Place, Read, Refusal, refusal};
+use super::builder::{Location, Read, Refusal, refusal};
 
 /// The separator between fields.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -131,7 +131,7 @@ pub(super) fn mixed(line: usize, here: Separator, elsewhere: Separator) -> Refus
     let (here, elsewhere) = (here.name(), elsewhere.name());
     let what = format!("there are {here} here, and {elsewhere} between the names elsewhere");
     let why = format!("{what}; use the same separator in all lines");
-    refusal(Place::Line(line), why)
+    refusal(Location::Line(line), why)
 }
 
 /// Returns a line without quoted text, text in braces and a trailing comment.

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 
 use crate::base::text::composed;
 
-use super::builder::{GraphBuilder, Place, Read, refuse, too_many};
+use super::builder::{GraphBuilder, Location, Read, refuse, too_many};
 use super::fields::is_whole;
 use super::prose::lines;
 use super::separator::{SEPARATORS, Separator, arrow, found, is_comment, mixed, named, remark};
@@ -59,8 +59,8 @@ impl<'a> Record<'a> {
         self.fields.len()
     }
 
-    pub(super) fn line(&self) -> Place {
-        Place::Line(self.number)
+    pub(super) fn line(&self) -> Location {
+        Location::Line(self.number)
     }
 
     /// Returns a field as written, with quotes in it still doubled; an empty text if the row is shorter.
@@ -97,10 +97,10 @@ impl<'a> Record<'a> {
     }
 
     /// Returns the place of a field; of the line if the row is shorter.
-    pub(super) fn place(&self, at: usize) -> Place {
+    pub(super) fn place(&self, at: usize) -> Location {
         let field = self.fields.get(at);
         field.map_or(self.line(), |field| {
-            Place::Byte(field.start as usize - usize::from(field.is_quoted))
+            Location::Byte(field.start as usize - usize::from(field.is_quoted))
         })
     }
 
@@ -234,7 +234,7 @@ fn whole(text: &str) -> Option<&str> {
 /// Refuses a text that is too long to be read more than once.
 pub(super) fn check_length(text: &str) -> Read {
     match lines(text).nth(ROWS_MAX) {
-        Some(line) => Err(too_many(Place::Line(line.number), EDGES_MAX, "lines")),
+        Some(line) => Err(too_many(Location::Line(line.number), EDGES_MAX, "lines")),
         None => Ok(()),
     }
 }
@@ -264,7 +264,7 @@ impl<'a> Cutter<'a> {
         }
         let (line_number, begin) = (self.line, self.table.fields.len());
         if self.table.rows.len() >= ROWS_MAX {
-            let place = Place::Line(line_number as usize);
+            let place = Location::Line(line_number as usize);
             return Err(too_many(place, EDGES_MAX, "lines"));
         }
         if self.table.separator != Separator::Blanks
@@ -321,7 +321,7 @@ impl<'a> Cutter<'a> {
                 return Ok(());
             }
             if self.table.fields.len() - begin >= FIELDS_MAX {
-                let place = Place::Line(self.line as usize);
+                let place = Location::Line(self.line as usize);
                 return Err(too_many(place, FIELDS_MAX, "names in this line"));
             }
             // A fast path: a matrix has millions of these.
@@ -355,7 +355,7 @@ impl<'a> Cutter<'a> {
                 let sign = self.table.separator.name();
                 let why = "a quote ends in the middle of a field";
                 let why = format!("{why}; {advice} {sign} between the names");
-                return refuse(Place::Byte(self.at), why);
+                return refuse(Location::Byte(self.at), why);
             }
             if width == 0 && self.at >= end {
                 return Ok(());
@@ -372,7 +372,7 @@ impl<'a> Cutter<'a> {
         let is_one =
             |inside: &&str| self.table.separator != Separator::Blanks || !inside.contains('\n');
         let Some(inside) = inside.filter(is_one) else {
-            return refuse(Place::Byte(self.at), "a closing quote is missing");
+            return refuse(Location::Byte(self.at), "a closing quote is missing");
         };
         self.line += inside.matches('\n').count() as u32;
         self.push(start, start + inside.len(), true);

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use roxmltree::{Document, Node, ParsingOptions};
 
-use super::builder::{GraphBuilder, Place, Read, refusal, refuse};
+use super::builder::{GraphBuilder, Location, Read, refusal, refuse};
 
 /// The most elements of a file.
 const ELEMENTS_MAX: usize = 200_000;
@@ -36,7 +36,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
         // The error's text ends with the place, which is reported separately.
         let why = e.to_string();
         let why = why.rsplit_once(" at ").map_or(why.as_str(), |(why, _)| why);
-        let place = Place::Column(at.row as usize, at.col as usize);
+        let place = Location::Column(at.row as usize, at.col as usize);
         refusal(place, format!("this is not valid XML: {why}"))
     })?;
     let root = document.root_element();
@@ -61,7 +61,7 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
 fn check(text: &str) -> Read {
     let too_many = |at, what: &str, most| {
         let why = format!("{what}; the limit is {most}, so save a simpler file");
-        refuse(Place::Byte(at), why)
+        refuse(Location::Byte(at), why)
     };
     let (mut at, mut depth, mut namespaces, mut elements) = (0, 0_usize, 0, 0);
     while let Some(next) = text[at..].find('<') {
@@ -81,7 +81,7 @@ fn check(text: &str) -> Read {
                 let row = text[..at].matches('\n').count() + 1;
                 let why = "the document type declares entities, which are not supported";
                 let why = format!("{why}; delete it from line {row} to its ]>");
-                return refuse(Place::Line(row), why);
+                return refuse(Location::Line(row), why);
             }
             at += begin.len();
             if inner.starts_with('[') {
@@ -130,8 +130,8 @@ fn tag_of(text: &str) -> (&str, usize) {
     (text, attributes)
 }
 
-fn place(element: &Node<'_, '_>) -> Place {
-    Place::Byte(element.range().start)
+fn place(element: &Node<'_, '_>) -> Location {
+    Location::Byte(element.range().start)
 }
 
 /// Reads the graph below the root of GraphML, or of GEXF.

@@ -27,7 +27,7 @@ pub(crate) mod worksheet;
 
 /// A point in a lesson at which time is paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum Stop {
     /// The story of a real failure.
     Story,
     /// The room at its start, with the question unless that asks for a fix.
@@ -44,7 +44,7 @@ enum Place {
     Recap,
 }
 
-/// The state of the room at a [`Place`].
+/// The state of the room at a [`Stop`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Moment {
     Start,
@@ -176,9 +176,9 @@ pub struct OpenLesson {
     /// The fixes or the things to try, in the order of the file.
     tries: Vec<Try>,
     fix_order: FixOrder,
-    place: Place,
+    place: Stop,
     /// The place that playback leads to.
-    towards: Option<Place>,
+    towards: Option<Stop>,
     guess: Option<usize>,
     /// The number at the last caption.
     before: Option<String>,
@@ -263,7 +263,7 @@ impl OpenLesson {
             presentation: LessonPresentation::default(),
             tries: Vec::new(),
             fix_order: FixOrder::default(),
-            place: Place::Question,
+            place: Stop::Question,
             towards: None,
             guess: None,
             before: None,
@@ -310,10 +310,10 @@ impl OpenLesson {
     #[must_use]
     pub fn is_done(&self) -> bool {
         match self.place {
-            Place::Question | Place::Step(_) | Place::Choice => false,
-            Place::Answer | Place::Recap => true,
-            Place::Tried(_) => !self.has_fixes(),
-            Place::Story => self.first() != Place::Story,
+            Stop::Question | Stop::Step(_) | Stop::Choice => false,
+            Stop::Answer | Stop::Recap => true,
+            Stop::Tried(_) => !self.has_fixes(),
+            Stop::Story => self.first() != Stop::Story,
         }
     }
 
@@ -326,7 +326,7 @@ impl OpenLesson {
         match action {
             LessonAction::Open(at) => self.open(*at),
             LessonAction::Guess(fix) if self.has_fixes() => {
-                if self.place == Place::Choice {
+                if self.place == Stop::Choice {
                     self.guess = Some(*fix);
                 }
                 self.fix_order.run_next(
@@ -338,7 +338,7 @@ impl OpenLesson {
             }
             LessonAction::Guess(guess) => {
                 self.guess = Some(*guess);
-                self.go(Place::Step(0), Vec::new())
+                self.go(Stop::Step(0), Vec::new())
             }
             LessonAction::Next => self.next(),
             LessonAction::Back => self.back(),
@@ -359,13 +359,13 @@ impl OpenLesson {
                 let give = Cue::Give(order.commands.clone());
                 let cues = match (begins_again, self.place, self.towards) {
                     (true, ..) => vec![Cue::Begin, give],
-                    (false, Place::Answer, None) => vec![give],
+                    (false, Stop::Answer, None) => vec![give],
                     (false, ..) => {
-                        let lines = format!("{}; {}", self.lines_to(Place::Answer), order.commands);
+                        let lines = format!("{}; {}", self.lines_to(Stop::Answer), order.commands);
                         vec![Cue::Begin, Cue::Give(lines)]
                     }
                 };
-                self.go(Place::Tried(*which), cues)
+                self.go(Stop::Tried(*which), cues)
             }
             // The app opens another series.
             LessonAction::Failure(_) | LessonAction::Puzzle(_) => Vec::new(),
@@ -400,51 +400,51 @@ impl OpenLesson {
     }
 
     /// Returns the first stop. A story would give the answer away, so it comes last; but a file without fixes may build on it.
-    fn first(&self) -> Place {
+    fn first(&self) -> Stop {
         if self.has_story() && self.slug().is_none() && !self.has_fixes() {
-            Place::Story
+            Stop::Story
         } else {
-            Place::Question
+            Stop::Question
         }
     }
 
     /// Returns all stops, in the order in which the main button leads through them.
-    fn places(&self) -> Vec<Place> {
-        let mut places = vec![self.first(), Place::Question];
+    fn places(&self) -> Vec<Stop> {
+        let mut places = vec![self.first(), Stop::Question];
         places.dedup();
-        places.extend((0..self.lesson.steps.len()).map(Place::Step));
+        places.extend((0..self.lesson.steps.len()).map(Stop::Step));
 
         if self.has_fixes() {
-            places.push(Place::Choice);
+            places.push(Stop::Choice);
             places.extend(self.fix_order.places());
-            places.push(Place::Answer);
+            places.push(Stop::Answer);
         } else {
-            places.push(Place::Answer);
-            places.extend((0..self.tries.len()).map(Place::Tried));
+            places.push(Stop::Answer);
+            places.extend((0..self.tries.len()).map(Stop::Tried));
         }
 
-        if self.has_story() && self.first() != Place::Story {
-            places.push(Place::Story);
+        if self.has_story() && self.first() != Stop::Story {
+            places.push(Stop::Story);
         }
         if self.at + 1 == self.count() && self.series == Series::default() {
-            places.push(Place::Recap);
+            places.push(Stop::Recap);
         }
         places
     }
 
     /// Returns the stop that is so many after the current one.
-    fn neighbour(&self, by: isize) -> Option<Place> {
+    fn neighbour(&self, by: isize) -> Option<Stop> {
         let places = self.places();
         let at = places.iter().position(|place| *place == self.place)?;
         places.get(at.checked_add_signed(by)?).copied()
     }
 
-    fn put(&mut self, place: Place) {
+    fn put(&mut self, place: Stop) {
         (self.place, self.towards) = (place, None);
     }
 
     /// Plays on to a place, after these cues.
-    fn go(&mut self, place: Place, mut cues: Vec<Cue>) -> Vec<Cue> {
+    fn go(&mut self, place: Stop, mut cues: Vec<Cue>) -> Vec<Cue> {
         self.towards = Some(place);
         cues.push(Cue::PlayTo(self.time_of(place)));
         cues
@@ -455,25 +455,25 @@ impl OpenLesson {
     }
 
     /// Returns the moment that a stop shows. Stops that only add words share theirs with another.
-    fn moment_of(&self, place: Place) -> Moment {
+    fn moment_of(&self, place: Stop) -> Moment {
         match place {
-            Place::Question => Moment::Start,
-            Place::Step(at) => Moment::Caption(at),
-            Place::Tried(which) => Moment::Result(which),
-            Place::Story if self.first() == Place::Story => Moment::Start,
-            Place::Answer | Place::Story | Place::Recap if self.has_fixes() => {
+            Stop::Question => Moment::Start,
+            Stop::Step(at) => Moment::Caption(at),
+            Stop::Tried(which) => Moment::Result(which),
+            Stop::Story if self.first() == Stop::Story => Moment::Start,
+            Stop::Answer | Stop::Story | Stop::Recap if self.has_fixes() => {
                 Moment::Result(self.lesson.right.min(self.tries.len() - 1))
             }
-            Place::Story | Place::Recap if !self.tries.is_empty() => {
+            Stop::Story | Stop::Recap if !self.tries.is_empty() => {
                 Moment::Result(self.tries.len() - 1)
             }
-            Place::Choice | Place::Answer | Place::Story | Place::Recap => {
+            Stop::Choice | Stop::Answer | Stop::Story | Stop::Recap => {
                 Moment::Caption(self.last_step())
             }
         }
     }
 
-    fn time_of(&self, place: Place) -> SimTime {
+    fn time_of(&self, place: Stop) -> SimTime {
         match self.moment_of(place) {
             Moment::Start => SimTime::ZERO,
             Moment::Caption(at) => self.lesson.steps[at].at,
@@ -482,12 +482,12 @@ impl OpenLesson {
     }
 
     /// Goes to a stop without playback.
-    fn jump(&mut self, to: Place) -> Vec<Cue> {
+    fn jump(&mut self, to: Stop) -> Vec<Cue> {
         let moment = self.moment_of(to);
         let is_there = self.towards.is_none() && self.moment_of(self.place) == moment;
 
         self.put(to);
-        if to == Place::Choice {
+        if to == Stop::Choice {
             (self.guess, self.fix_order) = (None, FixOrder::of(&self.lesson));
         }
 
@@ -503,13 +503,13 @@ impl OpenLesson {
             return vec![Cue::Give(format!("run to {}", self.time_of(place)))];
         }
         match (self.place, self.neighbour(1)) {
-            (Place::Step(at), Some(next @ Place::Step(_))) => {
+            (Stop::Step(at), Some(next @ Stop::Step(_))) => {
                 let order = self.lesson().steps[at].order.as_ref();
                 let give = order.map(|order| Cue::Give(order.commands.clone()));
                 self.go(next, give.into_iter().collect())
             }
-            (_, Some(next @ Place::Step(_))) => self.go(next, Vec::new()),
-            (_, Some(Place::Tried(which))) => self.act(&LessonAction::Try(which)),
+            (_, Some(next @ Stop::Step(_))) => self.go(next, Vec::new()),
+            (_, Some(Stop::Tried(which))) => self.act(&LessonAction::Try(which)),
             (_, Some(next)) => self.jump(next),
             (_, None) if self.at + 1 < self.count() => self.open(self.at + 1),
             (_, None) => vec![Cue::Leave],
@@ -519,7 +519,7 @@ impl OpenLesson {
     /// Returns the thing that is tried, or was tried last.
     fn tried(&self) -> Option<&Try> {
         match self.towards.unwrap_or(self.place) {
-            Place::Tried(which) => self.tries.get(which),
+            Stop::Tried(which) => self.tries.get(which),
             _ => None,
         }
     }
@@ -534,9 +534,9 @@ impl OpenLesson {
     pub fn note_number(&mut self, shown: &LessonView) {
         // Only once: after a step back, the run may still be on its way there.
         let place = if self.has_fixes() {
-            Place::Choice
+            Stop::Choice
         } else {
-            Place::Answer
+            Stop::Answer
         };
         if self.place == place && self.before.is_none() {
             self.before = shown.count.as_ref().map(|(number, _)| number.clone());
@@ -553,7 +553,7 @@ impl OpenLesson {
     }
 
     /// Returns the commands that lead from the beginning to a stop.
-    fn lines_to(&self, place: Place) -> String {
+    fn lines_to(&self, place: Stop) -> String {
         let lesson = self.lesson();
         let (steps, tried) = match self.moment_of(place) {
             Moment::Start => (0, None),
@@ -594,17 +594,17 @@ impl OpenLesson {
         let at = places.iter().position(|other| *other == place);
         let is_paused = self.towards.is_none();
         let summary = |it: &BuiltInLesson| (it.title(), it.new_terms());
-        let summed_up = LESSONS.iter().filter(|_| place == Place::Recap);
-        let story = lesson.account.clone().filter(|_| place == Place::Story);
+        let summed_up = LESSONS.iter().filter(|_| place == Stop::Recap);
+        let story = lesson.account.clone().filter(|_| place == Stop::Story);
         let used_in = self
             .presentation
             .used_in
             .clone()
-            .filter(|_| self.is_done() && place != Place::Recap);
+            .filter(|_| self.is_done() && place != Stop::Recap);
         let is_last = is_paused && self.neighbour(1).is_none() && self.at + 1 == self.count();
         // Time changes a caption's numbers, and its button changes the room.
         let is_caption_outdated = match self.place {
-            Place::Step(at) if self.keeps_caption() => {
+            Stop::Step(at) if self.keeps_caption() => {
                 let step = &lesson.steps[at];
                 step.text.contains('{') || step.order.is_some()
             }
@@ -621,18 +621,18 @@ impl OpenLesson {
                 story: lesson.story.get(1..).unwrap_or_default().join("\n"),
                 ..account
             }),
-            ends_with_story: places[1..].contains(&Place::Story),
+            ends_with_story: places[1..].contains(&Stop::Story),
             recap: summed_up.map(summary).collect(),
-            revealed_guesses: (place == Place::Answer)
+            revealed_guesses: (place == Stop::Answer)
                 .then(|| (lesson.guesses.clone(), lesson.right)),
             fixes: self.fix_order.views(lesson, place, !is_paused),
             used_in,
-            puzzle: (self.is_done() && is_paused && place != Place::Recap)
+            puzzle: (self.is_done() && is_paused && place != Stop::Recap)
                 .then(|| named_in_line(lesson, "puzzle", PUZZLES))
                 .flatten()
                 .map(|(index, _)| index),
             next_try: match self.neighbour(1) {
-                Some(Place::Tried(which)) if is_paused && !self.has_fixes() => Some(which),
+                Some(Stop::Tried(which)) if is_paused && !self.has_fixes() => Some(which),
                 _ => None,
             },
         }
@@ -663,23 +663,23 @@ impl OpenLesson {
         }
 
         match self.place {
-            Place::Story if self.is_done() => (String::new(), STORY.to_owned()),
-            Place::Story => (String::new(), lesson.why.clone()),
-            Place::Question if self.has_fixes() => (
+            Stop::Story if self.is_done() => (String::new(), STORY.to_owned()),
+            Stop::Story => (String::new(), lesson.why.clone()),
+            Stop::Question if self.has_fixes() => (
                 "You are on call. Watch what goes wrong.".to_owned(),
                 lesson.why.clone(),
             ),
             // The story has said why it matters.
-            Place::Question if self.first() == Place::Story => {
+            Stop::Question if self.first() == Stop::Story => {
                 (String::new(), filled(&lesson.question))
             }
-            Place::Question => (lesson.why.clone(), filled(&lesson.question)),
-            Place::Step(at) => (String::new(), filled(&lesson.steps[at].text)),
-            Place::Choice => (lesson.why.clone(), filled(&lesson.question)),
-            Place::Answer if self.has_fixes() => {
+            Stop::Question => (lesson.why.clone(), filled(&lesson.question)),
+            Stop::Step(at) => (String::new(), filled(&lesson.steps[at].text)),
+            Stop::Choice => (lesson.why.clone(), filled(&lesson.question)),
+            Stop::Answer if self.has_fixes() => {
                 (fixes::verdict(lesson, self.guess), filled(&lesson.answer))
             }
-            Place::Answer => {
+            Stop::Answer => {
                 let guess = self.guess.and_then(|guess| lesson.guesses.get(guess));
                 let verdict = result(lesson, run).map(|result| match guess {
                     None => format!("It was {result}."),
@@ -690,12 +690,12 @@ impl OpenLesson {
                 });
                 (verdict.unwrap_or_default(), filled(&lesson.answer))
             }
-            Place::Tried(fix) if self.has_fixes() => (
+            Stop::Tried(fix) if self.has_fixes() => (
                 fixes::outcome(lesson, fix),
                 filled(&self.tries[fix].result.text),
             ),
-            Place::Tried(which) => (String::new(), filled(&self.tries[which].result.text)),
-            Place::Recap => ("That was the last lesson.".to_owned(), RECAP.to_owned()),
+            Stop::Tried(which) => (String::new(), filled(&self.tries[which].result.text)),
+            Stop::Recap => ("That was the last lesson.".to_owned(), RECAP.to_owned()),
         }
     }
 
@@ -703,16 +703,16 @@ impl OpenLesson {
     fn next_label(&self) -> String {
         let label = match (self.place, self.neighbour(1)) {
             _ if self.towards.is_some() => "Skip ahead",
-            (Place::Question, _) => "Start",
-            (Place::Step(at), _) => match &self.lesson.steps[at].order {
+            (Stop::Question, _) => "Start",
+            (Stop::Step(at), _) => match &self.lesson.steps[at].order {
                 Some(order) => &order.label,
                 None => "Next",
             },
-            (_, Some(Place::Tried(fix))) if self.has_fixes() => {
+            (_, Some(Stop::Tried(fix))) if self.has_fixes() => {
                 &format!("Try fix {}", fixes::letter(fix))
             }
-            (_, Some(Place::Tried(which))) => &self.tries[which].order.label,
-            (_, Some(Place::Story)) => STORY,
+            (_, Some(Stop::Tried(which))) => &self.tries[which].order.label,
+            (_, Some(Stop::Story)) => STORY,
             (_, Some(_)) => "Next",
             (_, None) if self.at + 1 < self.count() => "Next lesson",
             (_, None) => EXPLORE,
@@ -727,9 +727,9 @@ impl OpenLesson {
         let filled = |text: &str| fill_placeholders(text, run, lesson.about.as_deref());
         let right = lesson.guesses.get(lesson.right).map_or("", String::as_str);
         let asks_at = if self.has_fixes() {
-            Place::Choice
+            Stop::Choice
         } else {
-            Place::Question
+            Stop::Question
         };
         let is_question = self.place == asks_at && self.towards.is_none();
         let is_trying = matches!(
@@ -737,10 +737,10 @@ impl OpenLesson {
             Moment::Result(_)
         );
         let (lead, text) = self.words(run);
-        let is_recap = self.place == Place::Recap;
+        let is_recap = self.place == Stop::Recap;
         let is_done = self.is_done() && self.towards.is_none() && !is_recap;
         let following = self.neighbour(1);
-        let offers_tries = is_done && !self.has_fixes() && self.place != Place::Story;
+        let offers_tries = is_done && !self.has_fixes() && self.place != Stop::Story;
         let tries = self.tries.iter().map(|trial| trial.order.label.clone());
         LessonView {
             called: if lesson.account.is_some() {
@@ -760,7 +760,7 @@ impl OpenLesson {
             at: self.at,
             lead,
             text,
-            leads_to: if is_done && !matches!(following, Some(Place::Tried(_) | Place::Story)) {
+            leads_to: if is_done && !matches!(following, Some(Stop::Tried(_) | Stop::Story)) {
                 filled(&lesson.next)
             } else {
                 String::new()
@@ -772,7 +772,7 @@ impl OpenLesson {
             },
             count: lesson
                 .count
-                .filter(|_| !is_recap && self.place != Place::Story)
+                .filter(|_| !is_recap && self.place != Stop::Story)
                 .map(|count: Count| {
                     count.format_since(
                         self.sent_before.filter(|_| is_trying),

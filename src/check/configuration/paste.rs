@@ -29,7 +29,7 @@ pub(crate) struct Paste {
     pub(crate) line: String,
     /// The value after rounding to what the vendor accepts.
     pub(crate) amount: Amount,
-    pub(crate) place: Place,
+    pub(crate) place: Destination,
     /// The changes to the text: one for each place that has the setting.
     changes: Vec<Change>,
 }
@@ -43,11 +43,11 @@ pub(crate) struct Change {
     pub(crate) nth: Option<usize>,
     new: String,
     shown: String,
-    place: Place,
+    place: Destination,
 }
 
 impl Change {
-    fn new(place: Place, line: usize, old: &str, new: String) -> Self {
+    fn new(place: Destination, line: usize, old: &str, new: String) -> Self {
         Self {
             line,
             old: old.to_owned(),
@@ -60,8 +60,8 @@ impl Change {
 
     pub(crate) fn above(line: usize, new: String) -> Self {
         match line {
-            2..usize::MAX => Self::new(Place::Below(line - 1), line, "", new),
-            _ => Self::new(Place::End, line, "", new),
+            2..usize::MAX => Self::new(Destination::Below(line - 1), line, "", new),
+            _ => Self::new(Destination::End, line, "", new),
         }
     }
 
@@ -71,7 +71,7 @@ impl Change {
 
     /// Returns a change that replaces the whole `text` of a line.
     fn instead(line: usize, text: &str, new: String) -> Self {
-        Self::new(Place::Instead(line), line, text, new)
+        Self::new(Destination::Instead(line), line, text, new)
     }
 
     /// Returns a change that replaces a `part` of the `text` of a line.
@@ -79,7 +79,7 @@ impl Change {
         let old = text.get(part.clone()).unwrap_or_default();
         let places = || text.match_indices(old).map(|(at, _)| at);
         let nth = places().take_while(|at| *at < part.start).count();
-        let mut change = Self::new(Place::Within(line), line, old, new);
+        let mut change = Self::new(Destination::Within(line), line, old, new);
         change.nth = places().nth(1).map(|_| nth);
         change
     }
@@ -95,7 +95,7 @@ impl Paste {
     /// Returns its change, if that replaces a part of a line.
     pub(crate) fn replaced(&self) -> Option<&Change> {
         let last = self.changes.last();
-        last.filter(|it| matches!(it.place, Place::Within(_)))
+        last.filter(|it| matches!(it.place, Destination::Within(_)))
     }
 
     /// Returns what to do with it, without a capital. The replaced text follows, if there is one, and then the text to paste.
@@ -106,17 +106,17 @@ impl Paste {
             Some(nth) => format!(" occurrence {} of", nth + 1),
         };
         match self.place {
-            Place::Instead(line) => format!("change line {line} to"),
-            Place::Within(line) => format!("in line {line}, replace{which}"),
-            Place::Below(line) => format!("below line {line}, add"),
-            Place::End => "add".to_owned(),
+            Destination::Instead(line) => format!("change line {line} to"),
+            Destination::Within(line) => format!("in line {line}, replace{which}"),
+            Destination::Below(line) => format!("below line {line}, add"),
+            Destination::End => "add".to_owned(),
         }
     }
 }
 
 /// Where a setting goes. Lines count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum Destination {
     /// It replaces that line.
     Instead(usize),
     /// It replaces [a part](Paste::replaced) of that line.

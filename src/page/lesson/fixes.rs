@@ -1,6 +1,6 @@
 //! The fixes of the open lesson: the order in which they run, and what the page shows of each.
 
-use super::Place;
+use super::Stop;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::fixes::FIX_LETTERS;
 
@@ -35,21 +35,21 @@ impl FixOrder {
     }
 
     /// Returns the stops at their results.
-    pub(super) fn places(&self) -> impl Iterator<Item = Place> {
-        self.0.iter().copied().map(Place::Tried)
+    pub(super) fn places(&self) -> impl Iterator<Item = Stop> {
+        self.0.iter().copied().map(Stop::Tried)
     }
 
     /// Returns the fixes that have run at a place, or while playback leads to it.
-    fn finished(&self, place: Place, is_playing: bool) -> &[usize] {
+    fn finished(&self, place: Stop, is_playing: bool) -> &[usize] {
         match self.places().position(|other| other == place) {
             Some(at) => &self.0[..at + usize::from(!is_playing)],
-            None if matches!(place, Place::Answer | Place::Story) => &self.0,
+            None if matches!(place, Stop::Answer | Stop::Story) => &self.0,
             None => &[],
         }
     }
 
     /// Makes a fix the next to run, also if it has run before.
-    pub(super) fn run_next(&mut self, fix: usize, place: Place, is_playing: bool) {
+    pub(super) fn run_next(&mut self, fix: usize, place: Stop, is_playing: bool) {
         if !self.0.contains(&fix) {
             return;
         }
@@ -64,11 +64,11 @@ impl FixOrder {
     }
 
     /// Returns the list at a place, in the order of the file; it is empty before the choice and during the story.
-    pub(super) fn views(&self, lesson: &Lesson, place: Place, is_playing: bool) -> Vec<FixView> {
+    pub(super) fn views(&self, lesson: &Lesson, place: Stop, is_playing: bool) -> Vec<FixView> {
         let shown = match place {
-            Place::Choice => None,
-            Place::Tried(fix) => Some(fix),
-            Place::Answer => Some(lesson.right),
+            Stop::Choice => None,
+            Stop::Tried(fix) => Some(fix),
+            Stop::Answer => Some(lesson.right),
             _ => return Vec::new(),
         };
 

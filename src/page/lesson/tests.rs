@@ -10,7 +10,7 @@ use crate::history::session::Session;
 /// Everything on the screen at a stop.
 #[derive(Debug, PartialEq)]
 struct Screen {
-    place: Place,
+    place: Stop,
     view: LessonView,
     figure: Figure,
     /// The TTLs on the messages in flight, if the picture has them.
@@ -99,7 +99,7 @@ fn class(slug: &str) -> Class {
     Class::of(OpenLesson::built_in(series, at))
 }
 
-fn screen(slug: &str, place: Place) -> Screen {
+fn screen(slug: &str, place: Stop) -> Screen {
     let mut screens = class(slug).page_down().into_iter();
     screens.find(|screen| screen.place == place).expect(slug)
 }
@@ -154,12 +154,12 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
     let mut shown = format!("{count} {} {missing}", view.clock);
     let tries = lesson.tries_as_written();
     let written = match screen.place {
-        Place::Step(at) => &lesson.steps[at].text,
-        Place::Tried(which) => &tries[which].result.text,
-        Place::Answer => &view.lead,
+        Stop::Step(at) => &lesson.steps[at].text,
+        Stop::Tried(which) => &tries[which].result.text,
+        Stop::Answer => &view.lead,
         _ => return faults,
     };
-    if screen.place != Place::Answer {
+    if screen.place != Stop::Answer {
         let facts = figure.card.iter().flat_map(|card| &card.facts);
         let texts = facts
             .map(|it| &*it.1)
@@ -182,9 +182,9 @@ fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers()
         let mut class = class(slug);
         let screens = class.page_down();
         let lesson = &class.open.lesson;
-        let is_result = |it: &&Screen| matches!(it.place, Place::Tried(_));
+        let is_result = |it: &&Screen| matches!(it.place, Stop::Tried(_));
         assert_eq!(screens.iter().filter(is_result).count(), lesson.tries.len());
-        let story = screens.iter().position(|it| it.place == Place::Story);
+        let story = screens.iter().position(|it| it.place == Stop::Story);
         assert_eq!(story, lesson.account.as_ref().map(|_| screens.len() - 1));
         for screen in &screens {
             let faults = faults(lesson, screen).into_iter();
@@ -295,21 +295,21 @@ fn page_up_shows_every_screen_again() {
 fn the_last_lesson_ends_with_the_ideas_of_all() {
     let mut class = class("detector");
     let last = class.page_down().pop().expect("a screen");
-    assert_eq!((last.place, &*last.view.next), (Place::Recap, EXPLORE));
+    assert_eq!((last.place, &*last.view.next), (Stop::Recap, EXPLORE));
     let recap = class.open.step_context().recap;
     assert_eq!((recap.len(), &*recap[4].1), (8, "flooding, tree"));
 }
 
 #[test]
 fn a_rough_guess_is_answered_with_the_number_on_the_screen() {
-    let answer = screen("waiting-for-a-coin", Place::Answer);
+    let answer = screen("waiting-for-a-coin", Stop::Answer);
     assert_eq!(answer.view.lead, "It was 8.");
 }
 
 #[test]
 fn the_chosen_fix_runs_first_and_the_answer_shows_the_one_that_works() {
     let mut class = class("published-into-a-void");
-    while class.open.place != Place::Choice {
+    while class.open.place != Stop::Choice {
         assert_eq!(
             (
                 class.open.step_context().fixes.len(),
@@ -374,16 +374,16 @@ fn a_file_begins_with_its_story_unless_it_has_fixes() {
     let first = |slug| OpenLesson::of_file(vec![class(slug).open.lesson]).place;
     assert_eq!(
         ["island-of-three", "one-flipped-bit"].map(first),
-        [Place::Story, Place::Question]
+        [Stop::Story, Stop::Question]
     );
 }
 
 #[test]
 fn the_pictures_of_failures_show_their_causes() {
-    let refused = screen("graft-and-prune-for-ever", Place::Choice).figure;
+    let refused = screen("graft-and-prune-for-ever", Stop::Choice).figure;
     assert!(!refused.traces.is_empty(), "the requests are shown");
 
-    let starved = screen("starved-by-gossip-about-gossip", Place::Choice).figure;
+    let starved = screen("starved-by-gossip-about-gossip", Stop::Choice).figure;
     assert!(
         count_of(&starved, &[Tone::Pale]) > count_of(&starved, &[Tone::Full]),
         "most messages are full"
@@ -399,18 +399,18 @@ fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
             .map(|it| it.1.clone())
             .collect::<Vec<_>>()
     };
-    let split = screen("partition", Place::Step(1)).figure;
+    let split = screen("partition", Stop::Step(1)).figure;
     assert!(split.has_walls && keys(&split)[0] == "knows Beloved");
     assert_eq!(count_of(&split, &[Tone::Other]), 5);
-    let healed = screen("partition", Place::Step(2)).figure;
+    let healed = screen("partition", Stop::Step(2)).figure;
     assert!(!healed.has_walls && healed.plan == split.plan);
-    assert_eq!(screen("cost", Place::Answer).figure.links.len(), 11);
-    let stopped = screen("rumor", Place::Answer).figure;
+    assert_eq!(screen("cost", Stop::Answer).figure.links.len(), 11);
+    let stopped = screen("rumor", Stop::Answer).figure;
     assert_eq!(
         keys(&stopped)[..2],
         ["has stopped telling", "has not heard"]
     );
-    let forgotten = screen("memory", Place::Step(1)).figure;
+    let forgotten = screen("memory", Stop::Step(1)).figure;
     assert_eq!(keys(&forgotten)[0], "has heard, but forgotten the message");
     let is_losing = |place| {
         let links = screen("the-repair-that-prevents-repair", place)
@@ -418,8 +418,8 @@ fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
             .links;
         links.iter().any(|it| it.stroke == Stroke::Lost)
     };
-    assert_eq!([Place::Choice, Place::Answer].map(is_losing), [true, false]);
-    let damaged = screen("one-flipped-bit", Place::Step(0)).figure;
+    assert_eq!([Stop::Choice, Stop::Answer].map(is_losing), [true, false]);
+    let damaged = screen("one-flipped-bit", Stop::Step(0)).figure;
     let (receiver, content) = damaged.delivered.expect("a message");
     let receiver = &*damaged.people[receiver].name;
     assert_eq!(

@@ -153,7 +153,7 @@ impl Configuration {
         let gap = if is_listed { &comma } else { " " };
         let (part, new) = (lead.len()..at + anchor.name.len(), words.join(gap) + gap);
         let mut change = Change::around(anchor.line, line, part, [&new, ""]);
-        (change.shown, change.place) = (words.join(" "), super::Place::End);
+        (change.shown, change.place) = (words.join(" "), super::Destination::End);
         change
     }
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::check::configuration::Doubt;
-use crate::check::configuration::paste::Place;
+use crate::check::configuration::paste::Destination;
 
 /// Gives a setting another value, and checks that nothing else changes.
 fn paste_back(config: &Configuration, name: &str, factor: f64) {
@@ -69,7 +69,7 @@ fn pasted_fixes_mend_all_failures() {
 #[test]
 #[rustfmt::skip]
 fn a_line_has_the_syntax_of_the_file_and_the_units_of_the_vendor() {
-    use Place::{Below, End, Instead, Within};
+    use Destination::{Below, End, Instead, Within};
     let (timeout, interval) = ("failure-timeout", "probe-interval");
     for (text, name, line, place) in [
         ("cluster-enabled yes", timeout, "cluster-node-timeout 7501", End),
