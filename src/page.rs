@@ -1,8 +1,9 @@
-//! The page's own logic, as pure functions that are tested without a browser.
+//! The page's state and decisions, which are tested without a browser. `model` is their root.
 
 pub mod action;
 pub(crate) mod announcements;
 pub(crate) mod drawing;
+pub(crate) mod env;
 pub(crate) mod experiment;
 pub(crate) mod glossary;
 pub(crate) mod joining;
@@ -12,6 +13,7 @@ pub(crate) mod lesson_plan;
 pub(crate) mod marking;
 pub(crate) mod message;
 pub mod mode;
+pub(crate) mod model;
 pub mod notices;
 // Only the components export these types.
 #[cfg_attr(

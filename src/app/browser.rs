@@ -1,4 +1,4 @@
-//! Access to the browser: clock, storage, address, files, focus and entropy.
+//! Access to the browser: the root element, keys, focus, address and files.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -11,27 +11,16 @@ use web_sys::{
     Url,
 };
 
-use crate::base::rng::Seed;
-use crate::page::action::{Action, Display, TEXT_SIZES};
+use crate::page::action::Action;
 use crate::page::keys::Focus;
-use crate::scenario::storage::backend::{Refusal, Storage};
+use crate::page::model::keyboard::KeyPress;
+use crate::page::model::state::Appearance;
 
-/// The storage key of this tab's id.
-const PAGE_KEY: &str = "watercooler.page";
-/// The storage key of the display settings.
-const DISPLAY_KEY: &str = "watercooler.display";
 /// How often focusing an element is tried again if it cannot take the focus yet.
 const FOCUS_RETRIES: u32 = 20;
 
 pub(super) fn window() -> web_sys::Window {
     web_sys::window().expect("the page runs in a window")
-}
-
-/// Returns the module's memory in bytes, which never shrinks.
-pub(super) fn memory_bytes() -> u64 {
-    let memory: js_sys::WebAssembly::Memory = wasm_bindgen::memory().unchecked_into();
-    let buffer: js_sys::ArrayBuffer = memory.buffer().unchecked_into();
-    buffer.byte_length().into()
 }
 
 pub(super) fn document() -> web_sys::Document {
@@ -42,25 +31,12 @@ fn html_element(id: &str) -> Option<HtmlElement> {
     document().get_element_by_id(id)?.dyn_into().ok()
 }
 
-/// Returns whether a media query matches.
-pub(super) fn prefers(query: &str) -> bool {
-    let list = window().match_media(query).ok().flatten();
-    list.is_some_and(|list| list.matches())
-}
-
 /// Passes a text to static/stopped.js, which shows it if this module stops.
 pub(super) fn store_for_crash(what: &str, text: &str) {
     if let Ok(outside) = Reflect::get(&window(), &"watercooler".into()) {
         // Without that script, nothing reads it.
         let _ = Reflect::set(&outside, &what.into(), &text.into());
     }
-}
-
-/// Returns whether the user asked for a clean start, as static/stopped.js reports.
-pub(super) fn starts_clean() -> bool {
-    let outside = Reflect::get(&window(), &"watercooler".into());
-    let is_clean = outside.and_then(|outside| Reflect::get(&outside, &"isClean".into()));
-    is_clean.is_ok_and(|is_clean| is_clean.is_truthy())
 }
 
 /// Calls a function of static/boot.js; `None` if it fails or returns something else.
@@ -95,9 +71,50 @@ pub(super) fn report(time_us: u64, agreement: f64, messages: u64) {
     }
 }
 
+/// Sets the attributes of the page's root by which the style sheets know the display settings.
+pub(super) fn restyle(appearance: &Appearance, is_presenting: bool) {
+    let Some(root) = document().document_element() else {
+        return;
+    };
+
+    let text = appearance.display.text.to_string();
+    let room = if is_presenting { "projector" } else { "desk" };
+    // Without these attributes the page has the usual size, which is measured already.
+    let differs = |name: &str, value: &str, usual: &str| {
+        root.get_attribute(name).as_deref().unwrap_or(usual) != value
+    };
+    let is_resized = differs("data-text", &text, "100") || differs("data-room", room, "desk");
+
+    let theme = if appearance.is_dark { "dark" } else { "light" };
+    let motion = if appearance.is_still {
+        "still"
+    } else {
+        "moving"
+    };
+    for (name, value) in [
+        ("data-text", text.as_str()),
+        ("data-room", room),
+        ("data-theme", theme),
+        ("data-motion", motion),
+    ] {
+        // Valid names and values on the page's own root: no call can fail.
+        let _ = root.set_attribute(name, value);
+    }
+    if is_resized {
+        measure_again("app");
+    }
+}
+
+pub(super) fn set_title(title: &str) {
+    let document = document();
+    if document.title() != title {
+        document.set_title(title);
+    }
+}
+
 /// Makes the browser update an element's container units: Chromium does so only when the element itself
 /// has changed.
-pub(super) fn measure_again(id: &str) {
+fn measure_again(id: &str) {
     if let Some(element) = html_element(id) {
         let style = element.style();
         // Chromium measures the em of a container once, and not again when the text size changes before its first layout.
@@ -108,33 +125,16 @@ pub(super) fn measure_again(id: &str) {
     }
 }
 
-/// Measures the computing time of a frame.
-#[derive(Clone, Default)]
-pub(super) struct Stopwatch {
-    clock: Option<web_sys::Performance>,
-    start_ms: f64,
-}
-
-impl Stopwatch {
-    #[expect(
-        clippy::disallowed_methods,
-        reason = "how much is computed before the next frame is drawn never changes a run"
-    )]
-    pub(super) fn start() -> Self {
-        let clock = window().performance();
-        let start_ms = clock.as_ref().map_or(0.0, web_sys::Performance::now);
-        Self { clock, start_ms }
-    }
-
-    #[expect(
-        clippy::disallowed_methods,
-        reason = "how much is computed before the next frame is drawn never changes a run"
-    )]
-    pub(super) fn is_over(&self, ms: f64) -> bool {
-        // Without a clock a frame does a single slice of work.
-        self.clock
-            .as_ref()
-            .is_none_or(|clock| clock.now() - self.start_ms >= ms)
+pub(super) fn key_press(event: &KeyboardEvent) -> KeyPress {
+    KeyPress {
+        key: event.key(),
+        code: event.code(),
+        shift: event.shift_key(),
+        control: event.ctrl_key(),
+        meta: event.meta_key(),
+        alt: event.alt_key(),
+        alt_graph: event.get_modifier_state("AltGraph"),
+        focus: focus_of(event),
     }
 }
 
@@ -211,107 +211,7 @@ pub(super) fn ask_before_leaving() -> EventListener {
     EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default)
 }
 
-/// Draws a random seed.
-pub(super) fn fresh_seed() -> Result<Seed, String> {
-    let mut bytes = [0; 4];
-    getrandom::fill(&mut bytes)
-        .map_err(|_| "this browser provides no random numbers; type a seed".to_owned())?;
-    Ok(Seed(u64::from(u32::from_le_bytes(bytes))))
-}
-
-/// A part of the browser's storage; the page also works without it.
-#[derive(Clone, Copy)]
-pub(super) enum Area {
-    /// The storage of all tabs.
-    Shared,
-    /// The storage of this tab, which survives a reload.
-    Tab,
-}
-
-impl Area {
-    fn open(self) -> Result<web_sys::Storage, Refusal> {
-        let storage = match self {
-            Self::Shared => window().local_storage(),
-            Self::Tab => window().session_storage(),
-        };
-        storage.ok().flatten().ok_or(Refusal::Denied)
-    }
-}
-
-impl Storage for Area {
-    fn get(&self, key: &str) -> Option<String> {
-        self.open().ok()?.get_item(key).ok()?
-    }
-
-    fn keys(&self, prefix: &str) -> Result<Vec<String>, Refusal> {
-        let storage = self.open()?;
-        let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
-        Ok(keys.filter(|key| key.starts_with(prefix)).collect())
-    }
-
-    fn set(&self, key: &str, text: &str) -> Result<(), Refusal> {
-        self.open()?.set_item(key, text).map_err(|_| Refusal::Full)
-    }
-
-    fn remove(&self, key: &str) {
-        if let Ok(storage) = self.open() {
-            // A failure shows up at the next attempt.
-            let _ = storage.remove_item(key);
-        }
-    }
-}
-
-pub(super) fn load_display() -> Display {
-    let kept = Area::Shared.get(DISPLAY_KEY);
-    let display = kept.and_then(|json| serde_json::from_str(&json).ok());
-    let mut display: Display = display.unwrap_or_default();
-    if !TEXT_SIZES.contains(&display.text) {
-        display.text = Display::default().text;
-    }
-    display
-}
-
-pub(super) fn save_display(display: &Display) {
-    if let Ok(json) = serde_json::to_string(display) {
-        // If storing fails, the settings last until the page is closed.
-        keep(DISPLAY_KEY, &json);
-    }
-}
-
-// -- runs --
-
-/// Returns all entries whose key begins with a prefix, as key and text.
-pub(super) fn all_kept(prefix: &str) -> Vec<(String, String)> {
-    let keys = Area::Shared.keys(prefix).unwrap_or_default().into_iter();
-    keys.filter_map(|key| Area::Shared.get(&key).map(|text| (key, text)))
-        .collect()
-}
-
-/// Stores a text; returns whether the browser accepted it.
-pub(super) fn keep(place: &str, text: &str) -> bool {
-    Area::Shared.set(place, text).is_ok()
-}
-
-pub(super) fn forget(place: &str) {
-    Area::Shared.remove(place);
-}
-
-/// Returns the id of this tab, which survives a reload.
-pub(super) fn page_id() -> String {
-    Area::Tab.get(PAGE_KEY).unwrap_or_else(|| {
-        let id = fresh_seed().map_or_else(|_| "page".to_owned(), |seed| seed.to_string());
-        // Without it, a reload counts as another tab.
-        let _ = Area::Tab.set(PAGE_KEY, &id);
-        id
-    })
-}
-
 // -- the address --
-
-/// Returns the part of the address from `#` on; empty if there is none.
-pub(super) fn hash() -> String {
-    window().location().hash().unwrap_or_default()
-}
 
 /// Returns the part of the address from `?` up to `#`; empty if there is none.
 pub(super) fn query() -> String {
@@ -351,12 +251,6 @@ pub(super) fn push_address(query: &str, link: &str) {
         // If this fails, the place only lacks its address.
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address));
     }
-}
-
-/// Returns the number of the room that the current entry in the browser's history belongs to.
-pub(super) fn room_of_entry() -> Option<u32> {
-    let state = window().history().ok()?.state().ok()?;
-    state.as_f64().map(|number| number as u32)
 }
 
 pub(super) fn set_room_of_entry(number: u32) {

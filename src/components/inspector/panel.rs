@@ -10,6 +10,7 @@ use crate::display::snapshot::{NodeView, Preview, Snapshot};
 use crate::history::timeline::Strip;
 use crate::message::NodeId;
 use crate::page::action::{Action, Tab};
+use crate::page::model::state::HandwrittenMessage;
 use crate::page::panels::PanelData;
 
 /// A handwritten message in the Send tab, and what it would do.
@@ -25,6 +26,19 @@ pub struct MessageDraft {
     pub outcome: Option<Result<Rc<Preview>, AttrValue>>,
     /// The time of delivery and its outcome; `None` if it was not delivered, or to another node.
     pub delivered: Option<(SimTime, Rc<Preview>)>,
+}
+
+impl From<&HandwrittenMessage> for MessageDraft {
+    fn from(draft: &HandwrittenMessage) -> Self {
+        let outcome = draft.outcome.clone();
+        Self {
+            text: Rc::clone(&draft.text).into(),
+            about: draft.about,
+            notes: Rc::clone(&draft.notes),
+            outcome: outcome.map(|outcome| outcome.map_err(AttrValue::from)),
+            delivered: draft.delivered.clone(),
+        }
+    }
 }
 
 /// Properties of the inspector and its panels.

@@ -10,6 +10,7 @@ use crate::components::widgets::handlers::{send_if_some, send_on_submit, target_
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
+use crate::page::model::echo;
 
 /// The feedback beside the input line: a preview, an error or a result. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -54,6 +55,23 @@ impl Echo {
         match self {
             Self::Refused(reason) => Some(reason),
             _ => None,
+        }
+    }
+}
+
+impl From<&echo::Echo> for Echo {
+    fn from(echo: &echo::Echo) -> Self {
+        let text = AttrValue::from(echo.text());
+        match echo {
+            echo::Echo::Idle => Self::Idle,
+            echo::Echo::Meaning(_) => Self::Meaning(text),
+            echo::Echo::Unfinished(_) => Self::Unfinished(text),
+            echo::Echo::Trouble { marked, .. } => Self::Trouble {
+                marked: marked.clone().into(),
+                sentence: text,
+            },
+            echo::Echo::Done(_) => Self::Done(text),
+            echo::Echo::Refused(_) => Self::Refused(text),
         }
     }
 }

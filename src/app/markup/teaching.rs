@@ -1,0 +1,91 @@
+//! The markup of lessons, puzzles and homework.
+
+use yew::prelude::*;
+
+use crate::app::App;
+use crate::app::marking::MarkingDesk;
+use crate::components::stage::{Scene, stage};
+use crate::components::teaching::homework::{HomeworkPage, homework_toolbar};
+use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
+use crate::components::teaching::puzzle::PuzzlePage;
+use crate::components::widgets::keys::renewed_with;
+use crate::page::route::Route;
+use crate::teaching::homework::Homework;
+
+impl App {
+    pub(super) fn view_lesson_tools(&self) -> Html {
+        if let Route::Homework(homework, Some(part)) = &self.model.route {
+            return homework_toolbar(&self.dispatch, homework, *part);
+        }
+
+        lesson_toolbar(
+            &self.dispatch,
+            &self.model.lesson.view,
+            self.model
+                .lesson
+                .puzzle
+                .is_none()
+                .then_some(&self.model.lesson.step_context),
+        )
+    }
+
+    pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
+        if self.model.lesson.puzzle.is_some() {
+            return self.view_puzzle(scene);
+        }
+
+        let (dispatch, lesson) = (&self.dispatch, &self.model.lesson);
+        html! {
+            <LessonPage
+                {dispatch}
+                view={lesson.view.clone()}
+                step_context={&lesson.step_context}
+                figure={lesson.figure.clone()}
+                animation={self.model.animation.clone()}
+                file_errors={&lesson.problems}
+                refusal={self.model.bar.echo.refused().map(str::to_owned)}
+                is_motion_reduced={scene.is_still}
+                text_scale={scene.text}
+                large_room_picture={lesson.figure.is_none().then(|| stage(dispatch, scene))}
+            />
+        }
+    }
+
+    pub(super) fn view_puzzle(&self, scene: &Scene<'_>) -> Html {
+        html! {
+            <PuzzlePage
+                dispatch={&self.dispatch}
+                view={&self.model.lesson.puzzle_view}
+                figure={self.model.lesson.figure.clone()}
+                quoted_rules={self.model.story.room.quoted_rules()}
+                has_another_room={self.model.another_room().is_some()}
+                has_rules={self.model.story.room.rules.is_some()}
+                is_over={self.model.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !self.model.session.is_moving()}
+                file_errors={&self.model.lesson.problems}
+                refusal={self.model.bar.echo.refused().or(self.model.route.homework().and(self.model.homework.warning())).map(str::to_owned)}
+            >
+                { stage(&self.dispatch, scene) }
+            </PuzzlePage>
+        }
+    }
+
+    pub(super) fn view_homework(&self, homework: &Homework) -> Html {
+        let (screen, storage) = (&self.model.homework, self.model.env.shared_storage());
+        let is_open = matches!(self.model.route, Route::Marking(_));
+        renewed_with(
+            &homework.options(),
+            html! {
+                <MarkingDesk dispatch={&self.dispatch} homework={homework.clone()} {is_open}>
+                    <HomeworkPage
+                        dispatch={&self.dispatch}
+                        homework={homework.clone()}
+                        typed_name={screen.typed_name.clone()}
+                        hand_in={screen.hand_in(&*storage, homework)}
+                        on_device={screen.wins.of_all(&*storage, homework)}
+                        warning={screen.warning()}
+                    />
+                </MarkingDesk>
+            },
+        )
+    }
+}

@@ -1,0 +1,95 @@
+//! The markup of Write, and of the search for a bug.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::App;
+use crate::components::teaching::writing::bug_hunt::built_in_search_page;
+use crate::components::teaching::writing::case_diagram::CaseDiagram;
+use crate::components::teaching::writing::node::NodePanel;
+use crate::components::teaching::writing::{WritingContext, WritingPanel};
+use crate::page::writing::Writing;
+use crate::page::writing::memory::Memory;
+use crate::protocol::Dissemination;
+
+impl App {
+    /// The task and the editor.
+    pub(super) fn view_writing(&self, writing: &Writing) -> Html {
+        let script = self.model.session.run().script();
+        let context = WritingContext {
+            report: writing.report(),
+            notes: self.model.writing.notes.clone(),
+            drafts: self.model.writing.drafts.view(),
+            hunt: self
+                .model
+                .writing
+                .hunt
+                .as_ref()
+                .map(|hunt| self.model.hunt_view(hunt)),
+            room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
+        };
+        html! {
+            <ContextProvider<WritingContext> {context}>
+                <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} />
+            </ContextProvider<WritingContext>>
+        }
+    }
+
+    /// The node below the picture: the selected one, or else the first.
+    pub(super) fn view_written_node(&self) -> Html {
+        let panel = &self.model.inspector.panel;
+        let card = |node: &_| self.model.snapshotter.cards().get(*node).cloned();
+        html! {
+            if let Some(node) = &panel.detail {
+                <NodePanel
+                    dispatch={&self.dispatch}
+                    {node}
+                    card={card(&node.id)}
+                    memory={Rc::new(Memory::of(self.model.session.run(), node.id))}
+                    why_answer={panel.answer.clone()}
+                />
+            }
+        }
+    }
+
+    pub(super) fn view_case(&self) -> Html {
+        let view = self
+            .model
+            .writing
+            .hunt
+            .as_ref()
+            .map(|hunt| self.model.hunt_view(hunt));
+        let view = view.unwrap_or_default();
+        html! {
+            if let Some(case) = &view.case {
+                <div class="stage">
+                    <CaseDiagram
+                        dispatch={&self.dispatch}
+                        {case}
+                        now={view.now}
+                        current_sentence_index={view.current}
+                        selected={self.model.selection.node}
+                        can_select=true
+                    />
+                </div>
+            }
+        }
+    }
+
+    /// The search for a bug in a built-in protocol.
+    pub(super) fn view_built_in_hunt(&self) -> Html {
+        let hunt = &self.model.writing.built_in_hunt;
+        let script = self.model.session.run().script();
+        let name = script.map_or(self.model.snapshot.choice.about().name, |it| it.name());
+        let current = format!("As in your playground: {name}");
+        let built_in = Dissemination::ALL.iter().map(|about| about.name.into());
+        let protocols = std::iter::once(current.into()).chain(built_in).collect();
+        built_in_search_page(
+            &self.dispatch,
+            &hunt.view(None, None),
+            protocols,
+            hunt.protocol,
+        )
+    }
+}

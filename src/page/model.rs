@@ -1,0 +1,318 @@
+//! The model of the page: all its state, and all its decisions.
+//!
+//! It takes an [`Event`], reads the browser only through [`Env`], and returns [`Effect`]s for the app to carry out. Every change to the
+//! run goes through `Model::apply`, as a line of the command language.
+
+use std::rc::Rc;
+
+use crate::display::animation::Animation;
+use crate::display::snapshot::{Snapshot, Snapshotter};
+use crate::history::session::Session;
+use crate::history::timeline::Strip;
+use crate::page::action::{Action, LessonAction, Place, TimeAction};
+use crate::page::env::{Effect, Env, Stopwatch, Visit};
+use crate::page::mode::Mode;
+use crate::page::route::{Address, Route};
+use crate::scenario::link::Extent;
+
+use state::{
+    Appearance, BarState, InspectorState, Knowledge, LaneState, LessonState, Overlays, Pace,
+    Selection, SendState, Stage, Texts,
+};
+
+mod actions;
+mod appearance;
+mod bugs;
+mod charts;
+mod check;
+mod commands;
+mod comparison;
+pub(crate) mod echo;
+mod exchange;
+mod experiments;
+mod first_minute;
+mod frames;
+mod homework;
+mod jobs;
+pub(crate) mod keyboard;
+mod lesson_plans;
+mod lessons;
+mod message;
+mod navigation;
+mod node_form;
+mod opening;
+mod puzzles;
+mod refresh;
+mod runs;
+mod settling;
+mod sharing;
+pub(crate) mod state;
+mod stored_runs;
+mod story;
+mod texts;
+mod time_machine;
+mod views;
+mod writing;
+
+/// Something that has happened to the page.
+#[derive(Debug)]
+pub(crate) enum Event {
+    Act(Action),
+    /// An animation frame, with its time in milliseconds.
+    Frame(f64),
+    /// The system's theme or its reduced-motion setting changed, or another tab has stored a win.
+    System,
+    /// A file of that name was read, or the reason why not.
+    Read(String, Result<Vec<u8>, String>),
+    /// A file of that name was saved, or the reason why not.
+    Saved(String, Result<(), String>),
+    /// Whether copying to the clipboard succeeded.
+    Copied(bool),
+    /// The address changed: its part from `#` on, or nothing if the browser went to another entry of its history.
+    Address(String),
+    /// Nothing has changed for a while, or the page is about to be hidden.
+    Settle,
+}
+
+/// The page.
+pub(crate) struct Model {
+    pub env: Rc<dyn Env>,
+    /// What the app has yet to carry out, in order.
+    effects: Vec<Effect>,
+
+    // What is on the screen.
+    pub route: Route,
+    pub mode: Mode,
+    pub overlays: Overlays,
+    pub appearance: Appearance,
+    navigation: navigation::Navigation,
+    /// The link last read from or written to the address.
+    address_link: String,
+
+    // The screens with a state of their own.
+    pub experiments: experiments::Experiments,
+    pub homework: homework::HomeworkState,
+    pub lesson: LessonState,
+    pub writing: writing::WritingState,
+
+    // The run, and where it comes from.
+    pub session: Session,
+    /// The run is the one that greets a visitor at the bare address.
+    is_greeting: bool,
+    /// The file or link that is being opened.
+    opening: Option<opening::BeingOpened>,
+    stored_runs: stored_runs::StoredRuns,
+    /// The label of the button that opens the run that was stored last.
+    pub last_run_offer: Option<String>,
+
+    // What is shown of the run.
+    pub snapshotter: Snapshotter,
+    pub snapshot: Rc<Snapshot>,
+    pub strip: Rc<Strip>,
+    pub animation: Animation,
+    pace: Pace,
+    pub stage: Stage,
+    pub selection: Selection,
+    pub story: story::StoryState,
+    pub texts: Texts,
+    pub bar: BarState,
+    pub inspector: InspectorState,
+    pub send_panel: SendState,
+    pub knowledge: Knowledge,
+    pub lanes: LaneState,
+    pub charts: charts::ChartState,
+    pub comparison: comparison::ComparedRuns,
+}
+
+/// Returns the scenario that the page begins with: the one that the address names, or else the first.
+fn first_session(named: Option<usize>) -> Session {
+    Session::scenario(named.unwrap_or(0), None).expect("a test sets every built-in scenario up")
+}
+
+impl Model {
+    /// Returns the page as it opens at the browser's address.
+    pub(crate) fn new(env: Rc<dyn Env>) -> Self {
+        let location = env.location();
+        let address = Address::read(&location.query);
+        let session = first_session(address.scenario);
+        let mut display = appearance::stored_display(&*env.shared_storage());
+        display.theme = address.mode.theme.unwrap_or(display.theme);
+
+        let mut model = Self {
+            effects: Vec::new(),
+            route: Place::Playground.into(),
+            mode: address.mode,
+            overlays: Overlays::default(),
+            appearance: Appearance {
+                display,
+                ..Appearance::default()
+            },
+            navigation: navigation::Navigation::new(&location),
+            address_link: String::new(),
+            experiments: experiments::Experiments::default(),
+            homework: homework::HomeworkState::new(&*env),
+            lesson: LessonState::default(),
+            writing: writing::WritingState::new(&*env),
+            snapshot: Snapshotter::default().snapshot(session.run(), 0),
+            session,
+            is_greeting: false,
+            opening: None,
+            stored_runs: stored_runs::StoredRuns::new(&*env),
+            last_run_offer: None,
+            snapshotter: Snapshotter::default(),
+            strip: Rc::default(),
+            animation: Animation::default(),
+            pace: Pace::new(Stopwatch::start(&env), frames::REFRESH_MS),
+            stage: Stage::default(),
+            selection: Selection::default(),
+            story: story::StoryState::default(),
+            texts: Texts::default(),
+            bar: BarState::default(),
+            inspector: InspectorState::default(),
+            send_panel: SendState::default(),
+            knowledge: Knowledge::default(),
+            lanes: LaneState {
+                span: 2,
+                ..LaneState::default()
+            },
+            charts: charts::ChartState::default(),
+            comparison: comparison::ComparedRuns::default(),
+            env,
+        };
+        model.start(address, location.hash);
+        model
+    }
+
+    fn start(&mut self, address: Address, hash: String) {
+        let hash = self.hash_left_for_reload().unwrap_or(hash);
+        self.list_stored_runs();
+        self.arrive();
+        self.address_link = self.session.link(Extent::Moment, None);
+        if let Some(view) = self.mode.view {
+            self.stage.view = view;
+        }
+
+        self.open_first_address(address, &hash);
+        self.follow_change();
+        self.effects
+            .push(Effect::KeepForCrash(self.address_link.clone()));
+        self.story.room.has_inspector = self.has_inspector();
+        self.note_entry(self.env.location().query);
+    }
+
+    /// Opens what the address names at the start, and plays the room if it is to play.
+    fn open_first_address(&mut self, mut address: Address, hash: &str) {
+        let (mode, is_clean) = (self.mode, self.env.visit() == Visit::Clean);
+        // A link to a run or to a scenario is not the place to offer another run.
+        if !mode.is_embedded && hash.is_empty() && address.scenario.is_none() && !is_clean {
+            self.offer_last_run();
+            self.refresh_words();
+        }
+
+        // First, because leaving the room would stop a link on the way to its moment.
+        let place = address.route.place();
+        if !place.has_room() {
+            self.go(place);
+        }
+        // Any other link is played once it has been opened.
+        let is_first_run = ["", &self.address_link].contains(&hash.trim_start_matches('#'));
+        self.open_address(hash, true);
+        for note in &address.notes {
+            self.add_note(note);
+        }
+
+        let said = self.bar.echo.clone();
+        address.route = address.route.after_link(&self.route);
+        self.open_route(address);
+        if said.refused().is_some() {
+            self.bar.echo = said;
+        }
+
+        self.apply_display();
+        self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean;
+        self.offer_path();
+        if self.story.path.is_some() {
+            self.refresh_words();
+        }
+        // A visitor must have time to read what went wrong.
+        let greets =
+            self.is_greeting && !self.appearance.is_still && self.bar.echo.refused().is_none();
+        let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
+        if greets || mode.is_playing && is_first_run && is_room_in_sight {
+            self.play();
+            self.refresh();
+        }
+    }
+
+    /// Takes an event, and returns whether to render.
+    pub(crate) fn update(&mut self, event: Event) -> bool {
+        let is_frame = matches!(event, Event::Frame(_) | Event::Settle);
+        if !is_frame {
+            self.pace.asked = Stopwatch::start(&self.env);
+        }
+
+        let has_changed = self.handle(event);
+        if has_changed {
+            self.follow_change();
+        }
+        self.story.room.has_inspector = self.has_inspector();
+        self.add_entry();
+        if has_changed && (!is_frame || !self.session.is_moving()) {
+            self.schedule_settling();
+        }
+        has_changed
+    }
+
+    /// Returns what the app has to carry out since the last call.
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
+        std::mem::take(&mut self.effects)
+    }
+
+    fn handle(&mut self, event: Event) -> bool {
+        match event {
+            Event::Frame(now_ms) => return self.on_frame(now_ms),
+            Event::Settle => return self.settle(),
+            // In a puzzle only its moves change the room.
+            Event::Act(Action::Menu(Some(_))) if self.lesson.puzzle.is_some() => return false,
+            Event::Act(Action::Time(TimeAction::Undo)) if self.lesson.puzzle.is_some() => {
+                self.act_on_lesson(&LessonAction::Back);
+            }
+            // The pointer often moves within one thing.
+            Event::Act(Action::Point(pointed)) if pointed == self.selection.pointed => {
+                return false;
+            }
+            Event::Act(action) => self.act(action),
+            Event::System => self.apply_display(),
+            Event::Read(name, bytes) => self.open_file(&name, &bytes),
+            Event::Saved(name, outcome) => self.saved(&name, outcome),
+            Event::Copied(is_done) => {
+                self.overlays.shared.copied = Some(if is_done { Ok(()) } else { Err(()) });
+                self.copied_exercise(is_done);
+            }
+            Event::Address(hash) => self.follow_address(&hash),
+        }
+        true
+    }
+
+    /// Lets the editor and screen readers follow what has changed.
+    fn follow_change(&mut self) {
+        if self.place() == Place::Write {
+            self.follow_room();
+        }
+        self.announce_lesson();
+    }
+
+    /// Returns whether a draft or a win would be lost with the page.
+    pub(crate) fn has_something_to_lose(&self) -> bool {
+        self.writing.drafts.unsaved_names().is_some() || self.homework.has_win_to_lose
+    }
+
+    pub(crate) fn has_inspector(&self) -> bool {
+        !self.mode.is_embedded && self.place() == Place::Playground
+    }
+
+    /// Returns whether the playground is presented, with only what a class has to see. Plans and frames keep their own controls.
+    pub(crate) fn is_on_stage(&self) -> bool {
+        self.mode.is_presenting && !self.mode.is_embedded && self.route == Place::Playground.into()
+    }
+}

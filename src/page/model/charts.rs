@@ -1,0 +1,444 @@
+//! The state behind the charts and the tree: the rumor they show, cached results, and runs with other
+//! seeds.
+
+use std::rc::Rc;
+
+use super::Model;
+use crate::analysis::detection::{Absences, Detection};
+use crate::analysis::measures::Values;
+use crate::analysis::narration::{Narrator, told_apart};
+use crate::analysis::prediction::{Prediction, predict};
+use crate::analysis::spread::{Rumors, Spread};
+use crate::base::english::capital;
+use crate::base::time::{SimTime, Span};
+use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
+use crate::display::band::{Band, ResilienceCurve};
+use crate::display::chart::tree::Across;
+use crate::display::curves::{ChartInputs, Curves, FalseAlarms, costs, stretch};
+use crate::display::infection_tree::Tree;
+use crate::display::snapshot::keep_if_equal;
+use crate::experiments::job::Job;
+use crate::experiments::resilience::Resilience;
+use crate::experiments::seeds::{BandJob, SeedsKey};
+use crate::history::rumor_replay::RumorReplay;
+use crate::history::runs::{History, PastView, RunId};
+use crate::page::action::View;
+use crate::page::panels::SeedRunsStatus;
+use crate::simulation::Simulation;
+
+/// The most rumors in the selection list.
+const OFFERED_MAX: usize = 30;
+/// The work that is done at once to find the state at the beginning of a rumor. The rest is done between frames.
+const LOOKING_BACK: u64 = 20_000;
+/// The additional time for which other seeds run, in percent: some are slower.
+const SEEDS_MARGIN: u64 = 50;
+
+/// A rumor, whether its story is complete, and the number of its events.
+type RumorKey = (u64, bool, usize);
+
+/// The charts and the tree, with everything they are made from.
+#[derive(Default)]
+pub(crate) struct ChartState {
+    pub curves: Rc<Curves>,
+    pub tree: Rc<Tree>,
+    /// The key of the cached tree: the run's steps and the state of its rumor.
+    tree_of: Option<(u64, Option<RumorKey>)>,
+    /// The rumors in the selection list, the latest first.
+    pub offered: Rc<Vec<(u64, String)>>,
+    pub seeds: SeedRunsStatus,
+    pub across: Across,
+    /// Whether the latest rumor is shown when none is followed; at first the charts show all news.
+    shows_latest: bool,
+    /// The run that the rest belongs to.
+    run: Option<RunId>,
+    rumors: Rumors,
+    absences: Absences,
+    /// The detection statistics, with the revision they were computed for.
+    detected: Option<(u64, Option<Rc<Detection>>)>,
+    spread: Option<Spread>,
+    /// The later rumors with the same news that are part of it.
+    repeats: Vec<u64>,
+    /// The replay of that rumor from its beginning.
+    pub(super) rumor_replay: Option<RumorReplay>,
+    /// A rumor that has no beginning, as its replay has shown.
+    without_beginning: Option<(RunId, u64)>,
+    /// The progress of the replay, in percent.
+    pub retold: Option<u64>,
+    /// The run as it was when that rumor began, or its computation.
+    pub before: Option<Simulation>,
+    pub(super) looking_back: Option<PastView>,
+    /// The prediction, with the number of events and the end it was computed for.
+    predicted: Option<((usize, SimTime), Rc<Prediction>)>,
+    /// The failures being tried in copies of the run, with the number of steps it had.
+    pub(super) survival: Option<(u64, Option<Resilience>)>,
+    aftermath: Option<Rc<ResilienceCurve>>,
+    pub(super) job: Option<(SeedsKey, Job<BandJob>)>,
+    band: Option<Rc<Band>>,
+}
+
+impl ChartState {
+    /// Drops everything that belongs to a run, and keeps the display settings.
+    pub(super) fn forget(&mut self) {
+        *self = Self {
+            shows_latest: self.shows_latest,
+            across: self.across,
+            ..Self::default()
+        };
+    }
+
+    /// Shows another rumor.
+    fn follow(&mut self, spread: Option<Spread>) {
+        self.spread = spread;
+        self.before = None;
+        self.looking_back = None;
+        self.predicted = None;
+    }
+
+    /// Advances the search for the state at the beginning of the rumor; returns whether it is over. The next refresh takes the result.
+    pub(super) fn look_back(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
+        let glimpse = self.looking_back.as_mut();
+        glimpse.is_none_or(|glimpse| {
+            in_slices(is_late, || glimpse.advance(history, WORK_PER_LOOK)).is_some()
+        })
+    }
+
+    pub(super) fn is_trying_failures(&self) -> bool {
+        let survival = self.survival.as_ref();
+        let survival = survival.and_then(|(_, survival)| survival.as_ref());
+        survival.is_some_and(|survival| !survival.is_over())
+    }
+}
+
+impl Model {
+    fn shows_all_news(&self) -> bool {
+        let is_one_rumor = self.charts.shows_latest || self.selection.rumor.is_some();
+        self.stage.view == View::Curves && !is_one_rumor
+    }
+
+    /// Reads the rumors for the views that show one, and lets them follow the room's news unless the user has chosen otherwise.
+    pub(super) fn refresh_rumors(&mut self) {
+        if !matches!(self.stage.view, View::Curves | View::Tree | View::Lanes) {
+            return;
+        }
+        let run = self.session.history.current();
+        if self.charts.run != Some(run.id) {
+            self.charts.forget();
+            self.charts.run = Some(run.id);
+        }
+        self.charts.rumors.read(run.live().journal());
+        let room_choice = self.story.room.follow_choice;
+        self.selection
+            .rumor_chosen_under
+            .take_if(|choice| *choice != room_choice);
+        if self.selection.rumor_chosen_under.is_none() {
+            // While a node is doubted, the room is about that.
+            let is_about_news = self.session.run().doubt().is_none();
+            // A flood repeats news under new ids. The charts begin with the first; the diagram has the latest in sight.
+            self.selection.rumor =
+                self.followed_news()
+                    .filter(|_| is_about_news)
+                    .and_then(|news| {
+                        let mut rumors = self.charts.rumors.about(news.origin, news.version);
+                        let rumor = if self.stage.view == View::Lanes {
+                            rumors.next_back()
+                        } else {
+                            rumors.next()
+                        };
+                        rumor.map(|heading| heading.message.key())
+                    });
+        }
+    }
+
+    /// Follows a rumor in the charts, whatever the room follows.
+    pub(super) fn choose_rumor(&mut self, rumor: Option<u64>) {
+        self.selection.rumor = rumor;
+        self.selection.rumor_chosen_under = Some(self.story.room.follow_choice);
+        self.refresh();
+    }
+
+    /// Updates the charts or the tree if they are visible.
+    pub(super) fn refresh_charts(&mut self) {
+        if !matches!(self.stage.view, View::Curves | View::Tree) {
+            return;
+        }
+        self.refresh_rumors();
+        self.find_rumor();
+        let history = &self.session.history;
+        let live = history.current().live();
+        let is_all = self.shows_all_news();
+        let charts = &mut self.charts;
+        if self.stage.view == View::Tree {
+            // The tree shows the whole run, independent of the position in it.
+            let told = |spread: &Spread| (spread.rumor, spread.is_whole, spread.happened.len());
+            let of = Some((live.steps(), charts.spread.as_ref().map(told)));
+            if std::mem::replace(&mut charts.tree_of, of) == of {
+                return;
+            }
+        }
+        let narrator = Narrator::of(live);
+        let words = |message| capital(&narrator.rumor(message));
+        let offered: Vec<(u64, String)> = {
+            let followed = self
+                .selection
+                .rumor
+                .and_then(|rumor| Some((rumor, charts.rumors.get(rumor)?)));
+            let mut latest: Vec<_> = charts.rumors.with_news().take(OFFERED_MAX).collect();
+            latest.extend(followed.filter(|followed| !latest.contains(followed)));
+            let began = |entry| live.journal().get(entry).map(|entry| entry.at);
+            let latest = latest.into_iter().map(|(rumor, heading)| {
+                let since = began(heading.entry).unwrap_or(SimTime::ZERO);
+                (rumor, narrator.rumor(&heading.message), since)
+            });
+            told_apart(latest.collect())
+        };
+        keep_if_equal(&mut charts.offered, offered);
+        if self.stage.view == View::Tree {
+            let tree = charts
+                .spread
+                .as_ref()
+                .map_or_else(Tree::default, |spread| Tree::in_run(spread, live));
+            keep_if_equal(&mut charts.tree, tree);
+            return;
+        }
+        let spread = charts.spread.as_ref().filter(|_| !is_all);
+        let seeds_key = SeedsKey {
+            run: history.current().id,
+            commands: live.commands().len(),
+            rumor: spread.map(|spread| spread.rumor),
+        };
+        if charts.job.take_if(|(of, _)| *of != seeds_key).is_some() {
+            charts.band = None;
+        }
+        if charts.job.is_none() {
+            // A refused job may be possible now.
+            charts.seeds = SeedRunsStatus::None;
+        }
+        let wanted = ChartInputs {
+            live,
+            spread,
+            range: self.selection.range,
+            band: charts.band.as_ref(),
+        };
+        let about = spread.map_or("All news".to_owned(), |spread| words(&spread.message));
+        let mut curves = wanted.curves(about, charts.offered.to_vec());
+        if is_all {
+            charts.absences.read(live);
+            curves.measures = Some(Values::of(live, &charts.absences, None));
+        }
+        if is_all && live.choice().about_membership().keeps_watch {
+            let revision = charts.absences.revision();
+            let detected = match charts.detected.take() {
+                Some((of, detected)) if of == revision => detected,
+                _ => charts.absences.detection(live).map(Rc::new),
+            };
+            curves.detection.clone_from(&detected);
+            charts.detected = Some((revision, detected));
+            let doubted = charts.absences.doubted(live, self.selection.node);
+            curves.doubt = doubted.map(Rc::new);
+            let window = (curves.from, curves.until);
+            curves.alarms = FalseAlarms::new(charts.absences.alarms(), window, live);
+        }
+        if is_all {
+            if live.choice().about().chooses_links {
+                let (per, _) = stretch(curves.from, curves.until, live.round());
+                curves.costs = costs(&charts.rumors, per);
+            }
+            let steps = live.steps();
+            let is_tried = charts.survival.as_ref().is_some_and(|(of, _)| *of == steps);
+            if !is_tried && !self.session.is_moving() {
+                let survival = Resilience::new(live);
+                if survival.is_none() {
+                    charts.aftermath = None;
+                }
+                charts.survival = Some((steps, survival));
+            }
+            curves.aftermath.clone_from(&charts.aftermath);
+        }
+        if let Some(spread) = spread
+            && charts.before.is_none()
+        {
+            let began_at = spread.began_at;
+            let looking_back = charts
+                .looking_back
+                .get_or_insert_with(|| history.begin_past_view(began_at));
+            charts.before = looking_back.advance(history, LOOKING_BACK);
+            if charts.before.is_some() {
+                charts.looking_back = None;
+            }
+        }
+        if let (Some(spread), Some(before)) = (spread, &charts.before) {
+            let (_, until) = wanted.window();
+            let key = (spread.happened.len(), until);
+            let predicted = match charts.predicted.take() {
+                Some((of, predicted)) if of == key => predicted,
+                _ => Rc::new(predict(before, live, spread, until)),
+            };
+            curves.prediction = Some(Rc::clone(&predicted));
+            charts.predicted = Some((key, predicted));
+        }
+        keep_if_equal(&mut charts.curves, curves);
+    }
+
+    /// Chooses the rumor to show: the followed one, or the latest with news. It does not change while
+    /// time passes.
+    fn find_rumor(&mut self) {
+        let live = self.session.history.current().live();
+        let charts = &mut self.charts;
+        let followed = self.selection.rumor;
+        let followed = followed.filter(|rumor| charts.rumors.get(*rumor).is_some());
+        let shown = charts.spread.as_ref().map(|spread| spread.rumor);
+        let stays = shown.filter(|_| self.session.is_moving());
+        let latest = || charts.rumors.with_news().next().map(|(rumor, _)| rumor);
+        let wanted = followed.or(stays).or_else(latest);
+        let heading = wanted.and_then(|rumor| charts.rumors.get(rumor));
+        // The room counts who has heard the news, under whichever id.
+        let is_of_room = followed.is_some() && self.selection.rumor_chosen_under.is_none();
+        let repeats = heading
+            .filter(|_| is_of_room)
+            .map_or(Vec::new(), |heading| charts.rumors.useful_repeats(heading));
+        match charts
+            .spread
+            .as_mut()
+            .filter(|_| wanted == shown && charts.repeats == repeats)
+        {
+            Some(spread) => spread.read(live.journal()),
+            None => {
+                let spread = heading
+                    .and_then(|heading| Spread::with_repeats(heading, &repeats, live.journal()));
+                charts.follow(spread);
+                charts.repeats = repeats;
+            }
+        }
+        self.begin_rumor_replay();
+    }
+
+    /// Starts to replay the rumor if the log no longer has its beginning.
+    fn begin_rumor_replay(&mut self) {
+        let history = &self.session.history;
+        let run = history.current();
+        let charts = &mut self.charts;
+        let has_lost = run.live().journal().dropped() > 0;
+        let spread = charts.spread.as_ref();
+        let cut = spread.filter(|spread| has_lost && !spread.is_whole);
+        let of = cut.map(|spread| (run.id, spread.rumor));
+        // Such a rumor has no beginning: a message was edited.
+        let of = of.filter(|of| charts.without_beginning != Some(*of));
+        if charts.rumor_replay.as_ref().map(RumorReplay::of) == of {
+            return;
+        }
+        let heading = of.and_then(|(_, rumor)| charts.rumors.get(rumor));
+        charts.rumor_replay = heading.and_then(|heading| {
+            RumorReplay::new(run.id, history.beginning().clone(), run.live(), heading)
+        });
+        charts.retold = charts.rumor_replay.as_ref().map(|_| 0);
+    }
+
+    /// Shows the progress of the replay of a rumor, or its result.
+    pub(super) fn show_rumor_replay(&mut self, is_told: bool) {
+        let live = self.session.history.current().live();
+        let charts = &mut self.charts;
+        let rumor_replay = charts.rumor_replay.take_if(|_| is_told);
+        charts.retold = charts
+            .rumor_replay
+            .as_ref()
+            .map(|replay| replay.percent(live));
+        if let Some(rumor_replay) = rumor_replay {
+            let of = rumor_replay.of();
+            let spread = rumor_replay.told();
+            charts.without_beginning = (!spread.is_whole).then_some(of);
+            charts.follow(Some(spread));
+            self.refresh_charts();
+        }
+    }
+
+    /// Shows all news in the charts, or a single rumor.
+    pub(super) fn all_news(&mut self, is_all: bool) {
+        self.charts.shows_latest = !is_all;
+        self.choose_rumor(None);
+    }
+
+    /// Starts or stops runs with other seeds; finished ones are kept until the run changes.
+    pub(super) fn seeds(&mut self, on: bool) {
+        if !on {
+            if let Some((_, job)) = &self.charts.job {
+                if job.is_over() {
+                    self.charts.job = None;
+                    self.charts.band = None;
+                    self.charts.seeds = SeedRunsStatus::None;
+                } else {
+                    self.charts.seeds = SeedRunsStatus::Stopped(job.done());
+                }
+            }
+            self.refresh();
+            return;
+        }
+        if self.charts.job.is_none() {
+            let current = self.session.history.current();
+            let live = current.live();
+            let spread = self.charts.spread.as_ref();
+            let spread = spread.filter(|_| !self.shows_all_news());
+            let whole = match spread {
+                None => live.now().since(SimTime::ZERO).as_micros(),
+                Some(spread) => {
+                    let whole = spread.last_at().since(spread.began_at).as_micros();
+                    whole + whole * SEEDS_MARGIN / 100
+                }
+            };
+            let seeds_key = SeedsKey {
+                run: current.id,
+                commands: live.commands().len(),
+                rumor: spread.map(|spread| spread.rumor),
+            };
+            match BandJob::new(live, spread, Span::from_micros(whole)) {
+                Ok(job) => self.charts.job = Some((seeds_key, Job::of(job))),
+                Err(why) => {
+                    self.say(format!("Other seeds cannot be compared: {why}."));
+                    self.charts.seeds = SeedRunsStatus::Refused(why);
+                    return;
+                }
+            }
+        }
+        let done = self.charts.job.as_ref().map_or(0, |(_, job)| job.done());
+        self.charts.seeds = SeedRunsStatus::Going(done);
+        self.say("Other seeds are being computed.");
+    }
+
+    /// Shows the results of the failures so far.
+    pub(super) fn show_failures(&mut self, is_over: bool) {
+        let charts = &mut self.charts;
+        if let Some((_, survival)) = &mut charts.survival {
+            charts.aftermath = survival
+                .as_ref()
+                .map(|survival| Rc::new(survival.aftermath()));
+            // Frees its copies.
+            survival.take_if(|_| is_over);
+        }
+        self.refresh_charts();
+    }
+
+    /// Shows the results of the runs with other seeds so far.
+    pub(super) fn show_seeds(&mut self, is_over: bool) {
+        let charts = &mut self.charts;
+        let Some((_, job)) = &charts.job else {
+            charts.seeds = SeedRunsStatus::None;
+            return;
+        };
+        charts.band = Some(Rc::new(job.work.band())).filter(|band| !band.points.is_empty());
+        charts.seeds = if is_over {
+            SeedRunsStatus::Done
+        } else {
+            SeedRunsStatus::Going(job.done())
+        };
+        self.refresh_charts();
+        if is_over {
+            let runs = self.charts.band.as_ref().map_or(0, |band| band.runs);
+            self.say(format!("{runs} runs with other seeds are done."));
+        }
+    }
+
+    /// Sets the horizontal axis of the tree: hops or time.
+    pub(super) fn across(&mut self, across: Across) {
+        self.charts.across = across;
+        self.refresh();
+    }
+}

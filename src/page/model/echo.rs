@@ -1,0 +1,48 @@
+//! The feedback beside the command bar.
+
+use std::rc::Rc;
+
+/// A preview, an error or a result.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum Echo {
+    /// Nothing.
+    #[default]
+    Idle,
+    /// The effect that the line would have.
+    Meaning(Rc<str>),
+    /// How an unfinished line may continue.
+    Unfinished(Rc<str>),
+    /// The error in the line.
+    Trouble {
+        /// The words with the error; empty if it concerns the whole line.
+        marked: Rc<str>,
+        /// A sentence: what is wrong, and what to write instead.
+        sentence: Rc<str>,
+    },
+    /// The effect of the last line.
+    Done(Rc<str>),
+    /// The reason why the last line had no effect.
+    Refused(Rc<str>),
+}
+
+impl Echo {
+    /// Returns its text.
+    pub(crate) fn text(&self) -> Rc<str> {
+        match self {
+            Self::Idle => Rc::default(),
+            Self::Meaning(text)
+            | Self::Unfinished(text)
+            | Self::Done(text)
+            | Self::Refused(text) => text.clone(),
+            Self::Trouble { sentence, .. } => sentence.clone(),
+        }
+    }
+
+    /// Returns the reason of a refusal.
+    pub(crate) fn refused(&self) -> Option<&str> {
+        match self {
+            Self::Refused(reason) => Some(reason),
+            _ => None,
+        }
+    }
+}

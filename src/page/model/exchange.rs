@@ -1,0 +1,107 @@
+//! The exchange that the playground follows: choosing it, stepping through it, and the rules beside it.
+
+use std::rc::Rc;
+
+use super::Model;
+use crate::base::time::Span;
+use crate::display::exchange::Target;
+use crate::display::exchange::view::ExchangeView;
+use crate::page::action::{Place, Travel, View};
+use crate::page::room::membership::Standing;
+use crate::protocol::Layer;
+use crate::protocol::guide::running;
+
+impl Model {
+    /// Follows the exchange for a target. Returns whether there is one.
+    pub(super) fn follow_exchange(&mut self, target: Option<Target>) -> bool {
+        let tracker = &mut self.story.teller.tracker;
+        let is_found = !self.route.has_lesson()
+            && target.is_some_and(|target| tracker.choose(&self.session.history, target));
+        if is_found {
+            self.tell_choice();
+        }
+        is_found
+    }
+
+    pub(super) fn replay_exchange(&mut self) {
+        if let Some(start) = self
+            .story
+            .teller
+            .tracker
+            .exchange()
+            .map(|exchange| exchange.start())
+        {
+            // There is no instant before the first.
+            self.seek(start - Span::from_micros(start.as_micros().min(1)));
+            if !self.session.is_seeking() {
+                self.play();
+            }
+        }
+    }
+
+    /// Goes to the next or the previous step of the exchange. Returns whether there is one.
+    pub(super) fn step_in_exchange(&mut self, way: Travel) -> bool {
+        let now = self.session.run().now();
+        let stop = self
+            .story
+            .teller
+            .tracker
+            .exchange()
+            .and_then(|exchange| match way {
+                Travel::On => exchange.stop_after(now),
+                Travel::Back => exchange.stop_before(now),
+            });
+        let Some(stop) = stop else { return false };
+        self.seek(stop);
+        self.tell_choice();
+        true
+    }
+
+    /// Sets the pace of the next frame, so that the steps of the exchange can be read.
+    pub(super) fn pace_exchange(&mut self) {
+        let now = self.session.run().now();
+        let stride = self
+            .story
+            .teller
+            .tracker
+            .exchange()
+            .and_then(|exchange| exchange.stride(now));
+        self.session.playback.set_stride(stride);
+    }
+
+    /// Updates what picture, rules and meter show of the exchange and its protocol.
+    pub(super) fn refresh_exchange(&mut self) {
+        let (run, showcase) = (self.session.run(), self.showcase());
+        let (exchange, room) = (self.story.teller.tracker.exchange(), &mut self.story.room);
+        let view = exchange
+            .filter(|_| room.is_interactive)
+            .map(|exchange| ExchangeView::of(exchange, run));
+        if room.exchange.as_deref() != view.as_ref() {
+            room.exchange = view.map(Rc::new);
+        }
+        room.done_task = self.story.teller.done_task;
+        let membership = run.choice().about_membership();
+        let layer = match showcase {
+            Some(showcase) => showcase.layer(),
+            None if membership.keeps_watch || membership.has_partial_views() => Layer::Membership,
+            None => Layer::Dissemination,
+        };
+        let protocol = exchange.map_or_else(
+            || running(run.choice(), layer),
+            |exchange| exchange.protocol,
+        );
+        let config = exchange.map_or(run.choice(), |exchange| &exchange.acts[0].config);
+        room.set_rules(
+            protocol.filter(|entry| !entry.guide.rules.is_empty()),
+            config,
+        );
+        room.shows_rules = room.rules.is_some()
+            && self.story.wants_rules.unwrap_or(showcase.is_some())
+            && self.stage.view == View::Both
+            && self.route.place() != Place::Write;
+        let is_about_members = showcase.is_some_and(|showcase| {
+            showcase.is_about_members() && showcase.entry().is_in(run.choice())
+        });
+        self.story.room.standing = is_about_members.then(|| Standing::of(run));
+    }
+}

@@ -1,0 +1,113 @@
+//! The headline and the path through the first minute: when they are in sight, and their actions.
+
+use super::Model;
+use super::echo::Echo;
+use crate::display::news::News;
+use crate::experiments::crowd::CrowdConditions;
+use crate::page::action::{Action, CrowdAction, PathAction, Place, View};
+use crate::page::env::{Effect, Env};
+use crate::page::experiment::CROWD_PAGE;
+use crate::page::room::following::Choice;
+use crate::page::route::Route;
+use crate::page::story::path::{Path, Step};
+use crate::scenario::storage::backend::Storage as _;
+
+/// The storage key that is set while the visitor has closed the path.
+const CLOSED_KEY: &str = "watercooler.path-closed";
+
+impl Model {
+    /// Shows the path to a visitor who has not closed it.
+    pub(super) fn offer_path(&mut self) {
+        if self.is_greeting && self.env.shared_storage().get(CLOSED_KEY).is_none() {
+            self.story.path = Some(Path::new(self.session.run()));
+        }
+    }
+
+    /// Returns the path, if it is on the screen.
+    pub(crate) fn path_in_sight(&self) -> Option<&Path> {
+        let is_home = self.route == Place::Playground.into() && !self.mode.is_presenting;
+        self.story.path.as_ref().filter(|_| is_home)
+    }
+
+    pub(super) fn act_on_path(&mut self, action: &PathAction) {
+        match action {
+            PathAction::Open => self.open_path(),
+            PathAction::Close => {
+                // If this fails, the path is back at the next visit.
+                let _ = self.env.shared_storage().set(CLOSED_KEY, "1");
+                self.story.path = None;
+                self.tell_choice();
+            }
+            _ => self.walk_path(action),
+        }
+    }
+
+    /// Brings the path back, in the first room. Another room waits behind the browser's Back button.
+    fn open_path(&mut self) {
+        self.env.shared_storage().remove(CLOSED_KEY);
+        if self.mode.is_presenting {
+            self.act(Action::Present);
+        }
+        if self.session.scenario != Some(0) || self.route.has_lesson() {
+            self.choose_scenario(0);
+        }
+
+        self.go(Place::Playground);
+        self.show_view(View::Both);
+        self.story.path = Some(Path::new(self.session.run()));
+        self.tell_choice();
+        self.effects.push(Effect::Focus("path-title".to_owned()));
+    }
+
+    fn walk_path(&mut self, action: &PathAction) {
+        // The first steps need the small room again.
+        let is_grown = self
+            .story
+            .path
+            .as_ref()
+            .is_some_and(|path| path.step == Step::Grow);
+        let shrinks =
+            is_grown && matches!(action, PathAction::Step(index) if *index < Step::Grow as usize);
+        if shrinks {
+            self.reseed(self.session.seed());
+            self.play();
+        }
+
+        let Some(path) = &mut self.story.path else {
+            return;
+        };
+        let lines = path.act(action, self.session.run()).join("; ");
+
+        if *action == PathAction::Step(Step::Crowd as usize) {
+            self.story.crowd_title = Some(path.title().to_owned());
+            self.go(Route::Experiment(&CROWD_PAGE));
+            return self.act_on_crowd(CrowdAction::Begin(CrowdConditions::default()));
+        }
+
+        self.show_room();
+        self.select(None);
+        self.story.teller.tracker.stop();
+        let before = self.session.run().commands().len();
+        if !lines.is_empty() {
+            self.try_line(&lines);
+        }
+        if self.bar.echo.refused().is_none() && lines.contains("; ") {
+            self.bar.echo = Echo::Done(format!("watercooler {lines}").into());
+        }
+
+        if shrinks {
+            self.texts
+                .notes
+                .push("this is the small room again; Undo brings the large one back".to_owned());
+        }
+
+        // The picture shows who has heard the visitor's favourite.
+        let run = self.session.run();
+        let given = run.commands().get(before..).and_then(<[_]>::last);
+        let news = given.and_then(|given| News::changed_by(run, &given.command));
+        self.story
+            .teller
+            .choose(run, news.map_or(Choice::Automatic, Choice::News));
+        self.tell_choice();
+    }
+}

@@ -1,0 +1,148 @@
+//! Long work between two frames, one thing at a time: the experiment in the open window, the comparison, and then the charts.
+//! It waits while playback or a seek moves the run.
+
+use super::Model;
+use crate::page::action::View;
+use crate::page::env::{Env, Stopwatch};
+use crate::page::panels::SeedRunsStatus;
+
+/// The interval between updates of a progress display, in milliseconds.
+const SHOWN_MS: f64 = 250.0;
+
+/// Long work, in the order in which it is done.
+#[derive(Clone, Copy)]
+enum Work {
+    /// The experiment in the open window.
+    Experiment,
+    /// The other run of a comparison, and the search for the first difference.
+    Comparison,
+    /// The replay of a rumor.
+    RumorReplay,
+    /// The state of the run in which a rumor began.
+    Beginning,
+    /// The failures in copies of the run.
+    Failures,
+    /// The runs with other seeds.
+    Seeds,
+    /// The rooms in which the user's protocol is tried.
+    Rooms,
+    /// The search for a bug.
+    Bugs,
+    /// The check of a puzzle.
+    Puzzle,
+}
+
+impl Work {
+    /// Returns its time per frame in milliseconds: more if the user waits for it.
+    fn budget_ms(self) -> f64 {
+        match self {
+            Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
+            Self::RumorReplay | Self::Rooms => 12.0,
+            Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
+            Self::Beginning | Self::Failures | Self::Seeds => 5.0,
+        }
+    }
+}
+
+impl Model {
+    /// Returns the work to do next for what is visible.
+    fn next_work(&mut self) -> Option<Work> {
+        let is_hunting = self.is_hunting();
+        let job = self.experiments.job(self.experiment_in_sight());
+        let charts = &self.charts;
+        let has_curves = self.stage.view == View::Curves;
+        let has_rumor = has_curves || self.stage.view == View::Tree;
+        let all = [
+            (job.is_some_and(|job| job.is_running()), Work::Experiment),
+            (self.comparison.is_working(), Work::Comparison),
+            (is_hunting, Work::Bugs),
+            (
+                self.lesson
+                    .puzzle
+                    .as_ref()
+                    .is_some_and(|puzzle| puzzle.is_checking()),
+                Work::Puzzle,
+            ),
+            (self.writing.is_trying(), Work::Rooms),
+            (
+                has_rumor && charts.rumor_replay.is_some(),
+                Work::RumorReplay,
+            ),
+            (has_curves && charts.looking_back.is_some(), Work::Beginning),
+            (has_curves && charts.is_trying_failures(), Work::Failures),
+            (
+                has_curves && matches!(charts.seeds, SeedRunsStatus::Going(_)),
+                Work::Seeds,
+            ),
+        ];
+        all.into_iter()
+            .find_map(|(waits, work)| waits.then_some(work))
+    }
+
+    /// Returns whether there is long work to do.
+    pub(crate) fn is_working(&mut self) -> bool {
+        self.next_work().is_some()
+    }
+
+    /// Advances the long work; returns whether to render.
+    pub(super) fn work(&mut self, now_ms: f64, stopwatch: &Stopwatch) -> bool {
+        let Some(work) = self.next_work() else {
+            return false;
+        };
+        let is_late = || stopwatch.is_over(work.budget_ms());
+        let (history, charts) = (&self.session.history, &mut self.charts);
+        let is_done = match work {
+            Work::Experiment => {
+                let spent_ms = self.experiments.lap(now_ms);
+                let job = self.experiments.job(self.experiment_in_sight());
+                job.is_none_or(|job| {
+                    job.spend(spent_ms);
+                    self.env.advance_job(job, &is_late);
+                    !job.is_running()
+                })
+            }
+            Work::Comparison => self.comparison.work(history, &is_late),
+            Work::RumorReplay => {
+                let live = history.current().live();
+                let rumor_replay = charts.rumor_replay.as_mut();
+                rumor_replay.is_none_or(|rumor_replay| rumor_replay.work(live, &is_late))
+            }
+            Work::Beginning => charts.look_back(history, &is_late),
+            Work::Failures => {
+                let survival = charts
+                    .survival
+                    .as_mut()
+                    .and_then(|(_, trials)| trials.as_mut());
+                survival.is_none_or(|survival| survival.work(&is_late))
+            }
+            Work::Rooms => {
+                let is_done = self.writing.work(&is_late);
+                if is_done {
+                    self.note_exercise();
+                }
+                is_done
+            }
+            Work::Bugs => self.hunt_on(&is_late),
+            Work::Puzzle => self.check_puzzle(&is_late),
+            Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
+                self.env.advance_job(job, &is_late);
+                job.is_over()
+            }),
+        };
+        if !is_done && now_ms - self.pace.worked_ms < SHOWN_MS {
+            return false;
+        }
+        self.pace.worked_ms = now_ms;
+        match work {
+            Work::Experiment if is_done => self.find_limit_again(),
+            Work::Experiment | Work::Rooms | Work::Bugs => {}
+            Work::Puzzle => self.refresh(),
+            Work::Beginning => self.refresh_charts(),
+            Work::Comparison => self.refresh_comparison(),
+            Work::RumorReplay => self.show_rumor_replay(is_done),
+            Work::Failures => self.show_failures(is_done),
+            Work::Seeds => self.show_seeds(is_done),
+        }
+        true
+    }
+}

@@ -1,0 +1,136 @@
+//! Leads through a teacher's plan: opens its parts, and gives the keys of a presentation remote a meaning in each.
+
+use super::Model;
+use crate::base::time::SimTime;
+use crate::page::action::{Action, LessonAction, Travel};
+use crate::page::env::Env;
+use crate::page::keys::Focus;
+use crate::page::lesson_plan::{LessonPlan, Part, is_at_end};
+use crate::page::route::Route;
+use crate::page::story::{Offer, Story};
+
+impl Model {
+    /// Returns the plan's address while its first screen is presented, so that phones can load the page while the teacher begins.
+    pub(crate) fn invitation_address(&self) -> Option<String> {
+        let plan = self
+            .route
+            .plan()
+            .filter(|plan| plan.at == 0 && self.mode.is_presenting)?;
+        let has_begun = match plan.part() {
+            Part::Lesson(_) if self.lesson.puzzle.is_some() => {
+                self.lesson.puzzle_view.can_begin_again
+            }
+            Part::Lesson(_) => self.lesson.step_context.progress.0 > 0 || self.session.is_moving(),
+            Part::Crowd => self
+                .experiments
+                .crowd
+                .as_ref()
+                .is_some_and(|crowd| crowd.job.is_some()),
+            Part::Protocol(_) | Part::Write => self.session.run().now() > SimTime::ZERO,
+        };
+
+        (!has_begun).then(|| format!("{}?{}", self.env.location().base, plan.options(0)))
+    }
+
+    /// Carries out an action unless it is one for the open lesson or puzzle; returns whether it did.
+    pub(super) fn act_on_plan(&mut self, action: &LessonAction) -> bool {
+        let Some(plan) = self.route.plan().cloned() else {
+            return false;
+        };
+        let is_protocol = matches!(plan.part(), Part::Protocol(_));
+        let (is_at_start, is_over) = match (&self.lesson.puzzle, &self.lesson.open) {
+            (Some(puzzle), _) => (!self.lesson.puzzle_view.can_undo, puzzle.is_won()),
+            (None, Some(_)) => (
+                self.lesson.step_context.progress.0 == 0,
+                is_at_end(&self.lesson.step_context),
+            ),
+            (None, None) => (true, true),
+        };
+
+        let at = match action {
+            LessonAction::Open(at) => *at,
+            LessonAction::Next if is_protocol && self.advance_protocol() => return true,
+            LessonAction::Next if is_over => plan.at + 1,
+            LessonAction::Back if is_protocol && self.step_in_exchange(Travel::Back) => {
+                return true;
+            }
+            LessonAction::Back if is_protocol && self.session.run().now() > SimTime::ZERO => {
+                plan.at
+            }
+            LessonAction::Back if is_at_start => plan.at.saturating_sub(1),
+            _ => return false,
+        };
+
+        // Write and the playground would go on with the protocol's broken room.
+        if is_protocol {
+            self.load(0, None);
+        }
+        if at < plan.parts.len() {
+            self.go(Route::Plan(LessonPlan { at, ..plan }));
+        } else {
+            self.go(Route::PlanEnd(plan));
+        }
+        true
+    }
+
+    /// Goes to the next step of a protocol's exchange, and after the last one does its task. Returns whether anything was left.
+    fn advance_protocol(&mut self) -> bool {
+        if self.step_in_exchange(Travel::On) {
+            return true;
+        }
+        let Some((_, commands)) = self.open_task() else {
+            return false;
+        };
+
+        self.try_line(commands);
+        self.pause();
+        self.tell_choice();
+        self.bar.echo.refused().is_none()
+    }
+
+    /// Returns the action of a remote's key in a plan. In a puzzle that is untried or lost, it gives the hints and then a solution.
+    pub(super) fn plan_key(&self, key: &str, focus: Focus) -> Option<Action> {
+        self.route.plan()?;
+        let is_forward = match key {
+            _ if focus == Focus::Field && !self.route.has_lesson() => return None,
+            "ArrowRight" | "ArrowLeft" if focus != Focus::Page => return None,
+            "PageDown" | "ArrowRight" => true,
+            "PageUp" | "ArrowLeft" => false,
+            _ => return None,
+        };
+        if !is_forward {
+            return Some(Action::Lesson(LessonAction::Back));
+        }
+
+        if let Some(crowd) = &self.experiments.crowd
+            && crowd.job.as_ref().is_none_or(|job| !job.is_over())
+        {
+            return self.crowd_key("PageDown", focus);
+        }
+
+        let view = &self.lesson.puzzle_view;
+        let is_stuck = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .is_some_and(|puzzle| !view.can_undo || puzzle.game().outcome().is_some());
+        Some(Action::Lesson(if is_stuck && view.hint_label.is_some() {
+            LessonAction::Hint
+        } else {
+            LessonAction::Next
+        }))
+    }
+
+    /// Lets a story offer the next part of the plan instead of another scenario.
+    pub(super) fn with_plan_offer(&self, mut story: Story) -> Story {
+        if let (Some(plan), Some(offer)) = (self.route.plan(), &mut story.offer)
+            && matches!(offer.action, Action::Scenario(_))
+        {
+            *offer = Offer {
+                label: plan.onward_label().to_owned(),
+                action: Action::Lesson(LessonAction::Open(plan.at + 1)),
+            };
+        }
+        story
+    }
+}

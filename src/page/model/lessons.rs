@@ -1,0 +1,347 @@
+//! Carries out the steps of a lesson, and remembers in the browser which lessons are finished.
+
+use std::rc::Rc;
+
+use super::Model;
+use super::state::ParkedRun;
+use crate::base::text::printable;
+use crate::command::statements;
+use crate::display::highlight::Highlights;
+use crate::display::snapshot::keep_if_equal;
+use crate::display::snapshot::titles::{Titles, titles, ttl_titles};
+use crate::history::playback::REAL_TIME;
+use crate::history::session::Session;
+use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
+use crate::page::announcements::Announcer;
+use crate::page::env::Env;
+use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
+use crate::page::lesson::{Cue, OpenLesson, progress};
+use crate::page::route::Route;
+use crate::page::writing::Writing;
+use crate::page::writing::assignment::Assignment;
+use crate::teaching::exercise::is_exercise;
+use crate::teaching::lesson::lint::describe_problems;
+use crate::teaching::lesson::puzzle::is_puzzle;
+use crate::teaching::lesson::rooms::PuzzleRoom;
+use crate::teaching::lesson::{
+    Count, FAILURE_LESSONS, LESSONS, Lesson, find_node, informed_nodes, is_lesson,
+};
+
+/// Returns the name of the node that the lesson is about.
+fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
+    lesson.as_ref()?.lesson().about.as_deref()
+}
+
+impl Model {
+    /// Returns the label and the action of the button that leaves the open lesson.
+    pub(crate) fn way_back(&self) -> Option<(String, Action)> {
+        self.lesson.open.as_ref()?;
+        let view = &self.lesson.view;
+
+        Some(if self.route.homework().is_some() {
+            (
+                "Homework".to_owned(),
+                Action::Homework(HomeworkAction::List),
+            )
+        } else {
+            (
+                format!("{} {}{}", view.called, view.at + 1, self.room_suffix()),
+                Action::Go(Place::Learn),
+            )
+        })
+    }
+
+    /// Returns the words that follow the name of a puzzle in another room than its original.
+    fn room_suffix(&self) -> String {
+        self.puzzle_room()
+            .and_then(PuzzleRoom::number)
+            .map_or(String::new(), |number| format!(", room {number}"))
+    }
+
+    /// Opens the lessons or the exercise of a file, if it has any; returns whether it has.
+    pub(super) fn open_lesson_file(&mut self, name: &str, text: &str) -> bool {
+        if is_exercise(text) {
+            if let Err(why) = self.open_exercise(text) {
+                self.refuse(format!("{}: {why}", printable(name)));
+            }
+            return true;
+        }
+        let problems = describe_problems(text);
+        if !is_lesson(text) {
+            // It opens as a scenario, which takes a while, and then says why it is no lesson.
+            self.lesson.misspelt = problems.into_iter().next();
+            return false;
+        }
+        match Lesson::read_all(text) {
+            Ok(all) => {
+                self.go(Route::File(all.into()));
+                self.lesson.problems = problems.into();
+            }
+            Err(why) => {
+                let is_named = problems.is_empty() || problems.contains(&why);
+                let why = if is_named { why } else { problems.join("; ") };
+                self.refuse(format!("{}: {why}", printable(name)));
+            }
+        }
+        true
+    }
+
+    pub(super) fn open_lesson(&mut self, lesson: OpenLesson) {
+        self.texts.notes.clear();
+        self.texts.announcer = Announcer::default();
+        self.lesson.problems = Rc::default();
+        self.lesson.open = Some(lesson);
+        self.follow_cues(vec![Cue::Begin]);
+    }
+
+    pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
+        if self.act_on_plan(action) || self.act_on_puzzle(action) {
+            return;
+        }
+
+        let lesson = match (&mut self.lesson.open, action) {
+            (_, LessonAction::Puzzle(at)) => {
+                return self.go(Route::Puzzle(PuzzleRoom::original(*at)));
+            }
+            (_, LessonAction::Failure(at)) => {
+                return self.go(Route::Lesson(FAILURE_LESSONS[*at].slug));
+            }
+            (None, LessonAction::Open(at)) => return self.go(Route::Lesson(LESSONS[*at].slug)),
+            (None, _) => return,
+            (Some(lesson), _) => lesson,
+        };
+        // Whatever is tried next is compared with the number at the answer.
+        if !self.lesson.step_context.is_playing {
+            lesson.note_number(&self.lesson.view);
+        }
+
+        let mut next = lesson.clone();
+        let cues = next.act(action);
+        if let Some(route) =
+            Route::of_lesson(&next).filter(|route| Some(route) != Route::of_lesson(lesson).as_ref())
+        {
+            return self.go(route);
+        }
+        // The last button of the last lesson.
+        if *action == LessonAction::Next && cues == [Cue::Leave] {
+            return self.choose_scenario(0);
+        }
+
+        *lesson = next;
+        self.follow_cues(cues);
+        let done = self.lesson.open.as_ref().filter(|lesson| lesson.is_done());
+        if let Some(slug) = done.and_then(OpenLesson::slug) {
+            progress::add(&*self.env.shared_storage(), slug);
+        }
+    }
+
+    /// Remembers that the built-in exercise or a challenge is finished, once the last of its graded steps has passed.
+    pub(super) fn note_exercise(&self) {
+        let view = self.writing.open.as_deref().map(Writing::view);
+        if view.is_some_and(|view| view.is_done && view.at.0 == view.at.1) {
+            match self.writing.drafts.view().assignment {
+                Assignment::BuiltIn => {
+                    progress::add(&*self.env.shared_storage(), progress::EXERCISE)
+                }
+                Assignment::Challenge(challenge) => {
+                    progress::add(&*self.env.shared_storage(), challenge.name)
+                }
+                Assignment::Free | Assignment::File { .. } => {}
+            }
+        }
+    }
+
+    fn follow_cues(&mut self, cues: Vec<Cue>) {
+        for cue in cues {
+            match cue {
+                Cue::Begin => {
+                    let Some(lesson) = &self.lesson.open else {
+                        return;
+                    };
+                    let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
+                    let has_puzzle = is_puzzle(text);
+                    match Session::of_text(text) {
+                        Ok(session) => {
+                            self.bar.queue.clear();
+                            self.lesson.plays_to = None;
+                            self.lesson.puzzle = None;
+                            self.begin(session);
+                            self.session.playback.speed = speed;
+                            self.show_view(View::Picture);
+                            self.selection.node =
+                                find_node(self.session.run(), lesson_about(&self.lesson.open));
+                            if has_puzzle {
+                                self.open_puzzle();
+                            }
+                        }
+                        Err(why) => self.refuse(why),
+                    }
+                }
+                Cue::Give(commands) if self.is_catching_up() => {
+                    let lines = statements(&commands).map(|piece| piece.text.trim().to_owned());
+                    self.bar.queue.extend(lines);
+                }
+                Cue::Give(commands) => self.apply_all(&commands),
+                Cue::PlayTo(at) => self.lesson.plays_to = Some(at),
+                Cue::Leave => {
+                    if self.lesson.puzzle.is_none() {
+                        self.keep_lesson_seats();
+                    }
+                    self.lesson.parked = None;
+                    self.go_paused(Place::Playground);
+                }
+            }
+        }
+        self.refresh();
+    }
+
+    /// Leaves the lesson, if one is open, for a scenario at its start. Returns the run that the lesson had interrupted.
+    pub(super) fn leave_lesson_for(&mut self, scenario: usize) -> Option<ParkedRun> {
+        let interrupted = self.lesson.parked.take()?;
+        // The lesson's commands and its node mean nothing in another room.
+        self.bar.queue.clear();
+        self.selection.node = None;
+        self.close_puzzle();
+
+        // Before the lesson is closed, so that its run is not stored.
+        self.load(scenario, None);
+        self.go_paused(Place::Playground);
+        Some(*interrupted)
+    }
+
+    /// Brings back the run that the lesson has interrupted. If that was given up, the lesson's room stays.
+    pub(super) fn close_lesson(&mut self) {
+        let lesson = self.lesson.open.take();
+
+        if let Some(parked) = self.lesson.parked.take() {
+            self.bar.queue.clear();
+            self.resume(*parked);
+        } else {
+            self.lesson.left = lesson;
+            self.session.stop_at = None;
+            self.session.playback.speed = REAL_TIME;
+            self.show_view(View::Both);
+        }
+    }
+
+    /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.
+    pub(super) fn refresh_lesson(&mut self) {
+        let is_seeking = self.is_catching_up();
+        let Some(lesson) = &mut self.lesson.open else {
+            return;
+        };
+        let has_arrived = !is_seeking && lesson.look(self.session.run().now());
+        let mut view = lesson.view(self.session.run());
+        if lesson.keeps_caption() {
+            view.text.clone_from(&self.lesson.view.text);
+        }
+        let mut step_context = lesson.step_context();
+        if let Some(plan) = self.route.plan() {
+            plan.adapt(&mut view, &mut step_context);
+        }
+        view.titles[view.at] += &self.room_suffix();
+        self.lesson.view = view;
+        if self.lesson.puzzle.is_some() {
+            return self.refresh_puzzle();
+        }
+        keep_if_equal(&mut self.lesson.step_context, step_context);
+        self.lesson.figure = self.figure();
+        let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
+        if has_arrived {
+            self.session.pause();
+        } else if plays_to.is_some() {
+            self.play();
+            self.session.stop_at = plays_to;
+        }
+    }
+
+    /// Returns whether the run is on its way to a stop at full speed. Playing would cancel that.
+    fn is_catching_up(&self) -> bool {
+        self.session.is_seeking() || !self.bar.queue.is_empty()
+    }
+
+    fn figure(&self) -> Option<Rc<Figure>> {
+        let (open, run) = (self.lesson.open.as_ref()?, self.session.run());
+        if run.members().len() > PEOPLE_MAX {
+            return None;
+        }
+        let subject = Subject {
+            lesson: open.lesson(),
+            show: &open.show(),
+            caption: &self.lesson.view.text,
+            run,
+            snapshot: &self.snapshot,
+            dots: &self.frame_of(run).dots,
+        };
+        // A room at its start has nothing to do with the picture before it.
+        let before = self.lesson.figure.clone().filter(|_| run.events() > 0);
+        let mut before = before.unwrap_or_default();
+        let mut figure = Figure::of(&subject, &before.plan);
+        if self.lesson.step_context.is_playing {
+            figure.keep_keys(&before);
+        }
+        keep_if_equal(&mut before, figure);
+        Some(before)
+    }
+
+    /// Tells screen readers the words that have appeared in the open lesson or puzzle.
+    pub(super) fn announce_lesson(&mut self) {
+        if !self.route.has_lesson() {
+            return;
+        }
+
+        let mut shown = if self.lesson.puzzle.is_some() {
+            self.puzzle_texts()
+        } else {
+            let (view, step) = (&self.lesson.view, &self.lesson.step_context);
+            let count = view.count.as_ref().filter(|_| !self.session.is_moving());
+            let count = count.map_or(String::new(), |(number, label)| format!("{number} {label}"));
+            let mut texts = vec![
+                view.lead.clone(),
+                view.text.clone(),
+                count,
+                view.leads_to.clone(),
+            ];
+            texts.extend(
+                step.fixes
+                    .iter()
+                    .map(|fix| format!("Fix {}: {}", fix.letter, fix.label)),
+            );
+            texts.extend(step.story.iter().map(|report| report.story.clone()));
+            texts
+        };
+        shown.extend(self.bar.echo.refused().map(str::to_owned));
+
+        if let Some(news) = self.texts.announcer.news(shown) {
+            self.texts.spoken = news.into();
+        }
+    }
+
+    /// Returns the titles of the messages in the lesson's picture.
+    pub(super) fn lesson_titles(&self) -> Titles {
+        let shows_ttl = self
+            .lesson
+            .open
+            .as_ref()
+            .is_some_and(|open| open.show().shows_ttl);
+        match self.selection.node {
+            Some(origin) if shows_ttl => ttl_titles(self.session.run(), origin),
+            about => titles(self.session.run(), about),
+        }
+    }
+
+    /// Returns the nodes that have heard the lesson's news, as highlights.
+    pub(super) fn heard_in_lesson(&self) -> Highlights {
+        if let Some(puzzle) = &self.lesson.puzzle {
+            return puzzle.highlights(self.session.run());
+        }
+
+        let lesson = self.lesson.open.as_ref().map(OpenLesson::lesson);
+        let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
+        let about = lesson.and_then(|lesson| lesson.about.as_deref());
+        Highlights {
+            nodes: informed_nodes(self.session.run(), about),
+            ..Highlights::default()
+        }
+    }
+}

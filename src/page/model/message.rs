@@ -1,0 +1,99 @@
+//! The open message: opening it, keeping it up to date, and its actions.
+
+use std::rc::Rc;
+
+use super::Model;
+use super::state::OpenMessage;
+use crate::display::geometry::Spot;
+use crate::page::action::{Action, DraftAction, MessageAction, Place, Tab};
+use crate::page::env::Effect;
+use crate::page::message::{MessageView, Opening};
+use crate::page::things::reach::Anchor;
+
+impl Model {
+    pub(super) fn act_on_message(&mut self, action: MessageAction) {
+        match action {
+            MessageAction::Open {
+                numbers,
+                at: (x, y),
+                width,
+            } => {
+                let Some(&number) = numbers.first() else {
+                    return;
+                };
+                // In Write the code is at the side, and has to stay in sight.
+                let width = if self.place() == Place::Write {
+                    0.0
+                } else {
+                    width.into()
+                };
+                let anchor = Anchor::of_line(Spot::at(x.into(), y.into()), width);
+                self.open_message(Opening {
+                    number,
+                    copies: numbers,
+                    anchor,
+                });
+            }
+            MessageAction::Copy(number) => {
+                if let Some(open) = &self.overlays.message {
+                    self.open_message(Opening {
+                        number,
+                        ..open.opening.clone()
+                    });
+                }
+            }
+            MessageAction::Edit => {
+                let Some(view) = self.close_message() else {
+                    return;
+                };
+                if let Some(wire) = &view.wire {
+                    self.act(Action::Tab(Tab::Send));
+                    self.act(Action::Draft(DraftAction::Write(wire.over_lines())));
+                    self.act(Action::Draft(DraftAction::To(Some(view.receiver))));
+                    self.effects.push(Effect::Focus("send-text".to_owned()));
+                }
+            }
+        }
+    }
+
+    /// Opens a message. Time waits until it is closed.
+    pub(super) fn open_message(&mut self, opening: Opening) {
+        let Some(view) = MessageView::of(&self.session.history, &opening) else {
+            self.close_message();
+            return self.refuse(format!("the log no longer has message {}", opening.number));
+        };
+
+        self.story.room.open_message = Some(opening.number);
+        self.overlays.shared.copied = None;
+        self.overlays.message = Some(OpenMessage {
+            opening,
+            view: Rc::new(view),
+            revision: self.revision(),
+        });
+        self.refresh_lit();
+    }
+
+    /// Closes the open message and returns it. Playback goes on without a leap.
+    pub(super) fn close_message(&mut self) -> Option<Rc<MessageView>> {
+        let open = self.overlays.message.take()?;
+        self.story.room.open_message = None;
+        if self.session.playback.is_playing {
+            self.session.playback.play();
+        }
+        self.refresh_lit();
+        Some(open.view)
+    }
+
+    /// Shows what a command has done to the open message.
+    pub(super) fn refresh_message(&mut self) {
+        let revision = self.revision();
+        if let Some(open) = self
+            .overlays
+            .message
+            .as_ref()
+            .filter(|open| open.revision != revision)
+        {
+            self.open_message(open.opening.clone());
+        }
+    }
+}

@@ -1,0 +1,314 @@
+//! Goes from route to route, and keeps the address and the browser's history in step.
+
+use std::collections::BTreeMap;
+use std::mem::take;
+
+use super::Model;
+use super::echo::Echo;
+use super::settling::ADDRESS_CHARS_MAX;
+use super::state::ParkedRun;
+use crate::check::safety::LINK as CHECK;
+use crate::page::action::{Place, View};
+use crate::page::env::{Effect, Env, Location};
+use crate::page::experiment::CROWD_PAGE;
+use crate::page::route::{Address, Route};
+use crate::scenario::link::Extent;
+use crate::teaching::lesson::LINK_PREFIX as LESSON;
+
+/// The rooms that wait in memory behind Back, and behind Forward. Those farther away open from their links.
+const NEAR_ROOMS: u32 = 3;
+
+/// The current entry in the browser's history, and the rooms of the others.
+#[derive(Default)]
+pub(super) struct Navigation {
+    /// The options of the route that the entry stands for.
+    options: String,
+    query: String,
+    /// The number of the entry's room. Each choice of a scenario counts on.
+    room: u32,
+    /// The rooms that were left, by number, each with whether it played.
+    parked: BTreeMap<u32, (ParkedRun, bool)>,
+    /// The scenario that was just chosen, and has no entry yet.
+    chosen: Option<usize>,
+    /// Whether the run plays on when it is shown again.
+    plays_on: bool,
+}
+
+impl Navigation {
+    pub(super) fn new(location: &Location) -> Self {
+        Self {
+            room: location.room.unwrap_or(0),
+            ..Self::default()
+        }
+    }
+
+    /// Parks the current room, and makes another number the current one.
+    fn leave_room(&mut self, left: Option<ParkedRun>, was_playing: bool, next: u32) {
+        self.parked
+            .extend(left.map(|left| (self.room, (left, was_playing))));
+        self.parked
+            .retain(|number, _| *number != next && number.abs_diff(next) <= NEAR_ROOMS);
+        self.room = next;
+    }
+}
+
+impl Model {
+    pub(crate) fn place(&self) -> Place {
+        self.route.place()
+    }
+
+    /// Closes what is on the screen, and opens a route. Nothing else changes the route.
+    pub(super) fn go(&mut self, route: impl Into<Route>) {
+        let route = match route.into() {
+            Route::Homework(homework, _) if self.homework.student().is_none() => {
+                Route::Homework(homework, None)
+            }
+            route => route,
+        };
+
+        self.close_screen(&route);
+        self.route = route;
+        self.open_screen();
+    }
+
+    fn close_screen(&mut self, next: &Route) {
+        self.overlays.dialog = None;
+        self.overlays.menu = None;
+        self.close_experiment();
+        if next.experiment() != Some(&CROWD_PAGE) {
+            self.story.crowd_title = None;
+        }
+        // The path is told in the playground alone.
+        self.story.teller.interrupt();
+        self.close_puzzle();
+
+        if !next.place().has_room() {
+            self.hold_run();
+            if self.bar.echo.refused().is_some() {
+                self.bar.echo = Echo::Idle;
+            }
+        }
+        if next.place() != Place::Write {
+            self.close_editor();
+        }
+
+        match (self.route.has_lesson(), next.has_lesson()) {
+            (false, true) => {
+                self.lesson.parked = Some(Box::new(self.replace_run(super::first_session(None))));
+            }
+            (true, false) => self.close_lesson(),
+            _ => {}
+        }
+        if next.showcase().is_some() {
+            // Once the plan is open, no run is stored.
+            self.leave_run();
+        }
+    }
+
+    fn open_screen(&mut self) {
+        if self.route.homework().is_some() {
+            self.homework.try_storage(&*self.env.shared_storage());
+        }
+        if let Some(lesson) = self.route.lesson(self.homework.student().as_ref()) {
+            return self.open_lesson(lesson);
+        }
+        if let Some(page) = self.route.experiment() {
+            return self.open_experiment(page);
+        }
+
+        let place = self.place();
+        match place {
+            Place::Write => self.open_editor(),
+            Place::Check => self.open_check(),
+            _ => {}
+        }
+        if place.has_room() && take(&mut self.navigation.plays_on) {
+            self.play();
+        }
+        self.say(match &self.route {
+            Route::Homework(homework, _) => format!("{}.", homework.title()),
+            Route::Marking(homework) => format!("Marks for {}.", homework.title()),
+            Route::PlanEnd(_) => "That was the last part.".to_owned(),
+            _ => format!("{}.", place.label()),
+        });
+
+        if let Some(showcase) = self.route.showcase() {
+            self.last_run_offer = None;
+            self.load(showcase.index, None);
+            self.show_view(View::Both);
+        }
+        self.refresh();
+    }
+
+    /// Pauses the run, if it is in sight, until the user comes back to it.
+    fn hold_run(&mut self) {
+        if self.place().has_room() {
+            self.navigation.plays_on = self.session.playback.is_playing;
+            self.session.pause();
+        }
+    }
+
+    /// Goes to a place with the room, and leaves the run paused.
+    pub(super) fn go_paused(&mut self, place: Place) {
+        self.navigation.plays_on = false;
+        self.go(place);
+    }
+
+    /// Leaves a screen without a room, because something is about to happen in the room.
+    pub(super) fn show_room(&mut self) {
+        if !self.place().has_room() && !self.route.has_lesson() {
+            self.go_paused(Place::Playground);
+        }
+    }
+
+    /// Opens a built-in scenario. The room that was there waits behind the browser's Back button.
+    pub(super) fn choose_scenario(&mut self, scenario: usize) {
+        let is_from_lesson = self.route.has_lesson();
+        // It may have been chosen in a dialog.
+        self.overlays.dialog = None;
+        self.last_run_offer = None;
+        self.hold_run();
+        self.settle();
+        let was_playing = take(&mut self.navigation.plays_on);
+
+        let left = if is_from_lesson {
+            self.leave_lesson_for(scenario)
+        } else {
+            self.show_room();
+            self.load(scenario, None)
+        };
+        if self.route.showcase().is_some() {
+            self.go(Place::Playground);
+        }
+        if !self.mode.is_embedded {
+            self.navigation
+                .leave_room(left, was_playing, self.navigation.room + 1);
+            self.navigation.chosen = Some(scenario);
+            self.address_link = self.session.link(Extent::Moment, None);
+        }
+
+        // After a lesson it runs, unless the user wants no motion or could not stop it.
+        if is_from_lesson && !self.appearance.is_still && self.mode.has_transport() {
+            self.play();
+            self.say(format!("{}, running.", self.session.title));
+        } else if !is_from_lesson && self.showcase().is_some() {
+            self.play();
+        }
+    }
+
+    /// Opens the route of an address, and the moves that it has for a puzzle.
+    pub(super) fn open_route(&mut self, address: Address) {
+        if address.route != self.route {
+            self.go(address.route);
+            self.watch_moves(address.moves);
+        }
+        if let Some(why) = address.refusal {
+            self.refuse(why);
+        }
+    }
+
+    /// Follows a change of the address: to a link, given from `#` on, or else to another entry in the browser's history.
+    pub(super) fn follow_address(&mut self, hash: &str) {
+        if hash.is_empty() {
+            self.follow_history();
+        } else {
+            self.open_address(hash, false);
+        }
+        self.note_entry(self.env.location().query);
+    }
+
+    fn follow_history(&mut self) {
+        let Location {
+            query, hash, room, ..
+        } = self.env.location();
+        let (address, link) = (Address::read(&query), hash.trim_start_matches('#'));
+        let is_elsewhere = query != self.navigation.query;
+        let other_room = room.filter(|room| *room != self.navigation.room);
+        let is_room_back = other_room.map(|room| self.return_to_room(room, address.scenario));
+
+        if link.starts_with(CHECK) || link.starts_with(LESSON) {
+            // With the same query, the browser reports the link itself.
+            if is_elsewhere {
+                self.open_address(&hash, false);
+            }
+        } else if let Some(is_room_back) = is_room_back {
+            self.go(address.route);
+            if is_room_back {
+                // The browser may yet report the entry's link, which is no newer than the room.
+                link.clone_into(&mut self.address_link);
+            } else {
+                self.open_address(&hash, true);
+            }
+        } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
+            if address.route.options() != self.route.options() {
+                self.open_route(address);
+            }
+            self.settle();
+            // That entry has the run as it was then.
+            self.effects
+                .push(Effect::ReplaceLink(self.link_in_address()));
+        }
+    }
+
+    /// Swaps the room for that of another entry, and returns whether that was still in memory. If not, its scenario stands in.
+    fn return_to_room(&mut self, number: u32, scenario: Option<usize>) -> bool {
+        if self.route.has_lesson() {
+            self.go(Place::Learn);
+        }
+        self.hold_run();
+
+        let Some((parked, plays_on)) = self.navigation.parked.remove(&number) else {
+            let left = self.load(scenario.unwrap_or(0), None);
+            let was_playing = take(&mut self.navigation.plays_on);
+            self.navigation.leave_room(left, was_playing, number);
+            return false;
+        };
+
+        let left = self.resume(parked);
+        self.navigation
+            .leave_room(Some(left), self.navigation.plays_on, number);
+        self.navigation.plays_on = plays_on;
+        self.bar.echo = Echo::Done(format!("back in {}", self.session.title).into());
+        true
+    }
+
+    fn link_in_address(&self) -> String {
+        let is_worth_it = self.is_own_run() && self.address_link.len() <= ADDRESS_CHARS_MAX;
+        if is_worth_it {
+            self.address_link.clone()
+        } else {
+            String::new()
+        }
+    }
+
+    /// Takes the current entry in the browser's history for that of the route and the room.
+    pub(super) fn note_entry(&mut self, query: String) {
+        self.navigation.options = self.route.options();
+        self.navigation.query = query;
+        if !self.mode.is_embedded {
+            self.effects.push(Effect::MarkEntry(self.navigation.room));
+        }
+    }
+
+    /// Adds an entry to the browser's history if the route has changed, or a scenario was chosen.
+    pub(super) fn add_entry(&mut self) {
+        let chosen = self.navigation.chosen.take();
+        if self.mode.is_embedded
+            || chosen.is_none() && self.route.options() == self.navigation.options
+        {
+            return;
+        }
+
+        let query = self.route.query(chosen, &self.env.location().query);
+        let mut link = String::new();
+        if chosen.is_none() {
+            self.settle();
+            link = self.link_in_address();
+        }
+        self.effects.push(Effect::PushEntry {
+            query: query.clone(),
+            link,
+        });
+        self.note_entry(query);
+    }
+}

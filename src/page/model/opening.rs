@@ -1,0 +1,312 @@
+//! Opens links, files and stored runs, in slices if that takes long.
+
+use super::Model;
+use super::echo::Echo;
+use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
+use super::state::StoredAt;
+use super::texts::short;
+use crate::base::encoding::{self, Text};
+use crate::base::english::{capital, counted};
+use crate::check::safety::LINK as CHECK;
+use crate::display::snapshot::seconds;
+use crate::history::session::Session;
+use crate::page::action::{Action, Place, TimeAction};
+use crate::page::env::{Env, Stopwatch, Visit};
+use crate::page::notices::Words;
+use crate::page::route::Address;
+use crate::scenario::loader::{LoadProgress, LoadedRun, Loader, is_script, is_script_name};
+use crate::scenario::storage::SavedRun;
+use crate::scenario::storage::backend::Storage as _;
+use crate::teaching::homework::hand_in::HandIn;
+use crate::teaching::lesson::link::open_link_body;
+use crate::teaching::lesson::{LINK_PREFIX as LESSON, restore_failure_story};
+
+/// A file or link that is being opened.
+pub(super) struct BeingOpened {
+    opening: Loader,
+    from: OpenedFrom,
+    /// The link that was in the address before.
+    written: String,
+}
+
+/// A stored run that is being restored.
+pub(super) struct Returning {
+    pub(super) key: String,
+    pub(super) kept: SavedRun,
+    /// The message for when it is open.
+    pub(super) what: &'static str,
+}
+
+/// The source of something that is being opened.
+pub(super) enum OpenedFrom {
+    /// The address; whether the page was loaded with it.
+    Link(bool),
+    File(String),
+    Stored(Returning),
+}
+
+impl Model {
+    /// Opens the link in an address, given from `#` on, if there is one.
+    pub(super) fn open_address(&mut self, hash: &str, is_loaded_with: bool) {
+        let link = hash.trim_start_matches('#');
+        if link == self.address_link && matches!(self.bar.echo, Echo::Refused(_)) {
+            // The user came back from a link that did not open.
+            self.bar.echo = Echo::Idle;
+            self.refresh_words();
+        }
+        if link.is_empty() || link == self.address_link {
+            return;
+        }
+        if let Some(lesson) = link.strip_prefix(LESSON) {
+            return match open_link_body(lesson) {
+                Ok((text, warning)) => {
+                    self.open_lesson_file("the link", &text);
+                    self.watch_moves(Address::read(&self.env.location().query).moves);
+                    if let Some(warning) = warning {
+                        self.add_note(warning);
+                    }
+                }
+                Err(why) => {
+                    let from = OpenedFrom::Link(is_loaded_with);
+                    self.not_opened(&from, self.address_link.clone(), &why);
+                }
+            };
+        }
+        if let Some(check) = link.strip_prefix(CHECK) {
+            return self.open_check_link(check);
+        }
+        let opening = Loader::link(link);
+        let written = std::mem::replace(&mut self.address_link, link.to_owned());
+        self.begin_opening(opening, OpenedFrom::Link(is_loaded_with), written);
+    }
+
+    /// Opens a file as a lesson, an exercise, a configuration, a script or a run, whichever it is.
+    pub(super) fn open_file(&mut self, name: &str, bytes: &Result<Vec<u8>, String>) {
+        if let Some(Text { text, .. }) = bytes
+            .as_ref()
+            .ok()
+            .and_then(|bytes| encoding::text(bytes).ok())
+        {
+            if HandIn::read(&text).is_ok() {
+                return self.refuse(format!("{name} is a student's homework; open the homework's link, and drop the file there"));
+            }
+            // A configuration in Rust has functions too.
+            if !is_script_name(name)
+                && (self.open_lesson_file(name, &text) || self.check_file(&text))
+            {
+                return;
+            }
+            if is_script(name, &text) {
+                return self
+                    .open_protocol(name, &text)
+                    .unwrap_or_else(|why| self.refuse(why));
+            }
+        }
+        let opening = match bytes {
+            Ok(bytes) => Loader::bytes(name, bytes),
+            Err(why) => Err(format!("{name} cannot be read: {why}")),
+        };
+        let written = self.address_link.clone();
+        self.begin_opening(opening, OpenedFrom::File(name.to_owned()), written);
+    }
+
+    /// Starts to open something, and finishes at once if that is quick.
+    pub(super) fn begin_opening(
+        &mut self,
+        opening: Result<Loader, String>,
+        from: OpenedFrom,
+        written: String,
+    ) {
+        self.session.pause();
+        self.texts.notes.clear();
+        // The address of another place also has the run that waits in the playground.
+        if !matches!(from, OpenedFrom::Link(true)) {
+            self.show_room();
+        }
+        match opening {
+            Ok(opening) => {
+                self.opening = Some(BeingOpened {
+                    opening,
+                    from,
+                    written,
+                });
+                self.advance_loading(0.0, &Stopwatch::start(&self.env));
+            }
+            Err(why) => self.not_opened(&from, written, &why),
+        }
+    }
+
+    /// Advances the opening; returns whether to render.
+    pub(super) fn advance_loading(&mut self, now_ms: f64, stopwatch: &Stopwatch) -> bool {
+        let Some(being_opened) = &mut self.opening else {
+            return false;
+        };
+        let is_late = || stopwatch.is_over(OPENING_BUDGET_MS);
+        match being_opened.opening.advance(&is_late) {
+            Ok(LoadProgress::GoesOn) => {
+                let is_due = now_ms == 0.0 || now_ms - self.pace.refreshed_ms >= REFRESH_MS;
+                if is_due {
+                    self.pace.refreshed_ms = now_ms;
+                    self.refresh_words();
+                }
+                return is_due;
+            }
+            Ok(LoadProgress::Asks) => {
+                self.refresh_words();
+                self.say(self.texts.words.text.clone());
+            }
+            Ok(LoadProgress::Opened(opened)) => {
+                match self.opening.take().map(|being_opened| being_opened.from) {
+                    Some(OpenedFrom::File(name)) => {
+                        self.open(*opened, &format!("opened {name}"), None);
+                        self.show_script_of_run(false);
+                        if let Some(why) = self.lesson.misspelt.take() {
+                            self.add_note(&format!("this is no lesson yet: {why}"));
+                        }
+                    }
+                    Some(OpenedFrom::Stored(returning)) => self.show_stored_run(*opened, returning),
+                    Some(OpenedFrom::Link(is_loaded_with)) => {
+                        let stored_at = is_loaded_with
+                            .then(|| self.stored_at_of_address())
+                            .flatten();
+                        let is_own = stored_at.is_some()
+                            || is_loaded_with && self.env.visit() == Visit::Reload;
+                        self.open(*opened, "opened the link", stored_at);
+                        self.show_script_of_run(is_own);
+                        if let Some(view) = self.mode.view.filter(|_| is_loaded_with) {
+                            self.show_view(view);
+                            self.refresh();
+                        }
+                        if is_loaded_with && self.mode.is_playing {
+                            self.play();
+                        }
+                    }
+                    None => {}
+                }
+            }
+            Err(why) => {
+                if let Some(being_opened) = self.opening.take() {
+                    self.not_opened(&being_opened.from, being_opened.written, &why);
+                }
+            }
+        }
+        true
+    }
+
+    /// Reports that something was not opened.
+    fn not_opened(&mut self, from: &OpenedFrom, written: String, why: &str) {
+        self.address_link = written;
+        self.refresh_words();
+        if !matches!(from, OpenedFrom::Link(_)) {
+            return self.refuse(why.to_owned());
+        }
+        let why = short(why);
+        let title = &self.session.title;
+        let sentence = format!("{}; this is {title} instead", capital(&why));
+        self.bar.echo = Echo::Refused(why.into());
+        self.caption(format!("{sentence}."));
+        self.say(sentence);
+    }
+
+    /// Returns whether something is being opened without waiting for an answer.
+    pub(super) fn is_opening(&self) -> bool {
+        let opening = self.opening.as_ref();
+        opening.is_some_and(|being_opened| !being_opened.opening.asks())
+    }
+
+    /// Stops opening something and keeps the current run.
+    pub(super) fn stop_opening(&mut self) {
+        if let Some(being_opened) = self.opening.take() {
+            self.address_link = being_opened.written;
+            let (what, title) = (being_opened.opening.title(), &self.session.title);
+            let sentence = format!("stopped opening {what}; this is still {title}");
+            self.bar.echo = Echo::Done(short(&sentence).into());
+            self.refresh();
+            self.say_echo();
+        }
+    }
+
+    /// Lets a long operation, which has asked the user, continue without a limit.
+    pub(super) fn continue_without_limit(&mut self) {
+        match &mut self.opening {
+            Some(being_opened) => being_opened.opening.lift_limit(),
+            None => self.session.lift_limit(),
+        }
+        self.refresh_words();
+    }
+
+    /// Describes the opening or the seek in progress, with a button to stop it.
+    pub(super) fn progress_caption(&self) -> Option<Words> {
+        let (sentence, asks, stop) = if let Some(being_opened) = &self.opening {
+            let opening = &being_opened.opening;
+            let (doing, percent) = opening.progress();
+            let title = short(opening.title());
+            let sentence = format!("Opening {title}. {doing}: {percent}%.");
+            let stop = ("Stop opening", Action::StopOpening);
+            (sentence, opening.asks(), stop)
+        } else {
+            let (what, percent) = self.session.progress()?;
+            let run = self.session.run();
+            let how_far = percent.map_or(String::new(), |percent| format!("{percent}%, "));
+            let events = counted(run.events(), "event");
+            let sentence = format!(
+                "{}: {how_far}{}, {events}.",
+                short(what),
+                seconds(run.now())
+            );
+            let stop = ("Stop here", Action::Time(TimeAction::Pause));
+            (sentence, self.session.asks(), stop)
+        };
+        let mut words = Words {
+            text: sentence,
+            ..Words::default()
+        };
+        if asks {
+            words.text = format!("This may take a while. {}", words.text);
+            words.buttons.push(("Go on".to_owned(), Action::GoOn));
+            words.primary = Some(0);
+        }
+        words.buttons.push((stop.0.to_owned(), stop.1));
+        Some(words)
+    }
+
+    /// Shows what was opened; `stored_at` is its key and link in the browser's storage, if it is there
+    /// already.
+    pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, stored_at: Option<StoredAt>) {
+        // A lesson would cover it with its own captions.
+        self.leave_lesson_for(0);
+        restore_failure_story(&mut opened);
+        let selected = opened.selected;
+        let sweep = opened.sweep.clone();
+        let echo = format!("{what}: {}", opened.title);
+        self.overlays.dialog = None;
+        self.begin(Session::opened(opened));
+        if self.route.showcase().is_some() {
+            self.go(Place::Playground);
+        }
+        let echo = self.session.done_message().map_or(echo, str::to_owned);
+        self.bar.echo = Echo::Done(echo.into());
+        self.set_stored_at(stored_at);
+        self.say_how_to_get_back();
+        if self.session.is_seeking() {
+            // Only the caption of the run's start has them.
+            self.texts.notes.extend_from_slice(&self.session.notes);
+            // If it fails, the command bar says why.
+            let _ = self.advance_at_once();
+        }
+        self.refresh();
+        let run = self.session.run();
+        let selected = selected.map(|port| run.directory().at_port(port));
+        self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));
+        // An address can name an experiment together with the run that it is about.
+        if self.route.experiment().is_some() {
+            self.go(self.route.clone());
+        }
+        if let Some((sweep, until)) = sweep
+            && let Err(why) = self.sweep(sweep, until)
+        {
+            return self.add_note(&why);
+        }
+        self.say_echo();
+    }
+}

@@ -1,0 +1,305 @@
+//! Keeps the room of the open puzzle in step with its play, and remembers which puzzles are solved.
+
+use std::rc::Rc;
+
+use super::Model;
+use crate::base::english::counted;
+use crate::display::snapshot::{CutLinks, keep_if_equal};
+use crate::page::action::{Dialog, HomeworkAction, LessonAction, Place, View};
+use crate::page::env::Env;
+use crate::page::lesson::puzzle::OpenPuzzle;
+use crate::page::lesson::{OpenLesson, progress};
+use crate::page::room::implied_links::implied_links;
+use crate::page::room::seat_plan::SeatPlan;
+use crate::page::room_context::RoomContext;
+use crate::page::route::Route;
+use crate::protocol::guide::running;
+use crate::scenario::link::Extent;
+use crate::scenario::storage::backend::Storage as _;
+use crate::teaching::lesson::puzzle::review::deciding_layer;
+use crate::teaching::lesson::rooms::PuzzleRoom;
+
+/// The dialog that shares the moves with the puzzle.
+const SHARE_SOLUTION: Dialog = Dialog::Share(Extent::Commands);
+
+impl Model {
+    /// Opens the puzzle of the lesson that has just begun.
+    pub(super) fn open_puzzle(&mut self) {
+        let open = self.lesson.open.as_ref();
+        let Some(mut puzzle) =
+            open.and_then(|open| OpenPuzzle::of(open.lesson(), open.slug().is_none()))
+        else {
+            return;
+        };
+
+        puzzle.is_homework = self.route.homework().is_some();
+        let game = puzzle.game();
+        self.story.room.seats = Some(Rc::new(SeatPlan::of(game.run())));
+        if let Some(person) = game.goal().people(game.run()).first() {
+            self.story.pick(*person);
+        }
+
+        if let Some(play) = self
+            .play_key()
+            .and_then(|key| self.env.tab_storage().get(&key))
+        {
+            puzzle.resume(&play);
+        }
+        self.lesson.puzzle = Some(Box::new(puzzle));
+        self.show_view(View::Both);
+        self.set_puzzle_up();
+    }
+
+    /// Stores the user's play, so that it outlasts a reload or a visit to another screen.
+    fn keep_play(&self) {
+        let play = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .and_then(|puzzle| puzzle.play_so_far());
+        if let Some((key, play)) = self.play_key().zip(play) {
+            // Without storage the puzzle begins again.
+            let _ = self.env.tab_storage().set(&key, &play);
+        }
+    }
+
+    /// Closes the puzzle, if one is open. A play that has won is over: next time the puzzle begins again.
+    pub(super) fn close_puzzle(&mut self) {
+        let Some(puzzle) = self.lesson.puzzle.take() else {
+            return;
+        };
+
+        if let Some(key) = self.play_key().filter(|_| puzzle.is_solved()) {
+            self.env.tab_storage().remove(&key);
+        }
+        self.story.room = RoomContext::default();
+    }
+
+    /// Returns the open puzzle and its room, if it is built in.
+    pub(super) fn puzzle_room(&self) -> Option<PuzzleRoom> {
+        self.lesson.open.as_ref()?.room()
+    }
+
+    /// Returns the room to practise in next. A plan and a homework have their own way on.
+    pub(crate) fn another_room(&self) -> Option<PuzzleRoom> {
+        match self.route {
+            Route::Puzzle(room) if room.has_rooms() => Some(room.next()),
+            _ => None,
+        }
+    }
+
+    /// Shows the moves of an address, if it has led to a puzzle.
+    pub(super) fn watch_moves(&mut self, moves: Option<String>) {
+        let Some((puzzle, moves)) = self.lesson.puzzle.as_mut().zip(moves) else {
+            return;
+        };
+
+        match puzzle.watch(&moves) {
+            Ok(()) => self.set_puzzle_up(),
+            Err(why) => self.refuse(why),
+        }
+    }
+
+    /// Carries out an action if it is one of the open puzzle; returns whether it is.
+    pub(super) fn act_on_puzzle(&mut self, action: &LessonAction) -> bool {
+        let is_last = self.is_last_of_series();
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return false;
+        };
+
+        match action {
+            LessonAction::Open(_)
+            | LessonAction::Failure(_)
+            | LessonAction::Puzzle(_)
+            | LessonAction::Leave => return false,
+            LessonAction::AnotherRoom => {
+                if let Some(room) = self.another_room() {
+                    self.go(Route::Puzzle(room));
+                }
+            }
+            LessonAction::Next if puzzle.is_won() && puzzle.is_homework => {
+                self.act_on_homework(HomeworkAction::List);
+            }
+            LessonAction::Next if puzzle.is_won() && is_last && !self.mode.is_embedded => {
+                self.go(Place::Learn);
+            }
+            LessonAction::Next if puzzle.is_won() && !is_last => {
+                self.act_on_lesson(&LessonAction::Open(self.lesson.view.at + 1));
+            }
+            _ => {
+                if puzzle.act(action) {
+                    self.keep_play();
+                    self.selection.node = None;
+                    self.set_puzzle_up();
+                } else {
+                    self.refresh();
+                }
+            }
+        }
+        true
+    }
+
+    /// Advances the check of the puzzle; returns whether it is over.
+    pub(super) fn check_puzzle(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return true;
+        };
+        let has_solution_begun = puzzle.check(is_late);
+        let is_over = !puzzle.is_checking();
+
+        if has_solution_begun {
+            self.set_puzzle_up();
+        }
+        is_over
+    }
+
+    fn set_puzzle_up(&mut self) {
+        match self.lesson.puzzle.as_ref().map(|puzzle| puzzle.session()) {
+            Some(Ok(session)) => self.session = session,
+            Some(Err(why)) => self.refuse(why),
+            None => return,
+        }
+        self.jumped();
+    }
+
+    fn is_last_of_series(&self) -> bool {
+        self.lesson.view.at + 1 >= self.lesson.view.titles.len()
+    }
+
+    /// Updates the words, and what picture, rules and cards are told. Playback stops at a turn and at the outcome.
+    pub(super) fn refresh_puzzle(&mut self) {
+        let onward = match (self.is_last_of_series(), self.mode.is_embedded) {
+            _ if let Some(plan) = self.route.plan() => plan.onward_label(),
+            _ if self.route.homework().is_some() => "Back to the list",
+            (false, _) => "Next puzzle",
+            (true, false) => "All puzzles",
+            (true, true) => "Play again",
+        };
+        let Some(puzzle) = &mut self.lesson.puzzle else {
+            return;
+        };
+        let (run, room) = (self.session.run(), &mut self.story.room);
+        let has_arrived = puzzle.look(run.now());
+        keep_if_equal(&mut self.lesson.puzzle_view, puzzle.view(run.now(), onward));
+
+        keep_if_equal(
+            room.allowed_actions.get_or_insert_default(),
+            puzzle.actions(),
+        );
+        keep_if_equal(&mut room.suspicions, puzzle.suspicions(run));
+        keep_if_equal(&mut room.implied_links, implied_links(run));
+        keep_if_equal(&mut room.cuts, CutLinks::of(run));
+        if let Some(seats) = room
+            .seats
+            .as_mut()
+            .filter(|seats| !seats.has_all(run.members().ids()))
+        {
+            *seats = Rc::new(seats.with_newcomers(run));
+        }
+        if let Some(seats) = room
+            .seats
+            .as_ref()
+            .and_then(|seats| seats.with_added_links(run))
+        {
+            room.seats = Some(Rc::new(seats));
+        }
+        room.followed_news = puzzle.followed(run).map(Rc::new);
+        room.has_books = room.followed_news.is_some();
+        let rules = running(run.choice(), deciding_layer(puzzle.game().goal()));
+        room.set_rules(
+            rules.filter(|entry| !entry.guide.rules.is_empty()),
+            run.choice(),
+        );
+        room.opened_links = puzzle.opened_links();
+        room.shows_rules = true;
+        room.lit_rules = puzzle.lit_rules();
+
+        if let Some(slug) = self
+            .lesson
+            .open
+            .as_ref()
+            .and_then(OpenLesson::slug)
+            .filter(|_| puzzle.is_solved())
+        {
+            progress::add(&*self.env.shared_storage(), slug);
+        }
+        if has_arrived {
+            self.session.pause();
+        }
+        room.is_puzzle_waiting = !self.session.is_moving();
+        if let Some(moves) = puzzle.solution() {
+            self.keep_win(moves);
+        }
+    }
+
+    /// Returns the puzzle's texts that are on the screen.
+    pub(super) fn puzzle_texts(&self) -> Vec<String> {
+        let view = &self.lesson.puzzle_view;
+        let texts = [
+            &view.question,
+            &view.setting,
+            &view.turn,
+            &view.lead,
+            &view.text,
+        ];
+        let hints = (1..)
+            .zip(&view.hints)
+            .map(|(number, hint)| format!("Hint {number}: {hint}"));
+
+        texts
+            .into_iter()
+            .cloned()
+            .chain(self.turn_texts())
+            .chain(self.story.room.quoted_rules())
+            .chain(hints)
+            .collect()
+    }
+
+    /// Returns the moves that are left, and the messages that wait in the picture; nothing unless it is the user's turn.
+    fn turn_texts(&self) -> Vec<String> {
+        let is_over = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .is_none_or(|puzzle| puzzle.game().outcome().is_some());
+        if is_over || self.session.is_moving() {
+            return Vec::new();
+        }
+
+        let (frame, nodes) = (self.animation.frame(), &self.snapshot.nodes);
+        let message = |(number, label): &(u64, String)| {
+            let dot = frame.dots.iter().find(|dot| dot.number == *number)?;
+            Some(format!(
+                "From {} to {}: {label}",
+                nodes.get(dot.from)?.name,
+                nodes.get(dot.to)?.name
+            ))
+        };
+
+        let mut texts = vec![format!(
+            "{} left",
+            counted(self.lesson.puzzle_view.moves_left as u64, "move")
+        )];
+        texts.extend(self.animation.titles().iter().filter_map(message));
+        texts
+    }
+
+    /// Returns the option of the address with the user's moves, if those are what is being shared.
+    pub(crate) fn shared_moves(&self) -> Option<String> {
+        let moves = self
+            .own_solution()
+            .filter(|_| self.overlays.dialog == Some(SHARE_SOLUTION))?;
+        Some(format!("moves={moves}"))
+    }
+
+    /// Returns the dialog that *Share* opens.
+    pub(crate) fn share_dialog(&self) -> Dialog {
+        if self.own_solution().is_some() {
+            SHARE_SOLUTION
+        } else if self.route.has_lesson() {
+            Dialog::Code
+        } else {
+            Dialog::Share(Extent::default())
+        }
+    }
+}

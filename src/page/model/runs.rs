@@ -1,0 +1,105 @@
+//! Puts another run into the room: a scenario, another seed, or one that has waited.
+
+use super::Model;
+use super::echo::Echo;
+use super::state::ParkedRun;
+use crate::base::rng::Seed;
+use crate::history::session::Session;
+use crate::message::NodeId;
+use crate::page::action::View;
+
+impl Model {
+    /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
+    pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) -> Option<ParkedRun> {
+        match Session::scenario(scenario, seed) {
+            Ok(session) => {
+                self.texts.notes.clear();
+                let left = self.begin(session);
+                self.say_how_to_get_back();
+                Some(left)
+            }
+            Err(why) => {
+                self.bar.echo = Echo::Refused(why.into());
+                None
+            }
+        }
+    }
+
+    /// Restarts the scenario with another seed.
+    pub(super) fn reseed(&mut self, seed: Seed) {
+        match self.session.scenario {
+            Some(scenario) => {
+                let left = self.load(scenario, Some(seed));
+                if let Some(path) = left.and_then(|left| left.path) {
+                    self.story.path = Some(path.moved_to(self.session.run()));
+                    self.refresh();
+                }
+            }
+            None => {
+                let why = "an opened run keeps its own seed; choose a scenario to try another";
+                self.bar.echo = Echo::Refused(why.into());
+            }
+        }
+    }
+
+    /// Stores the run, and puts another session in its place without showing that.
+    pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
+        ParkedRun {
+            stored_at: self.leave_run(),
+            session: std::mem::replace(&mut self.session, session),
+            view: self.stage.view,
+            selected: self.selection.node,
+            is_greeting: self.is_greeting,
+            path: self.story.path.take(),
+        }
+    }
+
+    /// Brings a parked run back as it was. Returns the run that it replaces.
+    pub(super) fn resume(&mut self, parked: ParkedRun) -> ParkedRun {
+        let speed = parked.session.playback.speed;
+        let left = self.begin(parked.session);
+
+        self.session.playback.speed = speed;
+        self.selection.node = parked.selected;
+        self.is_greeting = parked.is_greeting;
+        self.story.path = parked.path;
+        self.show_view(parked.view);
+        self.resume_run(parked.stored_at);
+        left
+    }
+
+    /// Shows another session. Returns the run that it replaces.
+    pub(super) fn begin(&mut self, session: Session) -> ParkedRun {
+        let is_another = session.scenario != self.session.scenario || session.scenario.is_none();
+        let speed = self.session.playback.speed;
+        let left = self.replace_run(session);
+        self.is_greeting = false;
+        self.writing.forget_run();
+        self.session.playback.speed = speed;
+        self.overlays.menu = None;
+        self.texts.is_task_done = false;
+        self.story.forget_run(true);
+        self.selection.range = None;
+        self.selection.rumor_chosen_under = None;
+        self.charts.forget();
+        self.lanes.forget();
+        self.lanes.aspect = std::rc::Rc::default();
+        self.comparison = super::comparison::ComparedRuns::default();
+        if is_another && !self.mode.is_embedded {
+            self.show_view(View::Both);
+        }
+        let is_there = |id: &NodeId| self.session.run().members().get(*id).is_some();
+        self.selection.node = self.selection.node.filter(is_there);
+        self.arrive();
+        left
+    }
+
+    /// Shows a new session at its beginning and announces it.
+    pub(super) fn arrive(&mut self) {
+        let (title, seed) = (&self.session.title, self.session.seed());
+        self.bar.echo = Echo::Done(format!("{title}, with seed {seed}").into());
+        let said = format!("{title}, paused at the start.");
+        self.jumped();
+        self.say(said);
+    }
+}

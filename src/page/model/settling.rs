@@ -1,0 +1,102 @@
+//! Writes the run into the address and the browser's storage once it has come to rest, and leaves it for a reload.
+
+use super::Model;
+use crate::page::env::{Effect, Env, Visit};
+use crate::scenario::link::Extent;
+use crate::scenario::storage::backend::Storage as _;
+
+/// The quiet time before the address and the storage are updated, in milliseconds. Browsers block a page
+/// that changes its address a few times a second.
+const SETTLE_MS: u32 = 600;
+/// The longest link that goes into the address bar, in characters.
+pub(super) const ADDRESS_CHARS_MAX: usize = 8_000;
+/// The key at which a tab leaves the link to its run when its page ends. A reload has chosen its address by then.
+const RELOAD_KEY: &str = "watercooler.reload";
+
+impl Model {
+    /// Schedules the update of the address and the storage: for when nothing moves, or soon after a command if time goes on.
+    pub(super) fn schedule_settling(&mut self) {
+        let is_moving = self.session.is_moving() || self.session.is_seeking();
+        if self.opening.is_some() || is_moving && !self.has_unsettled_commands() {
+            self.cancel_settling();
+        } else if !is_moving || !self.pace.is_settling {
+            self.pace.is_settling = true;
+            self.effects.push(Effect::SettleAfter(Some(SETTLE_MS)));
+        }
+    }
+
+    fn cancel_settling(&mut self) {
+        if std::mem::take(&mut self.pace.is_settling) {
+            self.effects.push(Effect::SettleAfter(None));
+        }
+    }
+
+    /// Returns whether the user has given or undone a command since the last update of the address.
+    fn has_unsettled_commands(&self) -> bool {
+        !self.session.history.is_untouched()
+            && self.stored_runs.settled != Some(self.run_and_commands())
+    }
+
+    /// Writes the current position into the address and the run into the browser's storage.
+    /// Returns whether to render.
+    pub(super) fn settle(&mut self) -> bool {
+        self.cancel_settling();
+        // The address already has the moment that a link is on its way to.
+        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
+        if is_arriving || self.opening.is_some() {
+            return false;
+        }
+        self.stored_runs.settled = Some(self.run_and_commands());
+        let link = self.store_link_for_crash();
+        // A lesson or a part of a plan begins again when the page is loaded again, and its run is not stored.
+        if link == self.address_link || self.route.is_guided() || self.is_only_greeting() {
+            return false;
+        }
+        let is_too_long = link.len() > ADDRESS_CHARS_MAX;
+        let said = self.store_run(false);
+        if let Some(said) = &said {
+            self.add_to_echo(said);
+            self.say(said.clone());
+        }
+        let in_address = if is_too_long { "" } else { &link };
+        self.effects
+            .push(Effect::ReplaceLink(in_address.to_owned()));
+        self.address_link = link;
+        said.is_some()
+    }
+
+    /// Leaves the link to the run for the next page in this tab, unless the address has something newer or the same.
+    pub(crate) fn leave_link_for_reload(&self) {
+        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
+        if is_arriving || self.opening.is_some() || !self.is_own_run() {
+            return;
+        }
+        let link = self.session.link(Extent::Moment, self.selection.node);
+        if link != self.address_link || link.len() > ADDRESS_CHARS_MAX {
+            // If this fails, a reload opens the link in the address.
+            let _ = self.env.tab_storage().set(RELOAD_KEY, &link);
+        }
+    }
+
+    /// Passes a link to the current position to the script that shows it if this module stops; returns
+    /// it.
+    pub(super) fn store_link_for_crash(&mut self) -> String {
+        let link = self.session.link(Extent::Moment, self.selection.node);
+        self.effects.push(Effect::KeepForCrash(link.clone()));
+        link
+    }
+
+    /// After a reload, puts the link to the run as it was last seen into the address, and returns that from `#` on.
+    pub(super) fn hash_left_for_reload(&mut self) -> Option<String> {
+        let storage = self.env.tab_storage();
+        let link = storage.get(RELOAD_KEY)?;
+        storage.remove(RELOAD_KEY);
+        if self.env.visit() != Visit::Reload {
+            return None;
+        }
+
+        let hash = format!("#{link}");
+        self.effects.push(Effect::ReplaceLink(link));
+        Some(hash)
+    }
+}

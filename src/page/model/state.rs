@@ -1,0 +1,334 @@
+//! The state of the page, one type for each feature.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use super::echo::Echo;
+use crate::base::time::SimTime;
+use crate::command::Completion;
+use crate::display::geometry::Density;
+use crate::display::highlight::{Highlights, Pointed};
+use crate::display::lanes::{Aspect, LaneLog, Lanes, RumorColours};
+use crate::display::layout::Layout;
+use crate::display::matrix::{Matrix, RowOrder, Topic};
+use crate::display::snapshot::{LogFilter, Preview};
+use crate::history::runs::RunId;
+use crate::history::session::Session;
+use crate::message::NodeId;
+use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
+use crate::page::announcements::Announcer;
+use crate::page::env::Stopwatch;
+use crate::page::lesson::figure::Figure;
+use crate::page::lesson::puzzle::OpenPuzzle;
+use crate::page::lesson::puzzle::view::PuzzleView;
+use crate::page::lesson::{LessonView, OpenLesson, StepContext};
+use crate::page::message::{MessageView, Opening};
+use crate::page::notices::Words;
+use crate::page::panels::PanelData;
+use crate::page::panels::ShareData;
+use crate::page::room::following::Choice;
+use crate::page::room::node_form::{NodeDraft, NodeFormView};
+use crate::page::story::path::Path;
+
+/// The number of log rows shown at first, and of those that "more" adds.
+pub(super) const LOG_ROWS: usize = 40;
+/// The most log rows on the page.
+pub(super) const LOG_ROWS_MAX: usize = 400;
+/// The initial message of the send panel, from the exercise.
+const EXAMPLE_MESSAGE: &str = r#"{
+  "uuid": "asdijfaojf3232",
+  "address": "196.18.1.0",
+  "port": "80",
+  "version": 3,
+  "ttl": 4,
+  "payload": "bookname"
+}"#;
+
+/// A run with a number of commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Revision {
+    pub(super) run: RunId,
+    pub(super) commands: usize,
+}
+
+/// Where a run is stored, and the link that was last written there.
+#[derive(Clone, Debug)]
+pub(super) struct StoredAt {
+    pub(super) key: String,
+    pub(super) link: String,
+}
+
+/// Commands that were entered together, and are undone together.
+#[derive(Clone, Copy)]
+pub(super) struct Batch {
+    /// The state after them.
+    pub(super) until: Revision,
+    pub(super) count: usize,
+}
+
+/// The state of the command bar.
+#[derive(Default)]
+pub(crate) struct BarState {
+    pub text: String,
+    pub echo: Echo,
+    pub completions: Vec<Completion>,
+    pub history: Vec<String>,
+    /// Commands that wait for a `run` before them to end.
+    pub(super) queue: VecDeque<String>,
+    /// The commands that were last entered together.
+    pub(super) together: Option<Batch>,
+    /// The unfinished line from before the history was opened.
+    pub(super) unfinished: String,
+    /// The position in the history; its length if none of it is shown.
+    pub(super) at: usize,
+    /// Whether it is open on a small screen. It never closes by itself, because the buttons would move
+    /// under the user's finger.
+    pub is_open: bool,
+}
+
+/// The page's texts: the caption, and announcements for screen readers.
+#[derive(Default)]
+pub(crate) struct Texts {
+    /// The caption.
+    pub words: Words,
+    /// Notes on what was opened. They stay below the caption until the user moves on, whatever the command bar says meanwhile.
+    pub notes: Vec<String>,
+    /// What the scenario asks the user to try, and its command.
+    pub(super) task: Option<(&'static str, &'static str)>,
+    pub(super) is_task_done: bool,
+
+    pub spoken: Rc<str>,
+    pub(super) announcer: Announcer,
+}
+
+/// The schedule of updates and rendering.
+pub(super) struct Pace {
+    /// The time since the last user action.
+    pub(super) asked: Stopwatch,
+    pub(super) refreshed_ms: f64,
+    /// The state was refreshed in this frame, and the page is rendered in the next.
+    pub(super) is_to_render: bool,
+    /// The page was rendered in the last frame.
+    pub(super) is_being_drawn: bool,
+    /// The interval between renderings in milliseconds, longer on slow machines.
+    pub(super) refresh_ms: f64,
+    /// The last time at which the link for static/stopped.js was updated during playback.
+    pub(super) crash_link_ms: f64,
+    /// The start of the seek in progress.
+    pub(super) seek_since_ms: Option<f64>,
+    /// The first view of a seek is not drawn yet; the seek continues once it is.
+    pub(super) is_unseen: bool,
+    /// The last time at which the progress of long work was shown.
+    pub(super) worked_ms: f64,
+    /// Playback waits for a choice in the picture.
+    pub(super) is_waiting: bool,
+    /// The app will report that nothing has changed for a while.
+    pub(super) is_settling: bool,
+}
+
+impl Pace {
+    pub(super) fn new(asked: Stopwatch, refresh_ms: f64) -> Self {
+        Self {
+            asked,
+            refreshed_ms: 0.0,
+            is_to_render: false,
+            is_being_drawn: false,
+            refresh_ms,
+            crash_link_ms: 0.0,
+            seek_since_ms: None,
+            is_unseen: false,
+            worked_ms: 0.0,
+            is_waiting: false,
+            is_settling: false,
+        }
+    }
+}
+
+/// The matrix of who knows what.
+#[derive(Default)]
+pub(crate) struct Knowledge {
+    pub matrix: Rc<Matrix>,
+    /// The time of its last refresh during playback.
+    pub(super) at_ms: f64,
+    pub order: RowOrder,
+    pub(super) topic: Topic,
+}
+
+/// The space-time diagram.
+#[derive(Default)]
+pub(crate) struct LaneState {
+    pub seen: Rc<Lanes>,
+    pub colours: Rc<RumorColours>,
+    /// The log as read for the diagram, and the run it belongs to.
+    pub log: LaneLog,
+    pub(super) read: Option<RunId>,
+    pub aspect: Rc<Aspect>,
+    /// The zoom level, an index of the spans.
+    pub span: usize,
+}
+
+/// The log panel's filter and length.
+pub(crate) struct LogState {
+    pub filter: LogFilter,
+    pub is_of_selected: bool,
+    pub(super) rows: usize,
+}
+
+impl Default for LogState {
+    fn default() -> Self {
+        Self {
+            filter: LogFilter::default(),
+            is_of_selected: false,
+            rows: LOG_ROWS,
+        }
+    }
+}
+
+/// What the user has selected or points at.
+#[derive(Default)]
+pub(crate) struct Selection {
+    pub node: Option<NodeId>,
+    /// The matrix cell that the user asked about.
+    pub cell: Option<(NodeId, NodeId)>,
+    /// The thing under the pointer.
+    pub(super) pointed: Option<Pointed>,
+    /// The highlighted things.
+    pub lit: Rc<Highlights>,
+    /// The rumor that is followed.
+    pub rumor: Option<u64>,
+    /// The room's choice of news at the time when the user chose in a chart. Until it changes, the charts do not follow the room.
+    pub(super) rumor_chosen_under: Option<Choice>,
+    /// The part of the run.
+    pub range: Option<(SimTime, SimTime)>,
+}
+
+/// The view, and how it is arranged.
+#[derive(Default)]
+pub(crate) struct Stage {
+    pub view: View,
+    /// The last view of the room.
+    pub room: View,
+    pub layout: Option<Layout>,
+    pub density: Option<Density>,
+    /// The indexes of the nodes whose full cards are on the screen.
+    pub(super) cards_in_sight: std::ops::Range<usize>,
+    pub form: FormState,
+    /// On the stage of *Present*, the other controls are in sight too.
+    pub shows_more: bool,
+}
+
+/// The inspector.
+#[derive(Default)]
+pub(crate) struct InspectorState {
+    pub tab: Tab,
+    pub is_open: bool,
+    pub panel: PanelData,
+    pub log: LogState,
+}
+
+/// The message that the user writes.
+#[derive(Default)]
+pub(crate) struct SendState {
+    pub draft: HandwrittenMessage,
+    /// The last delivery of the draft: its run, time and effect.
+    pub(super) delivered: Option<(RunId, SimTime, Rc<Preview>)>,
+}
+
+/// A handwritten message in the Send tab, and what it would do.
+pub(crate) struct HandwrittenMessage {
+    pub text: Rc<str>,
+    /// The node in the room that is its origin.
+    pub about: Option<NodeId>,
+    /// Notes about parts that were missing or filled in.
+    pub notes: Rc<Vec<String>>,
+    /// The outcome if it were delivered, or the reason why it cannot be.
+    pub outcome: Option<Result<Rc<Preview>, Rc<str>>>,
+    /// The time of delivery and its outcome; `None` if it was not delivered, or to another node.
+    pub delivered: Option<(SimTime, Rc<Preview>)>,
+}
+
+impl Default for HandwrittenMessage {
+    fn default() -> Self {
+        Self {
+            text: EXAMPLE_MESSAGE.into(),
+            about: None,
+            notes: Rc::default(),
+            outcome: None,
+            delivered: None,
+        }
+    }
+}
+
+/// The form for a new node.
+#[derive(Default)]
+pub(crate) struct FormState {
+    pub draft: NodeDraft,
+    pub view: Option<Rc<NodeFormView>>,
+}
+
+/// The message whose panel is open.
+pub(crate) struct OpenMessage {
+    pub opening: Opening,
+    pub view: Rc<MessageView>,
+    /// The state of the run that the view is of.
+    pub(super) revision: Revision,
+}
+
+/// The open menu or window.
+#[derive(Default)]
+pub(crate) struct Overlays {
+    pub menu: Option<MenuAt>,
+    pub message: Option<OpenMessage>,
+    pub dialog: Option<Dialog>,
+    /// Whether playback resumes when the window that paused it is closed.
+    pub(super) plays_on: bool,
+    pub shared: ShareData,
+}
+
+impl Overlays {
+    /// Returns whether a dialog or a menu takes the keys.
+    pub(super) fn cover_page(&self) -> bool {
+        self.dialog.is_some() || self.menu.is_some()
+    }
+}
+
+/// The user's display settings, and those of the system.
+#[derive(Default)]
+pub(crate) struct Appearance {
+    pub display: Display,
+    pub is_dark: bool,
+    pub is_still: bool,
+}
+
+/// The open lesson, and what the page shows of it.
+#[derive(Default)]
+pub(crate) struct LessonState {
+    pub open: Option<OpenLesson>,
+    pub view: LessonView,
+    /// The play, if the open lesson is a puzzle.
+    pub puzzle: Option<Box<OpenPuzzle>>,
+    pub puzzle_view: Rc<PuzzleView>,
+    pub step_context: Rc<StepContext>,
+    /// The time to play to once the commands before it have been given.
+    pub(super) plays_to: Option<SimTime>,
+    /// The picture; `None` if the room is too large for it.
+    pub figure: Option<Rc<Figure>>,
+    /// The mistakes in the file that was opened.
+    pub problems: Rc<[String]>,
+    /// The reason why the file that is being opened is no lesson, if it was meant to be one.
+    pub(super) misspelt: Option<String>,
+    /// The last lesson whose room the user has kept.
+    pub(super) left: Option<OpenLesson>,
+    /// The playground as it was before the lesson.
+    pub(super) parked: Option<Box<ParkedRun>>,
+}
+
+/// A run that waits while a lesson or another scenario has the room.
+pub(super) struct ParkedRun {
+    pub(super) session: Session,
+    pub(super) stored_at: Option<StoredAt>,
+    pub(super) view: View,
+    pub(super) selected: Option<NodeId>,
+    pub(super) is_greeting: bool,
+    pub(super) path: Option<Path>,
+}

@@ -1,0 +1,398 @@
+//! The playground's story on the page: its caption, the news that is followed, and the cards that are open.
+
+use super::Model;
+use crate::display::geometry::FULL_CARDS_MAX;
+use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
+use crate::display::news::News;
+use crate::display::snapshot::{CutLinks, keep_if_equal};
+use crate::history::runs::History;
+use crate::message::NodeId;
+use crate::page::action::{Action, RoomAction, View};
+use crate::page::notices::Words;
+use crate::page::room::following::Choice;
+use crate::page::room::implied_links::implied_links;
+use crate::page::room::seat_plan::Planner;
+use crate::page::room::suspicions::suspicions;
+use crate::page::room_context::RoomContext;
+use crate::page::story::path::Path;
+use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
+use crate::scenario::file::SCENARIOS;
+use crate::scenario::showcase::{Showcase, Timing};
+
+/// The most people of a story whose cards open, and the most whose names the picture always shows.
+const NAMED_MAX: usize = 2;
+const LABELLED_MAX: usize = 4;
+
+/// The state of the story.
+#[derive(Default)]
+pub(crate) struct StoryState {
+    pub teller: Storyteller,
+    planner: Planner,
+    /// What the parts of the room are told of it.
+    pub room: RoomContext,
+    /// The nodes that the user has picked, latest first.
+    picked: Vec<NodeId>,
+    /// The number of full cards that fit in a large room.
+    cards_fit: usize,
+    /// The path through the first minute, in the room that has greeted the visitor.
+    pub(super) path: Option<Path>,
+    /// The visitor's favourite, while the crowd is open as the last step of the path.
+    pub crowd_title: Option<String>,
+    /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
+    pub(super) wants_rules: Option<bool>,
+}
+
+impl StoryState {
+    /// Forgets what belongs to the run that is left.
+    pub(super) fn forget_run(&mut self, is_another_run: bool) {
+        *self = Self {
+            cards_fit: self.cards_fit,
+            room: RoomContext {
+                opening_count: self.room.opening_count + u64::from(is_another_run),
+                ..RoomContext::default()
+            },
+            ..Self::default()
+        };
+    }
+
+    pub(super) fn pick(&mut self, node: NodeId) {
+        self.picked.retain(|other| *other != node);
+        self.picked.insert(0, node);
+        self.picked.truncate(self.cards_fit.max(1));
+    }
+}
+
+impl Model {
+    pub(super) fn act_on_room(&mut self, action: RoomAction) {
+        let run = self.session.run();
+        let follow = |news: Option<News>| news.map(Choice::News);
+        let choice = match action {
+            RoomAction::FitCards(count) => {
+                self.story.cards_fit = count;
+                return self.refresh_panel();
+            }
+            RoomAction::CardsInSight(indexes) => return self.show_cards(indexes),
+            RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),
+            RoomAction::Message(action) => return self.act_on_message(action),
+            RoomAction::Path(action) => return self.act_on_path(&action),
+            RoomAction::ShowMore(is_shown) => {
+                (self.stage.shows_more, self.bar.is_open) = (is_shown, is_shown);
+                return;
+            }
+            // A lesson has its own story.
+            _ if self.route.has_lesson() => return,
+            RoomAction::Try(line) => return self.try_line(&line),
+            RoomAction::NewFavourite(node) => {
+                let line = favourite::command(&self.snapshot, node);
+                return line.map_or((), |line| self.try_line(&line));
+            }
+            RoomAction::SetFavourite(node, title) => return self.set_favourite(node, title),
+            RoomAction::Form(action) => return self.act_on_form(action),
+            RoomAction::Hurry(node) => {
+                self.play();
+                return self.hurry(News::newest(self.session.run(), node));
+            }
+            RoomAction::Dare { origin, outsider } => {
+                self.story.teller.dare(run, origin, outsider);
+                return self.tell_choice();
+            }
+            RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
+            RoomAction::FollowPointed => return,
+            RoomAction::LeaveExchange => Some(Choice::Automatic),
+            RoomAction::ReplayExchange => return self.replay_exchange(),
+            RoomAction::ShowRules(is_wanted) => {
+                self.story.wants_rules = Some(is_wanted);
+                if is_wanted {
+                    self.show_view(View::Both);
+                }
+                return self.refresh();
+            }
+            RoomAction::FollowMessage(_) => {
+                let Some(message) = self.close_message() else {
+                    return;
+                };
+                if !matches!(self.stage.view, View::Both | View::Picture) {
+                    self.show_view(View::Both);
+                }
+                if self.follow_exchange(message.exchange.clone()) {
+                    return;
+                }
+                follow(message.news)
+            }
+            RoomAction::FollowLatest => Some(Choice::Automatic),
+            RoomAction::FollowAll => Some(Choice::Everything),
+        };
+        if let Some(choice) = choice {
+            self.story.teller.tracker.stop();
+            self.story.teller.choose(self.session.run(), choice);
+            self.tell_choice();
+        }
+    }
+
+    /// Tells the story after a choice of the user, even if the run is paused at a command or at its start.
+    pub(super) fn tell_choice(&mut self) {
+        self.refresh();
+        let story = self.current_story();
+        self.show_story(story);
+        self.refresh_panel();
+        self.say(self.texts.words.text.clone());
+    }
+
+    /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
+    pub(super) fn try_line(&mut self, line: &str) {
+        let before = self.session.run().commands().len();
+        self.apply_all(&format!("watercooler {line}"));
+        if self.bar.echo.refused().is_some() {
+            return;
+        }
+        self.play();
+        let run = self.session.run();
+        let given = run.commands().get(before..).and_then(<[_]>::last);
+        let news = given.and_then(|given| News::changed_by(run, &given.command));
+        self.hurry(news);
+        // What breaking a protocol does is seen in the way of that one rumor.
+        if self.showcase().is_some()
+            && self.snapshotter.cards().question().is_none()
+            && let Some(news) = news
+        {
+            self.story
+                .teller
+                .choose(self.session.run(), Choice::News(news));
+            self.tell_choice();
+        }
+    }
+
+    /// Gives a node a typed favourite, or one from the shelf. A paused room stays paused.
+    fn set_favourite(&mut self, node: NodeId, title: Option<String>) {
+        let line = match title {
+            Some(title) => favourite::typed_command(&self.snapshot, node, title),
+            None => favourite::command(&self.snapshot, node),
+        };
+        let Some(line) = line else { return };
+
+        if self.session.playback.is_playing {
+            self.try_line(&line);
+        } else {
+            self.apply(&format!("watercooler {line}"));
+        }
+    }
+
+    fn hurry(&mut self, news: Option<News>) {
+        if let Some(wait) = news.and_then(|news| news.wait(self.session.run())) {
+            self.session.playback.hurry(wait);
+        }
+    }
+
+    /// Returns the scenario, if it is that of a protocol.
+    pub(crate) fn showcase(&self) -> Option<Showcase> {
+        Showcase::at(self.session.scenario?)
+    }
+
+    /// Returns the scenario's task, until the user has given a command of that kind.
+    pub(super) fn open_task(&self) -> Option<(&'static str, &'static str)> {
+        let scenario = SCENARIOS.get(self.session.scenario?)?;
+        scenario.task().filter(|_| !self.texts.is_task_done)
+    }
+
+    /// Returns the scenario's task as something to try.
+    pub(super) fn task_offer(&self) -> Option<Offer> {
+        let (label, line) = self.open_task()?;
+        Some(Offer {
+            label: format!("Try: {label}"),
+            action: Action::Room(RoomAction::Try(line.to_owned())),
+        })
+    }
+
+    /// Lets the storyteller read the run.
+    fn with_teller<T>(
+        &mut self,
+        read: impl FnOnce(&mut Storyteller, Situation<'_>, &History) -> T,
+    ) -> T {
+        let (history, task) = (&self.session.history, self.task_offer());
+        let has_path = self.path_in_sight().is_some();
+        let situation = Situation {
+            run: self.session.run(),
+            snapshot: &self.snapshot,
+            opening: history.beginning().commands().len(),
+            giver: &|place| history.current().command_source(place),
+            task: task.as_ref(),
+            showcase: self.showcase(),
+            path: self.story.path.as_ref().filter(|_| has_path),
+            tried: None,
+            prospects: None,
+        };
+        read(&mut self.story.teller, situation, history)
+    }
+
+    /// Updates the news that is followed.
+    pub(super) fn refresh_following(&mut self) {
+        // A puzzle tells the room by itself what to show.
+        if self.lesson.puzzle.is_some() {
+            return;
+        }
+        if self.route.has_lesson() {
+            return self.story.forget_run(false);
+        }
+        let is_playing = self.session.playback.is_playing;
+        let has_new_step = self.with_teller(|teller, situation, history| {
+            teller.look(situation, is_playing);
+            teller.track(history, situation)
+        });
+        if has_new_step && is_playing {
+            let headlines = self.current_story().headlines();
+            if let Some(news) = self.texts.announcer.news(headlines) {
+                self.say(news);
+            }
+        }
+        let (teller, room) = (&self.story.teller, &mut self.story.room);
+        // The two pictures of a comparison have to look alike.
+        room.is_interactive = self.stage.view != View::Compare;
+        room.followed_news = teller.followed().filter(|_| room.is_interactive).cloned();
+        room.has_books = self.session.run().tells_favourites();
+        room.follow_choice = teller.choice();
+        let lines = room.is_interactive.then(|| suspicions(self.session.run()));
+        keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
+        keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
+        keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
+        room.timing = Some(Timing::of(self.session.run()));
+        self.refresh_exchange();
+        self.refresh_seats();
+    }
+
+    fn refresh_seats(&mut self) {
+        let StoryState { planner, room, .. } = &mut self.story;
+        let is_exchanging = room
+            .exchange
+            .as_ref()
+            .is_some_and(|exchange| !exchange.is_over);
+        room.seats = planner.update(
+            self.session.run(),
+            self.session.scenario == Some(0),
+            is_exchanging,
+        );
+    }
+
+    /// Lets the people of the open lesson keep their seats in the playground.
+    pub(super) fn keep_lesson_seats(&mut self) {
+        let run = self.session.run();
+        if let Some(figure) = self
+            .lesson
+            .figure
+            .as_ref()
+            .filter(|figure| figure.people.len() == run.members().len())
+        {
+            self.story
+                .planner
+                .keep_lesson(run, &figure.plan, &figure.widths());
+        }
+    }
+
+    /// Returns the story of the room as it is now.
+    pub(super) fn current_story(&mut self) -> Story {
+        let story = self.with_teller(|teller, situation, _| teller.story(situation));
+        self.with_plan_offer(story)
+    }
+
+    /// Puts a story into the caption at once.
+    pub(super) fn show_story(&mut self, story: Story) {
+        self.texts.words = Words {
+            text: story.text(),
+            ..Words::default()
+        };
+        self.story.teller.show(story);
+    }
+
+    /// Lets the story go on while time runs.
+    pub(super) fn advance_story(&mut self, now_ms: f64) {
+        let story = self.current_story();
+        let is_new = self.story.teller.advance(story, now_ms);
+        let shown = self.story.teller.shown();
+        self.texts.words.text = shown.map(Story::text).unwrap_or_default();
+        if is_new {
+            self.texts.words.notes.clear();
+            let headlines = shown.map(Story::headlines).unwrap_or_default();
+            if let Some(news) = self.texts.announcer.news(headlines) {
+                self.say(news);
+            }
+        }
+    }
+
+    /// Decides whose cards are open in a large room, whose rows all cards show, and whose names the picture shows.
+    pub(super) fn refresh_open_cards(&mut self, selected: Option<NodeId>) {
+        let (nodes, state) = (&self.snapshot.nodes, &mut self.story);
+        if let Some(node) = selected {
+            state.pick(node);
+        }
+        let followed = state.room.followed_news.as_deref();
+        let origin = followed.map(|it| it.audience.news.origin);
+        let story = state.teller.shown().map_or(&[][..], |story| &story.named);
+        let actors = state
+            .room
+            .exchange
+            .iter()
+            .flat_map(|exchange| &exchange.nodes);
+        let actors: Vec<NodeId> = actors
+            .filter_map(|index| Some(nodes.get(*index)?.id))
+            .collect();
+        let members = self.session.run().members();
+        let topics = origin
+            .iter()
+            .chain(story)
+            .chain(&actors)
+            .chain(state.room.shared_rows.iter());
+        let topics = topics
+            .chain(members.ids())
+            .copied()
+            .filter(|id| members.get(*id).is_some());
+        let mut shared_rows = open_cards(&state.room.shared_rows, topics.clone(), SHARED_ROW_COUNT);
+        // The cards of those nodes have a row to spare.
+        let spare = topics.clone().find(|id| !shared_rows.contains(id));
+        shared_rows.extend(spare);
+
+        let story = actors
+            .iter()
+            .copied()
+            .chain(origin)
+            .chain(story.iter().copied().filter(|id| Some(*id) != origin))
+            .take(NAMED_MAX);
+        let mut open = Vec::new();
+        if nodes.len() > FULL_CARDS_MAX || state.room.shows_rules {
+            let farthest = followed.and_then(|it| nodes.get(it.rings.as_ref()?.farthest()?));
+            let others = farthest.into_iter().chain(nodes).map(|node| node.id);
+            // The latest pick comes before the story, and earlier ones after it.
+            let (latest, earlier) = state.picked.split_at(state.picked.len().min(1));
+            let kept = earlier
+                .iter()
+                .chain(state.room.full_card_nodes.iter())
+                .copied();
+            let wanted = latest
+                .iter()
+                .copied()
+                .chain(story.clone())
+                .chain(kept)
+                .chain(others);
+            open = open_cards(
+                &state.room.full_card_nodes,
+                wanted.filter(|id| members.get(*id).is_some()),
+                state.cards_fit.max(1),
+            );
+        }
+        let named = story
+            .chain(open.iter().copied().take(LABELLED_MAX))
+            .filter(|_| followed.is_some())
+            .collect();
+        keep_if_equal(&mut state.room.shared_rows, shared_rows);
+        keep_if_equal(&mut state.room.always_named_nodes, named);
+        keep_if_equal(&mut state.room.full_card_nodes, open);
+    }
+
+    /// Returns the news whose messages stand out in the picture. In a puzzle all messages matter.
+    pub(super) fn followed_news(&self) -> Option<News> {
+        self.story
+            .room
+            .followed_news
+            .as_ref()
+            .filter(|_| self.lesson.puzzle.is_none())
+            .map(|it| it.audience.news)
+    }
+}

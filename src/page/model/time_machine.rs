@@ -1,0 +1,216 @@
+//! Moves within the run: steps, seeks, marks, undo and redo.
+
+use super::Model;
+use super::echo::Echo;
+use crate::base::time::{SimTime, tenths};
+use crate::command::{Moment, Until};
+use crate::display::caption::event_since;
+use crate::history::runs::RunId;
+use crate::history::timeline::neighbour;
+use crate::page::action::{Travel, View};
+use crate::page::notices::Words;
+
+impl Model {
+    pub(super) fn step_event(&mut self) {
+        let before = self.session.run().journal().length();
+        match self.session.step() {
+            Ok(true) if self.session.is_seeking() => self.refresh(),
+            Ok(true) => {
+                let sentence = event_since(self.session.run(), before);
+                let nothing = || {
+                    format!(
+                        "{} there is nothing to see.",
+                        tenths(self.session.run().now())
+                    )
+                };
+                let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
+                self.refresh();
+                self.caption(sentence.clone());
+                self.say(sentence);
+                self.trace(None);
+            }
+            Ok(false) => {
+                self.bar.echo =
+                    Echo::Refused("nothing is left to happen; give a command, like new 12".into());
+            }
+            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+        }
+    }
+
+    pub(super) fn step_back(&mut self) {
+        self.session.pause();
+        // The last event in the log is the one that is undone.
+        let run = self.session.run();
+        let sentence = event_since(run, run.journal().length().saturating_sub(1));
+        if !self.session.history.begin_step_back() {
+            self.bar.echo = Echo::Refused("this is the start of the run".into());
+            return;
+        }
+        self.finish_seek("Going back by one event", None);
+        let what = sentence.map_or(String::new(), |sentence| format!(" Not yet: at {sentence}"));
+        if self.session.is_seeking() {
+            return;
+        }
+        let at = tenths(self.session.run().now());
+        self.caption(format!("Back at {at}.{what}"));
+        self.say(format!("Back at {at}.{what}"));
+    }
+
+    /// Completes the history's seek, at once if it is short. The command bar shows the result.
+    pub(super) fn finish_seek(&mut self, what: &str, done: Option<String>) {
+        self.session.start_history_seek(what.to_owned(), done);
+        let _ = self.advance_at_once();
+        self.jumped();
+    }
+
+    pub(super) fn seek(&mut self, instant: SimTime) {
+        self.session.pause();
+        if instant == SimTime::ZERO {
+            // The start comes before all events of the first instant.
+            self.session.history.seek_start();
+            self.jumped();
+        } else if instant > self.session.history.live_at() {
+            // Beyond the live edge the run has to be simulated.
+            self.session.history.seek_live();
+            self.jumped();
+            // If it fails, the command bar says why.
+            let _ = self.seek_until(&Until::To(Moment::end_of(instant)));
+        } else {
+            self.session.history.begin_seek(instant);
+            self.finish_seek(&format!("Going to {}", tenths(instant)), None);
+        }
+    }
+
+    pub(super) fn seek_live(&mut self) {
+        self.session.pause();
+        let history = &mut self.session.history;
+        let goes_to = history.current().goes_to();
+        if history.is_live() && goes_to > history.live_at() {
+            return self.seek(goes_to);
+        }
+        history.seek_live();
+        self.jumped();
+    }
+
+    /// Moves to the next or previous mark on the timeline and says what it is.
+    pub(super) fn go_to_mark(&mut self, way: Travel) {
+        let now = self.session.run().now();
+        let marks = self.session.history.marks();
+        let Some(at) = neighbour(&marks, now, way == Travel::On) else {
+            // A presenter has four keys and expects each of them to do something.
+            if self.mode.is_presenting {
+                return match way {
+                    // If it fails, the command bar says why.
+                    Travel::On => drop(self.seek_until(&Until::Rounds(1))),
+                    Travel::Back => self.round_back(),
+                };
+            }
+            let why = match way {
+                Travel::On => "there is no mark after this instant",
+                Travel::Back => "there is no mark before this instant",
+            };
+            self.bar.echo = Echo::Refused(why.into());
+            return self.say(why);
+        };
+        self.seek(at);
+        let there: Vec<&str> = (marks.iter())
+            .filter(|mark| mark.at == at)
+            .map(|mark| mark.what.as_str())
+            .collect();
+        let sentence = format!("{}: {}", tenths(at), there.join("; "));
+        if self.session.is_seeking() {
+            return self.session.set_done_message(sentence);
+        }
+        if self.session.run().now() != at {
+            // If it fails, the command bar says why.
+            return;
+        }
+        self.bar.echo = Echo::Done(sentence.clone().into());
+        self.say(sentence);
+    }
+
+    pub(super) fn round_back(&mut self) {
+        self.session.pause();
+        self.session.history.begin_round_back();
+        self.finish_seek("Going back by one round", None);
+    }
+
+    pub(super) fn switch_run(&mut self, id: RunId) {
+        self.session.pause();
+        let now = self.session.run().now();
+        self.session.history.begin_switch(id);
+        std::rc::Rc::make_mut(&mut self.lanes.aspect).event = None;
+        let name = &self.session.history.current().name;
+        let what = format!("Going to run {name}");
+        self.finish_seek(&what, Some(format!("this is run {name}")));
+        // A comparison has one clock: a shorter run is simulated up to the same time.
+        if self.stage.view == View::Compare && now > self.session.history.live_at() {
+            self.seek(now);
+        }
+    }
+
+    pub(super) fn undo(&mut self) {
+        self.session.pause();
+        if !self.session.history.can_undo() && self.back_to_run_before() {
+            return;
+        }
+        let together = self.bar.together.take();
+        let count = together
+            .filter(|batch| batch.until == self.revision())
+            .map_or(1, |batch| batch.count.max(1));
+        let history = &mut self.session.history;
+        let name = history.next_name();
+        match history.begin_undo(count) {
+            Ok(command) => {
+                let what = format!("Running again without {command}");
+                let done = format!("undid {command}: this is run {name}, without it");
+                self.finish_seek(&what, Some(done));
+            }
+            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+        }
+        self.say_echo();
+    }
+
+    pub(super) fn redo(&mut self) {
+        self.session.pause();
+        match self.session.history.begin_redo() {
+            Ok(name) => {
+                let done = format!("this is run {name} again");
+                self.finish_seek(&format!("Going to run {name}"), Some(done));
+            }
+            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+        }
+        self.say_echo();
+    }
+
+    pub(super) fn bookmark(&mut self) {
+        let now = self.session.run().now();
+        let history = &mut self.session.history;
+        let is_there = history.current().bookmarks.iter().any(|(at, _)| *at == now);
+        self.bar.echo = if is_there {
+            history.forget_bookmark(now);
+            Echo::Done(format!("removed the bookmark at {}", tenths(now)).into())
+        } else {
+            match history.bookmark("bookmark") {
+                Ok(()) => Echo::Done(format!("added a bookmark at {}", tenths(now)).into()),
+                Err(why) => Echo::Refused(why.into()),
+            }
+        };
+        self.refresh();
+    }
+
+    /// Refreshes the page after a jump in time or to another run. During a long seek, it shows
+    /// the checkpoint where the seek started until the target is reached.
+    pub(super) fn jumped(&mut self) {
+        self.close_message();
+        self.snapshotter.forget();
+        self.story.teller.jump();
+        self.inspector.log.filter.before = None;
+        self.pace.seek_since_ms = None;
+        self.pace.is_unseen = self.session.history.is_seeking();
+        if !self.pace.is_unseen {
+            self.texts.words = Words::default();
+        }
+        self.refresh();
+    }
+}
