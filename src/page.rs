@@ -26,6 +26,7 @@ pub(crate) mod room;
 pub(crate) mod room_context;
 pub(crate) mod route;
 pub(crate) mod scenario_groups;
+pub(crate) mod screens;
 pub(crate) mod sliders;
 pub(crate) mod story;
 pub(crate) mod things;

@@ -21,9 +21,7 @@ use crate::display::geometry::Density;
 use crate::experiments::job::Job;
 use crate::experiments::papers::Papers;
 use crate::page::action::{Action, Display, Place, View};
-use crate::page::panels::CheckPageState;
-use crate::page::panels::CrowdPageState;
-use crate::page::panels::SweepPageState;
+use crate::page::panels::{CheckPageState, CrowdPageState, SweepPageState};
 use crate::protocol::ProtocolConfig;
 use crate::scenario::file::SCENARIOS;
 

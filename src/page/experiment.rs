@@ -21,13 +21,15 @@ pub(crate) const CROWD_PAGE: ExperimentPage = ExperimentPage {
     title: "A rumor among 100,000",
 };
 
+pub(crate) const SWEEP_PAGE: ExperimentPage = ExperimentPage {
+    dialog: Dialog::Sweep,
+    place: Place::Experiments,
+    option: "experiments=sweep",
+    title: "Try many settings",
+};
+
 pub(super) const PAGES: [ExperimentPage; 5] = [
-    ExperimentPage {
-        dialog: Dialog::Sweep,
-        place: Place::Experiments,
-        option: "experiments=sweep",
-        title: "Try many settings",
-    },
+    SWEEP_PAGE,
     ExperimentPage {
         dialog: Dialog::Contest,
         place: Place::Experiments,

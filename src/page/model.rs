@@ -13,6 +13,7 @@ use crate::page::action::{Action, LessonAction, Place, TimeAction};
 use crate::page::env::{Effect, Env, Stopwatch, Visit};
 use crate::page::mode::Mode;
 use crate::page::route::{Address, Route};
+use crate::page::screens::Screens;
 use crate::scenario::link::Extent;
 
 use state::{
@@ -24,15 +25,12 @@ mod actions;
 mod appearance;
 mod bugs;
 mod charts;
-mod check;
 mod commands;
 mod comparison;
 pub(crate) mod echo;
 mod exchange;
-mod experiments;
 mod first_minute;
 mod frames;
-mod homework;
 mod jobs;
 pub(crate) mod keyboard;
 mod lesson_plans;
@@ -43,6 +41,7 @@ mod node_form;
 mod opening;
 mod puzzles;
 mod refresh;
+mod requests;
 mod runs;
 mod settling;
 mod sharing;
@@ -90,8 +89,7 @@ pub(crate) struct Model {
     address_link: String,
 
     // The screens with a state of their own.
-    pub experiments: experiments::Experiments,
-    pub homework: homework::HomeworkState,
+    pub screens: Screens,
     pub lesson: LessonState,
     pub writing: writing::WritingState,
 
@@ -149,8 +147,7 @@ impl Model {
             },
             navigation: navigation::Navigation::new(&location),
             address_link: String::new(),
-            experiments: experiments::Experiments::default(),
-            homework: homework::HomeworkState::new(&*env),
+            screens: Screens::new(&*env),
             lesson: LessonState::default(),
             writing: writing::WritingState::new(&*env),
             snapshot: Snapshotter::default().snapshot(session.run(), 0),
@@ -304,7 +301,7 @@ impl Model {
 
     /// Returns whether a draft or a win would be lost with the page.
     pub(crate) fn has_something_to_lose(&self) -> bool {
-        self.writing.drafts.unsaved_names().is_some() || self.homework.has_win_to_lose
+        self.writing.drafts.unsaved_names().is_some() || self.screens.homework.has_win_to_lose
     }
 
     pub(crate) fn has_inspector(&self) -> bool {

@@ -15,36 +15,37 @@ use crate::page::action::{Dialog, Place};
 
 impl App {
     pub(super) fn view_dialog(&self) -> Html {
+        let model = &self.model;
         let dispatch = &self.dispatch;
-        match self.model.overlays.dialog {
+        match model.overlays.dialog {
             None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
             Some(
                 Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs,
             ) => Html::default(),
-            Some(Dialog::Display) => display_preferences_dialog(
-                dispatch,
-                self.model.appearance.display,
-                self.model.stage.density,
-            ),
-            Some(Dialog::Share(_) | Dialog::Code) if self.model.lesson.puzzle.is_some() => {
+            Some(Dialog::Display) => {
+                display_preferences_dialog(dispatch, model.appearance.display, model.stage.density)
+            }
+            Some(Dialog::Share(_) | Dialog::Code) if model.lesson.puzzle.is_some() => {
                 self.view_share_puzzle()
             }
-            Some(Dialog::Share(_)) if self.model.route.homework().is_some() => {
-                qr_code_dialog(dispatch, &self.model.overlays.shared)
+            Some(Dialog::Share(_)) if model.route.homework().is_some() => {
+                qr_code_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if self.model.place() == Place::Check => self.view_share_check(),
-            Some(Dialog::Share(_)) if self.model.sweep_in_sight().is_some() => {
-                share_sweep_dialog(dispatch, &self.model.overlays.shared)
+            Some(Dialog::Share(_)) if model.place() == Place::Check => share_check_dialog(
+                dispatch,
+                &model.screens.check.page,
+                model.overlays.shared.copied,
+            ),
+            Some(Dialog::Share(_)) if model.sweep_in_sight().is_some() => {
+                share_sweep_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if let Some(title) = self.model.roomless_title() => {
-                share_screen_dialog(dispatch, title, &self.model.overlays.shared)
+            Some(Dialog::Share(_)) if let Some(title) = model.roomless_title() => {
+                share_screen_dialog(dispatch, title, &model.overlays.shared)
             }
-            Some(Dialog::Share(extent)) => {
-                share_dialog(dispatch, extent, &self.model.overlays.shared)
-            }
-            Some(Dialog::Code) => qr_code_dialog(dispatch, &self.model.overlays.shared),
+            Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
+            Some(Dialog::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
             Some(Dialog::Protocol) => {
-                html! { <ProtocolDialog {dispatch} now={self.model.snapshot.choice} /> }
+                html! { <ProtocolDialog {dispatch} now={model.snapshot.choice} /> }
             }
             Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
             Some(Dialog::Commands) => commands_dialog(dispatch, None),
@@ -52,24 +53,18 @@ impl App {
     }
 
     fn view_share_puzzle(&self) -> Html {
+        let model = &self.model;
         share_puzzle_dialog(
             &self.dispatch,
-            self.model.own_solution().is_some(),
-            self.model.shared_moves().is_some(),
-            &self.model.overlays.shared,
+            model.own_solution().is_some(),
+            model.shared_moves().is_some(),
+            &model.overlays.shared,
         )
     }
 
-    fn view_share_check(&self) -> Html {
-        let window = self.model.experiments.safety.as_ref();
-        let copied = self.model.overlays.shared.copied;
-        window.map_or_else(Html::default, |it| {
-            share_check_dialog(&self.dispatch, it, copied)
-        })
-    }
-
     pub(super) fn view_message(&self) -> Html {
-        let Some(open) = &self.model.overlays.message else {
+        let model = &self.model;
+        let Some(open) = &model.overlays.message else {
             return Html::default();
         };
 
@@ -78,10 +73,10 @@ impl App {
                 dispatch={&self.dispatch}
                 view={&open.view}
                 anchor={open.opening.anchor}
-                has_actions={!self.model.route.has_lesson()}
-                can_send={self.model.has_inspector()}
-                does_time_wait={self.model.session.playback.is_playing}
-                copy_result={self.model.overlays.shared.copied}
+                has_actions={!model.route.has_lesson()}
+                can_send={model.has_inspector()}
+                does_time_wait={model.session.playback.is_playing}
+                copy_result={model.overlays.shared.copied}
             />
         }
     }

@@ -23,22 +23,21 @@ use crate::page::story::path::Step;
 impl App {
     /// The page of a place without the room.
     pub(super) fn view_place(&self, place: Place) -> Html {
-        let dispatch = &self.dispatch;
-        if let Some(page) = self.model.route.experiment() {
+        let (model, dispatch) = (&self.model, &self.dispatch);
+        let (check, copied) = (&model.screens.check, model.overlays.shared.copied);
+        if let Some(page) = model.route.experiment() {
             return self.view_page(page);
         }
         html! {
             <main id="stage" class="place" aria-label={place.label()} tabindex="-1">
-                if let Some(why) = self.model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
-                { match (place, &self.model.experiments.safety) {
-                    (Place::Check, Some(safety)) => {
-                        check_page(dispatch, safety, self.model.experiments.detect_within, self.model.overlays.shared.copied)
-                    }
-                    (Place::Experiments, _) => html! { <Overview {dispatch} run_title={self.model.session.title.clone()} /> },
-                    _ if let Route::PlanEnd(plan) = &self.model.route => plan_end(dispatch, plan),
-                    _ if let Some(homework) = self.model.route.homework() => self.view_homework(homework),
+                if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                { match place {
+                    Place::Check => check_page(dispatch, &check.page, check.detect_within, copied),
+                    Place::Experiments => html! { <Overview {dispatch} run_title={model.session.title.clone()} /> },
+                    _ if let Route::PlanEnd(plan) = &model.route => plan_end(dispatch, plan),
+                    _ if let Some(homework) = model.route.homework() => self.view_homework(homework),
                     _ => html! {
-                        <Learn {dispatch} finished_slugs={progress::finished(&*self.model.env.shared_storage())} copy_result={self.model.overlays.shared.copied} />
+                        <Learn {dispatch} finished_slugs={progress::finished(&*model.env.shared_storage())} copy_result={copied} />
                     },
                 } }
             </main>
@@ -47,32 +46,29 @@ impl App {
 
     /// The page of an experiment.
     fn view_page(&self, page: &ExperimentPage) -> Html {
-        let (dispatch, all, look) = (
-            &self.dispatch,
-            &self.model.experiments,
-            &self.model.appearance,
-        );
+        let (model, dispatch) = (&self.model, &self.dispatch);
+        let (all, look) = (&model.screens.experiments, &model.appearance);
         let content = match page.dialog {
             Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
             Dialog::Contest => all
                 .contest
                 .as_ref()
                 .map(|job| protocol_comparison_page(dispatch, job)),
-            Dialog::Sweep => all.sweep.as_ref().map(|it| sweep_page(dispatch, it)),
+            Dialog::Sweep => Some(sweep_page(dispatch, &all.sweep)),
             Dialog::Bugs => Some(self.view_built_in_hunt()),
             _ => all.crowd.as_ref().map(|it| {
                 crowd_page(
                     dispatch,
                     it,
-                    self.model.story.crowd_title.clone(),
+                    model.story.crowd_title.clone(),
                     look.is_dark,
                     look.is_still,
                 )
             }),
         };
         // A frame has no other places.
-        let is_on_path = self.model.story.crowd_title.is_some();
-        let back = if self.model.mode.is_embedded || is_on_path {
+        let is_on_path = model.story.crowd_title.is_some();
+        let back = if model.mode.is_embedded || is_on_path {
             Place::Playground
         } else {
             page.place
@@ -80,7 +76,7 @@ impl App {
         html! {
             <main id="stage" class="place experiment" aria-label={page.title} tabindex="-1">
                 <div class="place-top">
-                    if self.model.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
+                    if model.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
                     <button type="button" class="quiet" onclick={send_on_click(dispatch, Action::Go(back))}>
                         { icon(lucide::ARROW_LEFT) }
                         <span class="unseen">{ "Back to " }</span>
@@ -89,7 +85,7 @@ impl App {
                     <h2>{ page.title }</h2>
                     if is_on_path { { path_steps(dispatch, Step::Crowd) } }
                 </div>
-                if let Some(why) = self.model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 if page.dialog == Dialog::Contest {
                     <p class="note">{ format!("In the room “{}”.", all.contest_room) }</p>
                 }

@@ -14,36 +14,38 @@ use crate::teaching::homework::Homework;
 
 impl App {
     pub(super) fn view_lesson_tools(&self) -> Html {
-        if let Route::Homework(homework, Some(part)) = &self.model.route {
+        let model = &self.model;
+        if let Route::Homework(homework, Some(part)) = &model.route {
             return homework_toolbar(&self.dispatch, homework, *part);
         }
 
         lesson_toolbar(
             &self.dispatch,
-            &self.model.lesson.view,
-            self.model
+            &model.lesson.view,
+            model
                 .lesson
                 .puzzle
                 .is_none()
-                .then_some(&self.model.lesson.step_context),
+                .then_some(&model.lesson.step_context),
         )
     }
 
     pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
-        if self.model.lesson.puzzle.is_some() {
+        let model = &self.model;
+        if model.lesson.puzzle.is_some() {
             return self.view_puzzle(scene);
         }
 
-        let (dispatch, lesson) = (&self.dispatch, &self.model.lesson);
+        let (dispatch, lesson) = (&self.dispatch, &model.lesson);
         html! {
             <LessonPage
                 {dispatch}
                 view={lesson.view.clone()}
                 step_context={&lesson.step_context}
                 figure={lesson.figure.clone()}
-                animation={self.model.animation.clone()}
+                animation={model.animation.clone()}
                 file_errors={&lesson.problems}
-                refusal={self.model.bar.echo.refused().map(str::to_owned)}
+                refusal={model.bar.echo.refused().map(str::to_owned)}
                 is_motion_reduced={scene.is_still}
                 text_scale={scene.text}
                 large_room_picture={lesson.figure.is_none().then(|| stage(dispatch, scene))}
@@ -52,17 +54,18 @@ impl App {
     }
 
     pub(super) fn view_puzzle(&self, scene: &Scene<'_>) -> Html {
+        let model = &self.model;
         html! {
             <PuzzlePage
                 dispatch={&self.dispatch}
-                view={&self.model.lesson.puzzle_view}
-                figure={self.model.lesson.figure.clone()}
-                quoted_rules={self.model.story.room.quoted_rules()}
-                has_another_room={self.model.another_room().is_some()}
-                has_rules={self.model.story.room.rules.is_some()}
-                is_over={self.model.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !self.model.session.is_moving()}
-                file_errors={&self.model.lesson.problems}
-                refusal={self.model.bar.echo.refused().or(self.model.route.homework().and(self.model.homework.warning())).map(str::to_owned)}
+                view={&model.lesson.puzzle_view}
+                figure={model.lesson.figure.clone()}
+                quoted_rules={model.story.room.quoted_rules()}
+                has_another_room={model.another_room().is_some()}
+                has_rules={model.story.room.rules.is_some()}
+                is_over={model.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !model.session.is_moving()}
+                file_errors={&model.lesson.problems}
+                refusal={model.bar.echo.refused().or(model.route.homework().and(model.screens.homework.warning())).map(str::to_owned)}
             >
                 { stage(&self.dispatch, scene) }
             </PuzzlePage>
@@ -70,8 +73,9 @@ impl App {
     }
 
     pub(super) fn view_homework(&self, homework: &Homework) -> Html {
-        let (screen, storage) = (&self.model.homework, self.model.env.shared_storage());
-        let is_open = matches!(self.model.route, Route::Marking(_));
+        let model = &self.model;
+        let (screen, storage) = (&model.screens.homework, model.env.shared_storage());
+        let is_open = matches!(model.route, Route::Marking(_));
         renewed_with(
             &homework.options(),
             html! {

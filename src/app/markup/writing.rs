@@ -16,17 +16,17 @@ use crate::protocol::Dissemination;
 impl App {
     /// The task and the editor.
     pub(super) fn view_writing(&self, writing: &Writing) -> Html {
-        let script = self.model.session.run().script();
+        let model = &self.model;
+        let script = model.session.run().script();
         let context = WritingContext {
             report: writing.report(),
-            notes: self.model.writing.notes.clone(),
-            drafts: self.model.writing.drafts.view(),
-            hunt: self
-                .model
+            notes: model.writing.notes.clone(),
+            drafts: model.writing.drafts.view(),
+            hunt: model
                 .writing
                 .hunt
                 .as_ref()
-                .map(|hunt| self.model.hunt_view(hunt)),
+                .map(|hunt| model.hunt_view(hunt)),
             room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
         };
         html! {
@@ -38,15 +38,16 @@ impl App {
 
     /// The node below the picture: the selected one, or else the first.
     pub(super) fn view_written_node(&self) -> Html {
-        let panel = &self.model.inspector.panel;
-        let card = |node: &_| self.model.snapshotter.cards().get(*node).cloned();
+        let model = &self.model;
+        let panel = &model.inspector.panel;
+        let card = |node: &_| model.snapshotter.cards().get(*node).cloned();
         html! {
             if let Some(node) = &panel.detail {
                 <NodePanel
                     dispatch={&self.dispatch}
                     {node}
                     card={card(&node.id)}
-                    memory={Rc::new(Memory::of(self.model.session.run(), node.id))}
+                    memory={Rc::new(Memory::of(model.session.run(), node.id))}
                     why_answer={panel.answer.clone()}
                 />
             }
@@ -54,12 +55,12 @@ impl App {
     }
 
     pub(super) fn view_case(&self) -> Html {
-        let view = self
-            .model
+        let model = &self.model;
+        let view = model
             .writing
             .hunt
             .as_ref()
-            .map(|hunt| self.model.hunt_view(hunt));
+            .map(|hunt| model.hunt_view(hunt));
         let view = view.unwrap_or_default();
         html! {
             if let Some(case) = &view.case {
@@ -69,7 +70,7 @@ impl App {
                         {case}
                         now={view.now}
                         current_sentence_index={view.current}
-                        selected={self.model.selection.node}
+                        selected={model.selection.node}
                         can_select=true
                     />
                 </div>
@@ -79,9 +80,10 @@ impl App {
 
     /// The search for a bug in a built-in protocol.
     pub(super) fn view_built_in_hunt(&self) -> Html {
-        let hunt = &self.model.writing.built_in_hunt;
-        let script = self.model.session.run().script();
-        let name = script.map_or(self.model.snapshot.choice.about().name, |it| it.name());
+        let model = &self.model;
+        let hunt = &model.writing.built_in_hunt;
+        let script = model.session.run().script();
+        let name = script.map_or(model.snapshot.choice.about().name, |it| it.name());
         let current = format!("As in your playground: {name}");
         let built_in = Dissemination::ALL.iter().map(|about| about.name.into());
         let protocols = std::iter::once(current.into()).chain(built_in).collect();

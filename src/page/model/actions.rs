@@ -163,11 +163,21 @@ impl Model {
             }
             Action::Log(action) => self.act_on_log(action),
             Action::Draft(action) => self.act_on_draft(action),
-            Action::Papers(action) => self.act_on_papers(action),
-            Action::Contest(action) => self.act_on_contest(action),
-            Action::Safety(action) => self.act_on_safety(action),
-            Action::Crowd(action) => self.act_on_crowd(action),
-            Action::Sweep(action) => self.act_on_sweep(action),
+            Action::Papers(action) => {
+                self.with_screens(|screens, cx| screens.experiments.update_papers(action, cx))
+            }
+            Action::Contest(action) => {
+                self.with_screens(|screens, cx| screens.experiments.update_contest(action, cx))
+            }
+            Action::Safety(action) => {
+                self.with_screens(|screens, cx| screens.check.update(action, cx))
+            }
+            Action::Crowd(action) => {
+                self.with_screens(|screens, cx| screens.experiments.update_crowd(action, cx))
+            }
+            Action::Sweep(action) => {
+                self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx))
+            }
             Action::Go(place) => self.go(place),
             Action::Dialog(Some(Dialog::Safety)) => self.go(Place::Check),
             Action::Dialog(Some(Dialog::Failures)) => self.go(Place::Learn),
@@ -188,7 +198,9 @@ impl Model {
             }
             Action::Display(display) => self.set_display(display),
             Action::Lesson(action) => self.act_on_lesson(&action),
-            Action::Homework(action) => self.act_on_homework(action),
+            Action::Homework(action) => {
+                self.with_screens(|screens, cx| screens.homework.update(action, cx))
+            }
             Action::Write(action) => self.act_on_writing(&action),
         }
     }

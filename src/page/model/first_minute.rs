@@ -81,7 +81,9 @@ impl Model {
         if *action == PathAction::Step(Step::Crowd as usize) {
             self.story.crowd_title = Some(path.title().to_owned());
             self.go(Route::Experiment(&CROWD_PAGE));
-            return self.act_on_crowd(CrowdAction::Begin(CrowdConditions::default()));
+            return self.act(Action::Crowd(
+                CrowdAction::Begin(CrowdConditions::default()),
+            ));
         }
 
         self.show_room();

@@ -48,7 +48,7 @@ impl Model {
     /// Returns the work to do next for what is visible.
     fn next_work(&mut self) -> Option<Work> {
         let is_hunting = self.is_hunting();
-        let job = self.experiments.job(self.experiment_in_sight());
+        let job = self.screens.job(&self.route);
         let charts = &self.charts;
         let has_curves = self.stage.view == View::Curves;
         let has_rumor = has_curves || self.stage.view == View::Tree;
@@ -93,10 +93,10 @@ impl Model {
         let (history, charts) = (&self.session.history, &mut self.charts);
         let is_done = match work {
             Work::Experiment => {
-                let spent_ms = self.experiments.lap(now_ms);
-                let job = self.experiments.job(self.experiment_in_sight());
+                let before_ms = self.pace.job_frame_ms.replace(now_ms);
+                let job = self.screens.job(&self.route);
                 job.is_none_or(|job| {
-                    job.spend(spent_ms);
+                    job.spend(now_ms - before_ms.unwrap_or(now_ms));
                     self.env.advance_job(job, &is_late);
                     !job.is_running()
                 })
@@ -134,7 +134,9 @@ impl Model {
         }
         self.pace.worked_ms = now_ms;
         match work {
-            Work::Experiment if is_done => self.find_limit_again(),
+            Work::Experiment if is_done => {
+                self.with_screens(|screens, cx| screens.experiments.follow_job(cx))
+            }
             Work::Experiment | Work::Rooms | Work::Bugs => {}
             Work::Puzzle => self.refresh(),
             Work::Beginning => self.refresh_charts(),

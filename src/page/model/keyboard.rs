@@ -1,7 +1,8 @@
 //! The meaning of a key on the screen that is open.
 
 use super::Model;
-use crate::page::action::{Action, BarAction, Dialog, RoomAction, TimeAction};
+use crate::experiments::crowd::CrowdConditions;
+use crate::page::action::{Action, BarAction, CrowdAction, Dialog, RoomAction, TimeAction};
 use crate::page::keys::{self, Focus, KeyContext};
 use crate::page::things::person;
 
@@ -61,7 +62,7 @@ impl Model {
 
     /// Returns whether letters are shortcuts: they are only where nobody would begin to type a command.
     fn has_letter_shortcuts(&self) -> bool {
-        let is_guided = self.route.has_lesson() || self.experiments.crowd.is_some();
+        let is_guided = self.route.has_lesson() || self.screens.experiments.crowd.is_some();
         let has_no_prompt = self.mode.is_presenting || is_guided || !self.mode.has_command_bar();
         has_no_prompt && self.appearance.display.shortcuts
     }
@@ -111,7 +112,9 @@ impl Model {
             "Escape" if self.overlays.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
             "b" if self.overlays.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
-            "PageDown" | "b" if self.experiments.crowd.is_some() && !is_command && !is_covered => {
+            "PageDown" | "b"
+                if self.screens.experiments.crowd.is_some() && !is_command && !is_covered =>
+            {
                 return self.crowd_key(key, press.focus);
             }
             // Without the room, only the keys of the header have a meaning.
@@ -148,5 +151,18 @@ impl Model {
             }),
         };
         keys::action(key, &situation)
+    }
+
+    /// Returns the action of a presentation remote's key at the crowd: it starts the rumor, or shows the code.
+    pub(super) fn crowd_key(&self, key: &str, focus: Focus) -> Option<Action> {
+        let is_asking = self.screens.experiments.crowd.as_ref()?.job.is_none();
+        let start = CrowdAction::Begin(CrowdConditions::default());
+        match key {
+            "b" if self.mode.is_presenting && focus != Focus::Field => {
+                Some(Action::Dialog(Some(Dialog::Code)))
+            }
+            "PageDown" if is_asking => Some(Action::Crowd(start)),
+            _ => None,
+        }
     }
 }

@@ -22,6 +22,7 @@ impl Model {
             }
             Part::Lesson(_) => self.lesson.step_context.progress.0 > 0 || self.session.is_moving(),
             Part::Crowd => self
+                .screens
                 .experiments
                 .crowd
                 .as_ref()
@@ -102,7 +103,7 @@ impl Model {
             return Some(Action::Lesson(LessonAction::Back));
         }
 
-        if let Some(crowd) = &self.experiments.crowd
+        if let Some(crowd) = &self.screens.experiments.crowd
             && crowd.job.as_ref().is_none_or(|job| !job.is_over())
         {
             return self.crowd_key("PageDown", focus);

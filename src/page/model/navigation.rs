@@ -8,9 +8,9 @@ use super::echo::Echo;
 use super::settling::ADDRESS_CHARS_MAX;
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
-use crate::page::action::{Place, View};
+use crate::page::action::{Dialog, Place, View};
 use crate::page::env::{Effect, Env, Location};
-use crate::page::experiment::CROWD_PAGE;
+use crate::page::experiment::{CROWD_PAGE, ExperimentPage};
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
@@ -60,7 +60,7 @@ impl Model {
     /// Closes what is on the screen, and opens a route. Nothing else changes the route.
     pub(super) fn go(&mut self, route: impl Into<Route>) {
         let route = match route.into() {
-            Route::Homework(homework, _) if self.homework.student().is_none() => {
+            Route::Homework(homework, _) if self.screens.homework.student().is_none() => {
                 Route::Homework(homework, None)
             }
             route => route,
@@ -74,7 +74,7 @@ impl Model {
     fn close_screen(&mut self, next: &Route) {
         self.overlays.dialog = None;
         self.overlays.menu = None;
-        self.close_experiment();
+        self.screens.experiments.close(&*self.env);
         if next.experiment() != Some(&CROWD_PAGE) {
             self.story.crowd_title = None;
         }
@@ -106,10 +106,11 @@ impl Model {
     }
 
     fn open_screen(&mut self) {
+        self.pace.job_frame_ms = None;
         if self.route.homework().is_some() {
-            self.homework.try_storage(&*self.env.shared_storage());
+            self.screens.homework.open(&*self.env);
         }
-        if let Some(lesson) = self.route.lesson(self.homework.student().as_ref()) {
+        if let Some(lesson) = self.route.lesson(self.screens.homework.student().as_ref()) {
             return self.open_lesson(lesson);
         }
         if let Some(page) = self.route.experiment() {
@@ -117,10 +118,8 @@ impl Model {
         }
 
         let place = self.place();
-        match place {
-            Place::Write => self.open_editor(),
-            Place::Check => self.open_check(),
-            _ => {}
+        if place == Place::Write {
+            self.open_editor();
         }
         if place.has_room() && take(&mut self.navigation.plays_on) {
             self.play();
@@ -138,6 +137,22 @@ impl Model {
             self.show_view(View::Both);
         }
         self.refresh();
+    }
+
+    fn open_experiment(&mut self, page: &ExperimentPage) {
+        self.screens.experiments.open(page, &self.session);
+        if page.dialog == Dialog::Bugs {
+            self.open_built_in_hunt();
+        }
+        self.refresh();
+        self.say(format!("{}.", page.title));
+        // The button that led here is gone.
+        self.effects.push(Effect::Focus("stage".to_owned()));
+    }
+
+    /// Returns the experiment that is in sight, by the name of its dialog.
+    pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
+        self.route.experiment().map(|page| page.dialog)
     }
 
     /// Pauses the run, if it is in sight, until the user comes back to it.

@@ -7,10 +7,10 @@ use super::state::StoredAt;
 use super::texts::short;
 use crate::base::encoding::{self, Text};
 use crate::base::english::{capital, counted};
-use crate::check::safety::LINK as CHECK;
+use crate::check::safety::{LINK as CHECK, Question};
 use crate::display::snapshot::seconds;
 use crate::history::session::Session;
-use crate::page::action::{Action, Place, TimeAction};
+use crate::page::action::{Action, Place, SafetyAction, TimeAction};
 use crate::page::env::{Env, Stopwatch, Visit};
 use crate::page::notices::Words;
 use crate::page::route::Address;
@@ -308,5 +308,22 @@ impl Model {
             return self.add_note(&why);
         }
         self.say_echo();
+    }
+
+    /// Opens a link to a question of Check, given without its beginning.
+    fn open_check_link(&mut self, link: &str) {
+        match Question::of_link_within(link) {
+            Ok((question, within)) => {
+                self.go(Place::Check);
+                self.act(Action::Safety(SafetyAction::Ask(question, within)));
+            }
+            Err(why) => self.refuse(why),
+        }
+    }
+
+    /// Checks the text of a file, if Check is in sight and the text is a configuration; returns whether it is.
+    fn check_file(&mut self, text: &str) -> bool {
+        self.place() == Place::Check
+            && self.with_screens(|screens, cx| screens.check.take_file(text, cx.env))
     }
 }

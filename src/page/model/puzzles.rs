@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::Model;
 use crate::base::english::counted;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
-use crate::page::action::{Dialog, HomeworkAction, LessonAction, Place, View};
+use crate::page::action::{Action, Dialog, HomeworkAction, LessonAction, Place, View};
 use crate::page::env::Env;
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::{OpenLesson, progress};
@@ -13,6 +13,7 @@ use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room_context::RoomContext;
 use crate::page::route::Route;
+use crate::page::wins::play_key;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage as _;
@@ -118,7 +119,7 @@ impl Model {
                 }
             }
             LessonAction::Next if puzzle.is_won() && puzzle.is_homework => {
-                self.act_on_homework(HomeworkAction::List);
+                self.act(Action::Homework(HomeworkAction::List));
             }
             LessonAction::Next if puzzle.is_won() && is_last && !self.mode.is_embedded => {
                 self.go(Place::Learn);
@@ -227,8 +228,10 @@ impl Model {
             self.session.pause();
         }
         room.is_puzzle_waiting = !self.session.is_moving();
-        if let Some(moves) = puzzle.solution() {
-            self.keep_win(moves);
+        if let Some((moves, room)) = puzzle.solution().zip(self.puzzle_room()) {
+            self.screens
+                .homework
+                .add_win(&*self.env, self.route.homework(), room, moves);
         }
     }
 
@@ -301,5 +304,27 @@ impl Model {
         } else {
             Dialog::Share(Extent::default())
         }
+    }
+
+    /// Returns the key of the user's play in the open puzzle, in the tab's storage.
+    fn play_key(&self) -> Option<String> {
+        let student = self.screens.homework.student();
+        let owner = self.route.homework().zip(student.as_ref());
+        Some(play_key(owner, self.lesson.open.as_ref()?))
+    }
+
+    /// Returns the user's solution of the open puzzle, also from an earlier visit. That of a homework is not for sharing.
+    pub(crate) fn own_solution(&self) -> Option<String> {
+        let puzzle = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .filter(|puzzle| !puzzle.is_homework)?;
+        puzzle.solution().or_else(|| {
+            self.screens
+                .homework
+                .wins
+                .get(&*self.env.shared_storage(), None, self.puzzle_room()?)
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! Writes the run into the address and the browser's storage once it has come to rest, and leaves it for a reload.
 
 use super::Model;
+use super::state::Revision;
 use crate::page::env::{Effect, Env, Visit};
 use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage as _;
@@ -98,5 +99,15 @@ impl Model {
         let hash = format!("#{link}");
         self.effects.push(Effect::ReplaceLink(link));
         Some(hash)
+    }
+
+    /// Identifies the current run and the number of its commands.
+    fn run_and_commands(&self) -> Revision {
+        let run = self.session.history.current();
+        let commands = run.live().commands().len() + run.left();
+        Revision {
+            run: run.id,
+            commands,
+        }
     }
 }

@@ -19,7 +19,7 @@ use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body};
 impl Model {
     /// Returns the sweep on the screen, if there is one.
     pub(crate) fn sweep_in_sight(&self) -> Option<&Sweep> {
-        let job = self.experiments.sweeping();
+        let job = self.screens.experiments.sweeping();
         let job = job.filter(|_| self.experiment_in_sight() == Some(Dialog::Sweep))?;
         Some(job.grid.sweep())
     }
@@ -103,6 +103,7 @@ impl Model {
             FileKind::Scenario => Ok(self.session.to_script()),
             FileKind::Table(chart) => Ok(chart::csv(&self.charts.curves, chart)),
             FileKind::Sweep => Ok(self
+                .screens
                 .experiments
                 .sweeping()
                 .map_or_else(String::new, SweepJob::table)),
@@ -142,7 +143,7 @@ impl Model {
     pub(super) fn saved(&mut self, name: &str, outcome: Result<(), String>) {
         match outcome {
             Ok(()) => {
-                self.homework.note_saved(name);
+                self.screens.homework.note_saved(name);
                 let advice = if self.env.device().is_in_frame {
                     "; if this frame blocks it, open the page in a tab of its own"
                 } else {

@@ -24,8 +24,7 @@ use crate::page::lesson::puzzle::view::PuzzleView;
 use crate::page::lesson::{LessonView, OpenLesson, StepContext};
 use crate::page::message::{MessageView, Opening};
 use crate::page::notices::Words;
-use crate::page::panels::PanelData;
-use crate::page::panels::ShareData;
+use crate::page::panels::{PanelData, ShareData};
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::story::path::Path;
@@ -120,6 +119,8 @@ pub(super) struct Pace {
     pub(super) is_unseen: bool,
     /// The last time at which the progress of long work was shown.
     pub(super) worked_ms: f64,
+    /// The time of the last frame of a screen's job; `None` if that has just begun.
+    pub(super) job_frame_ms: Option<f64>,
     /// Playback waits for a choice in the picture.
     pub(super) is_waiting: bool,
     /// The app will report that nothing has changed for a while.
@@ -138,6 +139,7 @@ impl Pace {
             seek_since_ms: None,
             is_unseen: false,
             worked_ms: 0.0,
+            job_frame_ms: None,
             is_waiting: false,
             is_settling: false,
         }

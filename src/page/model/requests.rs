@@ -1,0 +1,52 @@
+//! Lends the screens what they need, and grants what they ask for.
+
+use super::Model;
+use super::opening::OpenedFrom;
+use crate::command::{Sweep, Until};
+use crate::page::screens::{Cx, Request, Screens};
+use crate::scenario::loader::Loader;
+
+impl Model {
+    /// Lets a screen update itself, and then grants its requests.
+    pub(super) fn with_screens<T>(
+        &mut self,
+        update: impl FnOnce(&mut Screens, &mut Cx<'_>) -> T,
+    ) -> T {
+        // The update may start or continue a job.
+        self.pace.job_frame_ms = None;
+        let mut cx = Cx {
+            env: &*self.env,
+            route: &self.route,
+            session: &self.session,
+            effects: &mut self.effects,
+            requests: Vec::new(),
+        };
+        let outcome = update(&mut self.screens, &mut cx);
+
+        for request in cx.requests {
+            self.grant(request);
+        }
+        outcome
+    }
+
+    fn grant(&mut self, request: Request) {
+        match request {
+            Request::Go(route) => self.go(route),
+            Request::OpenRun(text) => {
+                let from = OpenedFrom::File("that run".to_owned());
+                self.begin_opening(
+                    Loader::file("run.txt", &text),
+                    from,
+                    self.address_link.clone(),
+                );
+            }
+            Request::Begin(session) => drop(self.begin(*session)),
+            Request::Act(action) => self.act(action),
+        }
+    }
+
+    /// Starts a sweep over this room, and opens its page.
+    pub(super) fn sweep(&mut self, sweep: Sweep, until: Until) -> Result<(), String> {
+        self.with_screens(|screens, cx| screens.experiments.start_sweep(sweep, until, cx))
+    }
+}

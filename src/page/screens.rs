@@ -1,0 +1,57 @@
+//! The screens that own their state and their `update`. They read the run, and ask the root of the model for anything else.
+
+use crate::experiments::job::AnyJob;
+use crate::history::session::Session;
+use crate::page::action::{Action, Place};
+use crate::page::env::{Effect, Env};
+use crate::page::route::Route;
+
+pub(crate) mod check;
+pub(crate) mod experiments;
+pub(crate) mod homework;
+
+pub(crate) struct Screens {
+    pub check: check::CheckScreen,
+    pub experiments: experiments::Experiments,
+    pub homework: homework::HomeworkScreen,
+}
+
+impl Screens {
+    pub(crate) fn new(env: &dyn Env) -> Self {
+        Self {
+            check: check::CheckScreen::default(),
+            experiments: experiments::Experiments::default(),
+            homework: homework::HomeworkScreen::new(env),
+        }
+    }
+
+    /// Returns the job of the screen that a route leads to.
+    pub(crate) fn job(&mut self, route: &Route) -> Option<&mut dyn AnyJob> {
+        match route.experiment() {
+            Some(page) => self.experiments.job(page),
+            None if route.place() == Place::Check => Some(self.check.page.job.as_mut()?),
+            None => None,
+        }
+    }
+}
+
+/// What a screen is lent while it takes an action.
+pub(crate) struct Cx<'a> {
+    pub env: &'a dyn Env,
+    pub route: &'a Route,
+    pub session: &'a Session,
+    pub effects: &'a mut Vec<Effect>,
+    /// The root grants them afterwards, in order.
+    pub requests: Vec<Request>,
+}
+
+/// What a screen asks of the root.
+pub(crate) enum Request {
+    Go(Route),
+    /// Opens the text of a scenario in the playground.
+    OpenRun(String),
+    /// Puts a session into the playground.
+    Begin(Box<Session>),
+    /// Acts as if the user had.
+    Act(Action),
+}

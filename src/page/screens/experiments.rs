@@ -1,0 +1,214 @@
+//! The pages of experiments: published tables, the comparison of protocols, sweeps and the crowd.
+
+use super::{Cx, Request};
+use crate::command::{Statement, Sweep, Until, parse};
+use crate::experiments::crowd::{Crowds, SIZES};
+use crate::experiments::job::{AnyJob, Job};
+use crate::experiments::papers::Papers;
+use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
+use crate::experiments::sweep::{Grid, SweepJob};
+use crate::history::session::Session;
+use crate::page::action::{
+    Action, ContestAction, CrowdAction, Dialog, PapersAction, RunAction, Side, SweepAction, View,
+};
+use crate::page::env::Env;
+use crate::page::experiment::{ExperimentPage, SWEEP_PAGE};
+use crate::page::lesson::progress;
+use crate::page::panels::{CrowdPageState, SweepPageState};
+use crate::page::route::Route;
+
+/// The experiments, with their results so far.
+#[derive(Default)]
+pub(crate) struct Experiments {
+    pub papers: Option<Job<Papers>>,
+    pub contest: Option<Job<ProtocolComparison>>,
+    /// The title of the room in which the protocols are compared.
+    pub contest_room: String,
+    pub sweep: SweepPageState,
+    /// `None` unless its page is open.
+    pub crowd: Option<CrowdPageState>,
+}
+
+impl Experiments {
+    /// Prepares the job of a page, for the playground's session.
+    pub(crate) fn open(&mut self, page: &ExperimentPage, session: &Session) {
+        match page.dialog {
+            Dialog::Papers => {
+                self.papers.get_or_insert_with(|| Job::of(Papers::of(0)));
+            }
+            Dialog::Contest => {
+                let example = example_for_contest(session);
+                let room = example.as_ref().unwrap_or(session);
+                let contest = ProtocolComparison::of(room.history.current().live().recording());
+                self.contest_room = room.title.clone();
+                self.contest = Some(Job::of(contest));
+            }
+            // Its results belong to another room.
+            Dialog::Sweep if self.sweep.of != swept_room(session) => self.sweep.job = None,
+            Dialog::Crowd => self.crowd = Some(CrowdPageState::default()),
+            _ => {}
+        }
+    }
+
+    /// Closes the open page. The room may have changed by the next time, so the comparison of protocols is dropped.
+    pub(crate) fn close(&mut self, env: &dyn Env) {
+        self.contest = None;
+        let crowd = self.crowd.take().and_then(|crowd| crowd.job);
+        if crowd.is_some_and(|job| job.is_over()) {
+            progress::add(&*env.shared_storage(), progress::CROWD);
+        }
+    }
+
+    pub(crate) fn job(&mut self, page: &ExperimentPage) -> Option<&mut dyn AnyJob> {
+        match page.dialog {
+            Dialog::Papers => Some(self.papers.as_mut()?),
+            Dialog::Contest => Some(self.contest.as_mut()?),
+            Dialog::Sweep => Some(self.sweep.job.as_mut()?),
+            Dialog::Crowd => Some(self.crowd.as_mut()?.job.as_mut()?),
+            _ => None,
+        }
+    }
+
+    /// Goes on after the job of the open page is done: a sweep that searches for the limit is repeated.
+    pub(crate) fn follow_job(&mut self, cx: &mut Cx<'_>) {
+        if cx.route.experiment() == Some(&SWEEP_PAGE) && self.sweep.finds {
+            self.find_limit(cx);
+        }
+    }
+
+    /// Returns the sweep, with its results so far.
+    pub(crate) fn sweeping(&self) -> Option<&SweepJob> {
+        Some(&self.sweep.job.as_ref()?.work)
+    }
+
+    /// Starts a sweep over the playground's room, and opens its page.
+    pub(crate) fn start_sweep(
+        &mut self,
+        sweep: Sweep,
+        until: Until,
+        cx: &mut Cx<'_>,
+    ) -> Result<(), String> {
+        let link = cx.session.link_to_sweep(&sweep);
+        let written = sweep.to_string();
+        let grid = Grid::of_recording(cx.session.history.current().recording(), sweep, until)?;
+
+        self.sweep = SweepPageState {
+            text: written.trim_start_matches("sweep ").to_owned(),
+            trouble: None,
+            job: Some(Job::of(SweepJob::of(grid))),
+            address: format!("{}#{link}", cx.env.location().base),
+            finds: false,
+            outcome: self.sweep.outcome,
+            of: swept_room(cx.session),
+        };
+        if cx.route.experiment() != Some(&SWEEP_PAGE) {
+            cx.requests
+                .push(Request::Go(Route::Experiment(&SWEEP_PAGE)));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn update_sweep(&mut self, action: SweepAction, cx: &mut Cx<'_>) {
+        match action {
+            SweepAction::Find => self.find_limit(cx),
+            SweepAction::Begin(text) => {
+                let read = parse(&format!("sweep {text}")).map_err(|error| error.sentence);
+                let begun = match read.map(|read| read.map(|read| read.line.statement)) {
+                    Ok(Some(Statement::Sweep(sweep))) => {
+                        self.start_sweep(sweep, Until::Converged, cx)
+                    }
+                    Ok(_) => Err("say what to vary, like loss 0%..50% by 10%".to_owned()),
+                    Err(why) => Err(why),
+                };
+                if let Err(why) = begun {
+                    self.sweep.text = text;
+                    self.sweep.trouble = Some(why);
+                    self.sweep.job = None;
+                }
+            }
+            SweepAction::Run(is_running) => {
+                if let Some(job) = &mut self.sweep.job {
+                    job.is_running = is_running;
+                }
+            }
+            SweepAction::Show(outcome) => self.sweep.outcome = outcome,
+            SweepAction::Open(point) => {
+                let text = self.sweeping().map(|sweep| sweep.one_of(point));
+                cx.requests.extend(text.map(Request::OpenRun));
+            }
+        }
+    }
+
+    /// Repeats the sweep between the two values around the limit, if it can be found more precisely.
+    fn find_limit(&mut self, cx: &mut Cx<'_>) {
+        let closer = self.sweeping().and_then(SweepJob::closer);
+        let finds = closer.is_some();
+        if let Some(text) = closer {
+            self.update_sweep(SweepAction::Begin(text), cx);
+        }
+        self.sweep.finds = finds;
+    }
+
+    pub(crate) fn update_papers(&mut self, action: PapersAction, cx: &mut Cx<'_>) {
+        match (action, &mut self.papers) {
+            (PapersAction::Choose(table), _) => self.papers = Some(Job::of(Papers::of(table))),
+            (PapersAction::Run(is_running), Some(papers)) => papers.is_running = is_running,
+            (PapersAction::Open(row), Some(papers)) => {
+                cx.requests.push(Request::OpenRun(papers.work.script(row)));
+            }
+            (PapersAction::Run(_) | PapersAction::Open(_), None) => {}
+        }
+    }
+
+    pub(crate) fn update_crowd(&mut self, action: CrowdAction, cx: &mut Cx<'_>) {
+        let Some(crowd) = &mut self.crowd else {
+            return;
+        };
+
+        match action {
+            CrowdAction::Begin(given) => {
+                crowd.job = Some(Job::of(Crowds {
+                    given,
+                    ..Crowds::default()
+                }));
+            }
+            CrowdAction::Open(size) => {
+                let job = crowd.job.as_ref();
+                let text = job.map(|job| job.work.given.scenario(&SIZES[size]));
+                cx.requests.extend(text.map(Request::OpenRun));
+            }
+        }
+    }
+
+    pub(crate) fn update_contest(&mut self, action: ContestAction, cx: &mut Cx<'_>) {
+        let Some(contest) = &mut self.contest else {
+            return;
+        };
+
+        match action {
+            ContestAction::Run(is_running) => contest.is_running = is_running,
+            ContestAction::Open(index) => {
+                if let Some(example) = example_for_contest(cx.session) {
+                    cx.requests.push(Request::Begin(Box::new(example)));
+                }
+                cx.requests.push(Request::Act(Action::View(View::Compare)));
+                if let Some(entrant) = contest.work.entrants().get(index) {
+                    let vary = RunAction::Vary(Side::Other, format!("protocol {}", entrant.choice));
+                    cx.requests.push(Request::Act(Action::Runs(vary)));
+                }
+            }
+        }
+    }
+}
+
+/// Identifies the room that a sweep is over: the id of the run, and its number of commands.
+fn swept_room(session: &Session) -> (u32, usize) {
+    let run = session.history.current();
+    (run.id.0, run.live().commands().len() + run.left())
+}
+
+/// Returns the example room, if the playground still has the first scenario as it began. Five people tell no protocols apart.
+fn example_for_contest(session: &Session) -> Option<Session> {
+    let is_unchanged = session.scenario == Some(0) && session.history.is_untouched();
+    is_unchanged.then(|| Session::of_text(EXAMPLE).expect("a test runs the example"))
+}
