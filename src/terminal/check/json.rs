@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::base::text::printable;
 use crate::check::answer::{Advice, Answer, Evidence, Pool, Verdict};
-use crate::check::configuration::paste::Place;
+use crate::check::configuration::paste::Destination;
 use crate::check::safety::{Figure, SafetyCheck};
 use crate::check::systems::{Configuration, Found, Warning};
 use crate::terminal::output::VERSION;
@@ -76,10 +76,10 @@ fn warning(warning: &Warning, is_certain: bool) -> Value {
 
 fn advice(advice: &Advice) -> Value {
     let (place, line) = match advice.paste.place {
-        Place::Instead(line) => ("instead", Some(line)),
-        Place::Within(line) => ("within", Some(line)),
-        Place::Below(line) => ("below", Some(line)),
-        Place::End => ("end", None),
+        Destination::Instead(line) => ("instead", Some(line)),
+        Destination::Within(line) => ("within", Some(line)),
+        Destination::Below(line) => ("below", Some(line)),
+        Destination::End => ("end", None),
     };
     let (also, replaced) = (advice.also.iter(), advice.paste.replaced());
     json!({
