@@ -17,7 +17,6 @@ use crate::simulation::{Simulation, Status};
 use self::reading::{LatestRumors, StatusChange};
 
 pub use self::arrangement::{Arrangement, INVOLVED_MAX, LANES_MAX, LaneOrder, LaneSeat};
-#[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) use self::colours::RumorColours;
 pub use self::drawing::{Plan, Tint, sheet};
 pub use self::events::{Event, EventStep, TOLD_MAX, event, is_of, step};
