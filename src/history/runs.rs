@@ -257,7 +257,7 @@ impl Run {
 
     /// Returns the latest plan that still waits or has failed, with the number of steps taken when it
     /// was made; 0 for plans that came with the run.
-    fn last_plan(&self) -> Option<(u64, TimedCommand)> {
+    pub(crate) fn last_plan(&self) -> Option<(u64, TimedCommand)> {
         let waits = |given: &TimedCommand| {
             let mut waiting = self.live.waiting();
             waiting.any(|planned| planned == (given.moment, &given.command))

@@ -313,3 +313,6 @@ impl Model {
         self.mode.is_presenting && !self.mode.is_embedded && self.route == Place::Playground.into()
     }
 }
+
+#[cfg(test)]
+pub(crate) mod tests;

@@ -60,14 +60,14 @@ impl App {
                 crowd_page(
                     dispatch,
                     it,
-                    model.story.crowd_title.clone(),
+                    model.crowd_book().map(str::to_owned),
                     look.is_dark,
                     look.is_still,
                 )
             }),
         };
         // A frame has no other places.
-        let is_on_path = model.story.crowd_title.is_some();
+        let is_on_path = model.is_on_last_step();
         let back = if model.mode.is_embedded || is_on_path {
             Place::Playground
         } else {

@@ -14,7 +14,7 @@ use crate::page::action::{
     TimeAction, Travel, View,
 };
 use crate::page::drawing::halves;
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::page::experiment::ExperimentPage;
 use crate::page::route::Route;
 

@@ -2,7 +2,7 @@
 
 use super::Model;
 use crate::page::action::{Display, Place, TEXT_SIZES, Theme};
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::scenario::storage::backend::Storage;
 
 /// The storage key of the display settings.

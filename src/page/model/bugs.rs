@@ -6,7 +6,7 @@ use super::Model;
 use super::writing::Arrival;
 use crate::history::runs::RunId;
 use crate::page::action::{BugAction, Dialog, Place, View};
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::page::writing::bug_hunt::{BugHunt, HuntView, Subject};
 use crate::page::writing::protocol_script::ProtocolScript;
 use crate::protocol::Dissemination;

@@ -5,12 +5,11 @@ use super::echo::Echo;
 use crate::display::news::News;
 use crate::experiments::crowd::CrowdConditions;
 use crate::page::action::{Action, CrowdAction, PathAction, Place, View};
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::page::experiment::CROWD_PAGE;
 use crate::page::room::following::Choice;
 use crate::page::route::Route;
 use crate::page::story::path::{Path, Step};
-use crate::scenario::storage::backend::Storage as _;
 
 /// The storage key that is set while the visitor has closed the path.
 const CLOSED_KEY: &str = "watercooler.path-closed";
@@ -111,5 +110,15 @@ impl Model {
             .teller
             .choose(run, news.map_or(Choice::Automatic, Choice::News));
         self.tell_choice();
+    }
+
+    /// Returns the visitor's favourite, if the crowd in sight tells of it.
+    pub(crate) fn crowd_book(&self) -> Option<&str> {
+        self.story.crowd_title.as_deref()
+    }
+
+    /// Returns whether the crowd is in sight as the last step of the path.
+    pub(crate) fn is_on_last_step(&self) -> bool {
+        self.crowd_book().is_some() && self.story.path.is_some()
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Model;
 use crate::page::action::View;
-use crate::page::env::{Env, Stopwatch};
+use crate::page::env::Stopwatch;
 use crate::page::panels::SeedRunsStatus;
 
 /// The interval between updates of a progress display, in milliseconds.

@@ -3,7 +3,6 @@
 use super::Model;
 use crate::base::time::SimTime;
 use crate::page::action::{Action, LessonAction, Travel};
-use crate::page::env::Env;
 use crate::page::keys::Focus;
 use crate::page::lesson_plan::{LessonPlan, Part, is_at_end};
 use crate::page::route::Route;

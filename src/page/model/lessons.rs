@@ -13,7 +13,6 @@ use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
 use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
 use crate::page::announcements::Announcer;
-use crate::page::env::Env;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::route::Route;

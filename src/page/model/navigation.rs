@@ -9,7 +9,7 @@ use super::settling::ADDRESS_CHARS_MAX;
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
 use crate::page::action::{Dialog, Place, View};
-use crate::page::env::{Effect, Env, Location};
+use crate::page::env::{Effect, Location};
 use crate::page::experiment::{CROWD_PAGE, ExperimentPage};
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;

@@ -6,7 +6,6 @@ use super::Model;
 use crate::base::english::counted;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::page::action::{Action, Dialog, HomeworkAction, LessonAction, Place, View};
-use crate::page::env::Env;
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::room::implied_links::implied_links;
@@ -16,7 +15,6 @@ use crate::page::route::Route;
 use crate::page::wins::play_key;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
-use crate::scenario::storage::backend::Storage as _;
 use crate::teaching::lesson::puzzle::review::deciding_layer;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 

@@ -14,7 +14,7 @@ use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Place, Tab, View};
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::page::room::following::playground_titles;
 
 use crate::simulation::Simulation;

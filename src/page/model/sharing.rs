@@ -10,7 +10,7 @@ use crate::display::snapshot::story;
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
-use crate::page::env::{Effect, Env};
+use crate::page::env::Effect;
 use crate::page::panels::ShareData;
 use crate::page::route::Route;
 use crate::scenario::link::Extent;

@@ -35,7 +35,7 @@ pub(crate) struct StoryState {
     /// The number of full cards that fit in a large room.
     cards_fit: usize,
     /// The path through the first minute, in the room that has greeted the visitor.
-    pub(super) path: Option<Path>,
+    pub path: Option<Path>,
     /// The visitor's favourite, while the crowd is open as the last step of the path.
     pub crowd_title: Option<String>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.

@@ -154,10 +154,8 @@ impl Model {
         if !self.session.history.can_undo() && self.back_to_run_before() {
             return;
         }
-        let together = self.bar.together.take();
-        let count = together
-            .filter(|batch| batch.until == self.revision())
-            .map_or(1, |batch| batch.count.max(1));
+        let count = self.undo_count();
+        self.bar.together = None;
         let history = &mut self.session.history;
         let name = history.next_name();
         match history.begin_undo(count) {
@@ -169,6 +167,15 @@ impl Model {
             Err(why) => self.bar.echo = Echo::Refused(why.into()),
         }
         self.say_echo();
+    }
+
+    /// Returns the number of commands that *Undo* takes back: those that were entered together, or else one.
+    pub(super) fn undo_count(&self) -> usize {
+        let batch = self
+            .bar
+            .together
+            .filter(|batch| batch.until == self.revision());
+        batch.map_or(1, |batch| batch.count.max(1))
     }
 
     pub(super) fn redo(&mut self) {

@@ -1,25 +1,42 @@
 //! Tests of routes and their addresses.
 
 use super::*;
+use crate::check::safety::{LINK as CHECK_PREFIX, Question};
+use crate::history::session::Session;
 use crate::page::experiment::PAGES;
+use crate::page::model::tests::browser::Browser;
+use crate::page::wins::STUDENT_KEY;
+use crate::scenario::link::Extent;
+use crate::scenario::storage::backend::Storage as _;
+use crate::teaching::lesson::{LINK_PREFIX, encode_link_body};
 
 /// What the page of 0.7.0 shows at each kind of address.
 const ADDRESSES: &str = include_str!("../../../tests/links/addresses.txt");
 
-/// Returns the route that the page ends up with. The part from `#` on is the kind of a link.
+/// Returns the address with the route that the page ends up with. The part from `#` on is the kind of a link.
 fn opened(address: &str) -> Address {
-    let (query, link) = address.split_once('#').unwrap_or((address, ""));
-    let mut address = Address::read(query);
-
-    let linked = match link {
-        "lesson" => Route::File(Rc::default()),
-        "exercise" => Place::Write.into(),
-        "check" => Place::Check.into(),
-        _ if address.route.place().has_room() => Place::Playground.into(),
-        _ => address.route.place().into(),
+    let (query, kind) = address.split_once('#').unwrap_or((address, ""));
+    let of_file = |text| format!("#{LINK_PREFIX}{}", encode_link_body(text));
+    let hash = match kind {
+        "run" => format!(
+            "#{}",
+            Session::of_text("new 3")
+                .unwrap()
+                .link(Extent::Moment, None)
+        ),
+        "lesson" => of_file(include_str!("../../../lessons/ttl.txt")),
+        "exercise" => of_file(include_str!("../../../tests/released/c190ec9/exercise.txt")),
+        "check" => format!("#{CHECK_PREFIX}{}", Question::default().link()),
+        _ => String::new(),
     };
-    address.route = address.route.after_link(&linked);
-    address
+
+    let browser = Browser::default();
+    browser.storage.set(STUDENT_KEY, "Ann").unwrap();
+    let route = browser.open(&format!("{query}{hash}")).model.route;
+    Address {
+        route,
+        ..Address::read(query)
+    }
 }
 
 fn shown(address: &Address) -> String {

@@ -3,25 +3,22 @@
 use super::path::{Path, Step, action};
 use super::tests::Visit;
 use crate::base::time::Span;
-use crate::command::{Statement, parse};
 use crate::display::news::{Audience, News};
-use crate::page::action::{Action, PathAction};
+use crate::page::action::{Action, PathAction, TimeAction};
 use crate::test_support::cases;
 
 fn arrive() -> Visit {
-    let mut visit = Visit::first_rumor();
-    visit.path = Some(Path::new(&visit.run));
-    visit.teller.interrupt();
+    let mut visit = Visit::at("");
     visit.wait(3);
     visit
 }
 
-fn step(visit: &Visit) -> Step {
-    visit.path.as_ref().expect("a path").step
+fn path(visit: &Visit) -> &Path {
+    visit.tab.model.story.path.as_ref().expect("a path")
 }
 
 fn next_step(visit: &Visit) -> Option<Action> {
-    Some(visit.teller.shown()?.offer.clone()?.action)
+    Some(visit.teller().shown()?.offer.clone()?.action)
 }
 
 #[test]
@@ -52,7 +49,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
                 .starts_with("Keep Ada's next book from Barbara.")
         );
         assert_eq!(
-            visit.teller.shown().expect("a story").aside,
+            visit.teller().shown().expect("a story").aside,
             "",
             "nothing was broken"
         );
@@ -68,15 +65,15 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
         );
 
         visit.accept_offer();
-        let news = News::last_changed(&visit.run).expect("a favourite");
-        let leaves_at = visit.run.now() + news.wait(&visit.run).expect("a round");
+        let news = News::last_changed(visit.run()).expect("a favourite");
+        let leaves_at = visit.run().now() + news.wait(visit.run()).expect("a round");
         let grown = visit.wait(28);
         assert!(
             grown.starts_with("Now there are 60 people") && grown.ends_with("[Next: a crowd]"),
             "{grown}"
         );
 
-        let audience = Audience::of(&visit.run, news).expect("its origin");
+        let audience = Audience::of(visit.run(), news).expect("its origin");
         let took = audience.last_heard_at().since(leaves_at);
         assert_eq!(
             (audience.heard, &*audience.title),
@@ -88,7 +85,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
             "{took}"
         );
 
-        let aside = &visit.teller.shown().expect("a story").aside;
+        let aside = &visit.teller().shown().expect("a story").aside;
         assert!(
             aside.starts_with("Your changes were undone first, by “")
                 && aside.contains("12 hops: that is its TTL"),
@@ -139,7 +136,6 @@ fn a_foul_or_a_loss_can_be_tried_again() {
 #[test]
 fn a_step_that_was_undone_says_so_and_begins_again() {
     let mut visit = arrive();
-    let before = visit.run.clone();
 
     let growing = visit.press(Step::Grow.action());
     assert!(
@@ -147,10 +143,9 @@ fn a_step_that_was_undone_says_so_and_begins_again() {
         "{growing}"
     );
 
-    visit.run = before;
-    visit.teller.jump();
+    visit.press(Action::Time(TimeAction::Undo));
     assert_eq!(
-        visit.wait(1),
+        visit.caption(),
         "You have gone back to before this step. [Begin it again]"
     );
     assert_eq!(visit.accept_offer(), growing);
@@ -167,7 +162,7 @@ fn a_favourite_from_a_card_counts_as_the_visitors() {
         visit.caption()
     );
     visit.accept_offer();
-    assert_eq!(visit.path.expect("a path").title(), "Kim");
+    assert_eq!(path(&visit).title(), "Kim");
 }
 
 const MISCHIEF: [&str; 34] = [
@@ -210,13 +205,7 @@ const MISCHIEF: [&str; 34] = [
 /// Gives those of some commands that the room takes.
 fn meddle(visit: &mut Visit, lines: &str) {
     for piece in crate::command::statements(lines) {
-        let parsed = parse(piece.text).expect(lines).expect(lines);
-        let Statement::Do(command) = parsed.line.statement else {
-            panic!("{lines} has no command");
-        };
-        if visit.run.apply(&command).is_ok() {
-            visit.look();
-        }
+        visit.tab.try_to_give(piece.text);
     }
 }
 
@@ -232,7 +221,7 @@ fn wait_for_next_step(visit: &mut Visit) -> Option<Action> {
 fn finish_step(visit: &mut Visit, context: &str) -> Action {
     const PRESSES_MAX: usize = 8;
 
-    let onward = step(visit).next().action();
+    let onward = path(visit).step.next().action();
     for _ in 0..PRESSES_MAX {
         let Some(next) = wait_for_next_step(visit) else {
             panic!("no next step after {context}: {}", visit.caption());
@@ -241,7 +230,7 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
             return next;
         }
 
-        let story = visit.teller.shown().expect("a story");
+        let story = visit.teller().shown().expect("a story");
         if story.lead.starts_with("Keep ") {
             let outsider = story.named[0].port().expect("a node");
             meddle(visit, &format!("isolate {outsider}"));
@@ -265,7 +254,7 @@ fn after_any_commands_there_is_a_next_step_and_it_helps() {
             .into_iter()
             .enumerate()
         {
-            assert_eq!(step(&visit), current);
+            assert_eq!(path(&visit).step, current);
 
             // With all cases, every command meets every step, alone and among others.
             let (case, count) = (case as usize, MISCHIEF.len());
@@ -276,7 +265,7 @@ fn after_any_commands_there_is_a_next_step_and_it_helps() {
             }
 
             let onward = finish_step(&mut visit, &format!("{context:?}"));
-            visit.press(onward);
+            visit.tab.act(onward);
         }
     }
 }

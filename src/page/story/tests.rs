@@ -2,77 +2,45 @@
 
 use super::*;
 use crate::base::time::Span;
-use crate::display::caption::YOU;
-use crate::display::snapshot::Snapshotter;
 use crate::history::session::Session;
-use crate::page::action::RoomAction;
-use crate::scenario::file::SCENARIOS;
+use crate::page::action::{RoomAction, TimeAction};
+use crate::page::model::tests::browser::{Browser, Tab};
 use crate::test_support::{give, played};
 
-/// A user in front of the page, while time runs at real speed.
+/// A user who reads the caption of the real page, while time runs at real speed.
 pub(super) struct Visit {
-    pub run: Simulation,
-    opening: usize,
-    showcase: Option<Showcase>,
-    pub path: Option<path::Path>,
-    snapshotter: Snapshotter,
-    pub teller: Storyteller,
-    now_ms: f64,
-    /// The captions so far, each with the time at which its sentences appeared.
-    captions: Vec<(f64, String)>,
+    pub tab: Tab,
 }
 
 impl Visit {
     fn to(run: Simulation) -> Self {
-        let opening = run.commands().len();
-        let mut visit = Self {
-            run,
-            opening,
-            showcase: None,
-            path: None,
-            snapshotter: Snapshotter::default(),
-            teller: Storyteller::default(),
-            now_ms: 0.0,
-            captions: Vec::new(),
-        };
-        visit.look();
-        visit
+        Self::playing(Tab::with_room(run))
     }
 
-    pub(super) fn first_rumor() -> Self {
-        Self::to(
-            Session::scenario(0, None)
-                .expect(SCENARIOS[0].slug)
-                .run()
-                .clone(),
-        )
+    pub(super) fn at(address: &str) -> Self {
+        Self::playing(Browser::default().open(address))
     }
 
-    pub(super) fn look(&mut self) {
-        let snapshot = self.snapshotter.snapshot(&self.run, 0);
-        let situation = Situation {
-            run: &self.run,
-            snapshot: &snapshot,
-            opening: self.opening,
-            giver: &|_| YOU,
-            task: None,
-            showcase: self.showcase,
-            path: self.path.as_ref(),
-            tried: None,
-            prospects: None,
-        };
-        self.teller.look(situation, true);
-        if self
-            .teller
-            .advance(self.teller.story(situation), self.now_ms)
-        {
-            self.captions.push((self.now_ms, self.caption()));
-        }
+    fn first_rumor() -> Self {
+        Self::at("?explore")
+    }
+
+    fn playing(mut tab: Tab) -> Self {
+        tab.act(Action::Time(TimeAction::Play));
+        Self { tab }
+    }
+
+    pub(super) fn run(&self) -> &Simulation {
+        self.tab.model.session.run()
+    }
+
+    pub(super) fn teller(&self) -> &Storyteller {
+        &self.tab.model.story.teller
     }
 
     /// Returns the caption, with its offer in brackets.
     pub(super) fn caption(&self) -> String {
-        let story = self.teller.shown().expect("a story");
+        let story = self.teller().shown().expect("a story");
         let offer = story
             .offer
             .as_ref()
@@ -80,51 +48,40 @@ impl Visit {
         story.text() + &offer.unwrap_or_default()
     }
 
+    /// Waits so long, and then for the next update of the page.
     pub(super) fn wait(&mut self, seconds: u64) -> String {
-        for _ in 0..seconds * 4 {
-            self.run
-                .run_until(self.run.now() + Span::from_millis(250), u64::MAX);
-            self.now_ms += 250.0;
-            self.look();
+        self.tab.wait(seconds * 1_000);
+        while self.tab.model.snapshot.now < self.run().now() {
+            self.tab.frame();
         }
         self.caption()
     }
 
-    pub(super) fn give(&mut self, line: &str) -> String {
-        for piece in crate::command::statements(line) {
-            give(&mut self.run, piece.text);
+    /// Waits so long, and returns the times at which the sentences of the caption changed.
+    fn watch(&mut self, seconds: u64) -> Vec<f64> {
+        let sentences = |visit: &Self| visit.teller().shown().map(Story::headlines);
+        let (until_ms, mut changes) = (self.tab.now_ms + seconds as f64 * 1_000.0, Vec::new());
+        while self.tab.now_ms < until_ms {
+            let before = sentences(self);
+            self.tab.frame();
+            changes.extend((sentences(self) != before).then_some(self.tab.now_ms));
         }
-        self.look();
+        changes
+    }
+
+    pub(super) fn give(&mut self, lines: &str) -> String {
+        self.tab.give(lines);
         self.caption()
     }
 
     pub(super) fn accept_offer(&mut self) -> String {
-        let offer = self.teller.shown().and_then(|story| story.offer.clone());
+        let offer = self.teller().shown().and_then(|story| story.offer.clone());
         self.press(offer.expect("an offer").action)
     }
 
     pub(super) fn press(&mut self, action: Action) -> String {
-        match action {
-            Action::Command(line) | Action::Room(RoomAction::Try(line)) => return self.give(&line),
-            Action::Room(RoomAction::Hurry(_)) => {}
-            Action::Room(RoomAction::Path(action)) => {
-                let path = self.path.as_mut().expect("a path");
-                for line in path.act(&action, &self.run) {
-                    give(&mut self.run, &line);
-                    self.look();
-                }
-                self.teller.interrupt();
-            }
-            Action::Room(RoomAction::NewFavourite(id)) => {
-                let line = favourite::command(&self.snapshotter.snapshot(&self.run, 0), id);
-                return self.give(&line.expect("a title"));
-            }
-            Action::Room(RoomAction::Dare { origin, outsider }) => {
-                self.teller.dare(&self.run, origin, outsider);
-            }
-            other => panic!("{other:?} is no offer of this test"),
-        }
-        self.look();
+        self.tab.act(action);
+        assert_eq!(self.tab.model.bar.echo.refused(), None);
         self.caption()
     }
 }
@@ -132,15 +89,17 @@ impl Visit {
 #[test]
 fn the_first_room_says_that_it_worked_and_then_keeps_still() {
     let mut visit = Visit::first_rumor();
+    assert!(
+        visit.caption().starts_with("First rumor. "),
+        "{}",
+        visit.caption()
+    );
+    visit.wait(12);
+    assert_eq!(visit.watch(30), [0.0; 0]);
     assert_eq!(
         visit.caption(),
-        "Everyone passes on what they hear. They know 20% of all favourites."
+        "Everyone knows everything. It took 6.6 s. [Try: Give Ada a new favourite]"
     );
-    assert_eq!(
-        visit.wait(40),
-        "Everyone knows everything. It took 6.6 s. [Give Ada a new favourite]"
-    );
-    assert_eq!(visit.captions.len(), 2, "{:?}", visit.captions);
 }
 
 #[test]
@@ -197,7 +156,7 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
         visit.caption()
     );
     assert!(
-        visit.wait(1).contains("Everyone has heard. It took "),
+        visit.wait(2).contains("Everyone has heard. It took "),
         "{}",
         visit.caption()
     );
@@ -223,13 +182,9 @@ fn without_the_user_no_sentence_goes_sooner_in_a_restless_room() {
         let mut visit = Visit::to(played(&format!(
             "set gossip 1s\nset repick 9s\nnew {size}\nevery 3s for 1s freeze 8002"
         )));
-        visit.wait(30);
-        let captions = &visit.captions;
+        let captions = visit.watch(30);
         assert!(
-            captions.len() > 2
-                && captions
-                    .windows(2)
-                    .all(|pair| pair[1].0 - pair[0].0 >= 4_000.0),
+            captions.len() > 2 && captions.windows(2).all(|pair| pair[1] - pair[0] >= 4_000.0),
             "{captions:?}"
         );
     }
@@ -342,7 +297,7 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
         visit.accept_offer();
         let caption = visit.wait(30);
         assert!(
-            !caption.ends_with(says) && visit.run.coverage().converged_at().is_some(),
+            !caption.ends_with(says) && visit.run().coverage().converged_at().is_some(),
             "{caption}"
         );
     }
@@ -387,7 +342,7 @@ fn the_grown_first_room_names_the_ttl_before_a_frozen_node_and_its_remedy_works(
             && caption.contains("[Raise the TTL to"),
         "{caption}"
     );
-    let followed = visit.teller.followed().expect("a large room");
+    let followed = visit.teller().followed().expect("a large room");
     assert!(
         followed.rings.is_some()
             && followed
@@ -484,13 +439,13 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
         let mut visit = Visit::to(played(&room));
         let caption = visit.wait(16);
         let origin = visit
-            .teller
+            .teller()
             .shown()
             .and_then(|story| story.topic)
             .expect(&caption)
             .origin;
-        let node = diagnose(&visit.run, Lack::Rumor(origin)).findings[0].nodes[0];
-        let why_not = crate::analysis::why::why(&visit.run, node, origin)
+        let node = diagnose(visit.run(), Lack::Rumor(origin)).findings[0].nodes[0];
+        let why_not = crate::analysis::why::why(visit.run(), node, origin)
             .expect(&room)
             .sentence;
         let file =
@@ -530,7 +485,7 @@ fn the_caption_of_the_whole_room_names_who_is_cut_off() {
 
 #[test]
 fn a_caption_is_about_one_thing() {
-    let room = "set gossip 1s\nlatency 100ms\nnew 12\nrun 5s\nbook 8001 Solaris";
+    let room = "set gossip 1s\nlatency 100ms\nnew 12\nrun 5s";
     for (lines, says) in [
         ("kill 8012", " is dead. [Restart "),
         (
@@ -539,7 +494,7 @@ fn a_caption_is_about_one_thing() {
         ),
     ] {
         let mut visit = Visit::to(played(room));
-        visit.opening -= 1;
+        visit.give("book 8001 Solaris");
         visit.give(lines);
         assert!(visit.wait(9).contains(says), "{}", visit.caption());
     }
@@ -566,7 +521,7 @@ fn the_caption_of_a_question_never_mixes_two_states() {
             let caption = visit.wait(1);
             assert_eq!(
                 caption,
-                QuestionView::of(&visit.run)
+                QuestionView::of(visit.run())
                     .expect("a question")
                     .caption
                     .to_string()
@@ -580,7 +535,7 @@ fn the_wait_ends_when_the_news_leaves() {
     let mut visit = Visit::first_rumor();
     visit.wait(10);
     visit.give("book ada Solaris");
-    let run = &mut visit.run;
+    let run = &mut visit.run().clone();
     let news = News::last_changed(run).expect("a change");
     let wait = news.wait(run).expect("a round");
     run.run_until(run.now() + wait - Span::from_micros(1), u64::MAX);
@@ -593,20 +548,11 @@ fn the_wait_ends_when_the_news_leaves() {
 fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
     for entry in crate::protocol::guide::entries() {
         let showcase = Showcase::of(&entry);
-        let mut visit = Visit::to(
-            Session::scenario(showcase.index, None)
-                .expect("a room")
-                .run()
-                .clone(),
-        );
-        visit.showcase = Some(showcase);
+        let mut visit = Visit::at(&format!("?scenario={}", showcase.scenario().slug));
+        visit.press(Action::Room(RoomAction::LeaveExchange));
         let mut aside_after = |lines: &str| {
-            for piece in crate::command::statements(lines).filter(|piece| !piece.text.is_empty()) {
-                visit.give(piece.text);
-            }
-            visit.teller.interrupt();
-            visit.look();
-            visit.teller.shown().expect("a story").aside.clone()
+            visit.give(lines);
+            visit.teller().shown().expect("a story").aside.clone()
         };
         let (_, task) = showcase.scenario().task().expect("a task");
         let asides = [aside_after(""), aside_after(task), aside_after("new 1")];
@@ -634,7 +580,7 @@ fn the_caption_of_a_question_keeps_up_with_the_meter() {
         let caption = visit.wait(1);
         assert_eq!(
             caption,
-            QuestionView::of(&visit.run)
+            QuestionView::of(visit.run())
                 .expect("a doubt")
                 .caption
                 .to_string()
@@ -664,7 +610,7 @@ fn a_large_room_follows_news_that_leaves_at_once() {
         visit.wait(3);
         assert!(
             visit
-                .teller
+                .teller()
                 .followed()
                 .is_some_and(|it| it.audience.heard > 1),
             "{}",
@@ -696,7 +642,7 @@ fn a_room_with_a_question_names_the_node_that_is_in_the_way() {
             visit.accept_offer();
             visit.wait(20);
             assert!(
-                visit.run.poll(visit.run.news_question()).is_all_right(),
+                visit.run().poll(visit.run().news_question()).is_all_right(),
                 "{caption}"
             );
         }
