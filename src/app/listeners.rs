@@ -56,7 +56,7 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     // Not as a message: Yew may put one off, and the page ends now.
     listeners.push(EventListener::new(&window(), "pagehide", move |_| {
         if let Some(app) = link.get_component() {
-            app.model.leave_link_for_reload();
+            app.model.leave_run_for_reload();
         }
     }));
     listeners.push(listen_for_wins(ctx));

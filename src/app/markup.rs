@@ -30,7 +30,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::page::action::{Action, Place, View, WriteAction};
 use crate::page::model::Model;
 use crate::page::notices::switched;
-use crate::page::room_context::RoomContext;
+use crate::page::room_context::{RoomContext, TypedTitles};
 use crate::page::story::Story;
 
 mod overlays;
@@ -172,6 +172,7 @@ impl App {
                                     <PathCaption
                                         {dispatch}
                                         step={path.step}
+                                        typed_title={model.stage.typed_titles.first.clone()}
                                         {words}
                                         story={story.cloned().unwrap_or(untold)}
                                     />
@@ -258,6 +259,8 @@ impl App {
         };
         let form = model.stage.form.view.clone();
         let page = html! { <ContextProvider<NodeFormContext> context={form}>{ page }</ContextProvider<NodeFormContext>> };
+        let context = Rc::clone(&model.stage.typed_titles);
+        let page = html! { <ContextProvider<Rc<TypedTitles>> {context}>{ page }</ContextProvider<Rc<TypedTitles>>> };
         let cards = if is_lesson && !is_puzzle {
             CardViews::default()
         } else {

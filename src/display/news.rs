@@ -4,6 +4,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Target};
 use crate::message::{BookId, NodeId, Packet};
@@ -12,7 +14,7 @@ use crate::protocol::Timer;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// One version of a node's favourite.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub(crate) struct News {
     pub origin: NodeId,
     pub version: u64,

@@ -389,6 +389,8 @@ pub enum PathAction {
     Open,
     /// Hides them, also on later visits.
     Close,
+    /// Reports the title now in the field.
+    Type(String),
 }
 
 /// An action on the story of the room.
@@ -445,6 +447,8 @@ pub enum RoomAction {
     FitCards(usize),
     /// Reports the indexes of the nodes whose full cards are on the screen, in a room without tiles.
     CardsInSight(std::ops::Range<usize>),
+    /// Reports the new title in the field on a node's card, or that the field has none.
+    TypeFavourite(NodeId, Option<String>),
 }
 
 /// An action of the user.

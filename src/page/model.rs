@@ -42,6 +42,7 @@ mod opening;
 mod puzzles;
 mod refresh;
 mod requests;
+mod run_notes;
 mod runs;
 mod settling;
 mod sharing;
@@ -100,6 +101,7 @@ pub(crate) struct Model {
     /// The file or link that is being opened.
     opening: Option<opening::BeingOpened>,
     stored_runs: stored_runs::StoredRuns,
+    run_notes: run_notes::RunNotes,
     /// The label of the button that opens the run that was stored last.
     pub last_run_offer: Option<String>,
 
@@ -145,7 +147,7 @@ impl Model {
                 display,
                 ..Appearance::default()
             },
-            navigation: navigation::Navigation::new(&location),
+            navigation: navigation::Navigation::new(&*env, &address.route),
             address_link: String::new(),
             screens: Screens::new(&*env),
             lesson: LessonState::default(),
@@ -155,6 +157,7 @@ impl Model {
             is_greeting: false,
             opening: None,
             stored_runs: stored_runs::StoredRuns::new(&*env),
+            run_notes: run_notes::RunNotes::read(&*env.tab_storage()),
             last_run_offer: None,
             snapshotter: Snapshotter::default(),
             strip: Rc::default(),
@@ -228,6 +231,9 @@ impl Model {
         self.apply_display();
         self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean;
         self.offer_path();
+        if is_first_run && !is_clean {
+            self.recall_fresh_run();
+        }
         if self.story.path.is_some() {
             self.refresh_words();
         }
@@ -235,7 +241,7 @@ impl Model {
         let greets =
             self.is_greeting && !self.appearance.is_still && self.bar.echo.refused().is_none();
         let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
-        if greets || mode.is_playing && is_first_run && is_room_in_sight {
+        if (greets || mode.is_playing && is_first_run) && is_room_in_sight {
             self.play();
             self.refresh();
         }

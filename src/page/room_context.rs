@@ -1,5 +1,6 @@
 //! The context of the room's components. It has the data that their properties cannot get, because those are public API.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::display::exchange::view::ExchangeView;
@@ -76,6 +77,15 @@ pub(crate) struct RoomContext {
     pub timing: Option<Timing>,
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
+}
+
+/// The titles that the user has typed into the room's fields. They outlast the fields.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct TypedTitles {
+    /// The visitor's favourite, in the first minute.
+    pub first: String,
+    /// The favourites on cards that are not set yet.
+    pub favourites: BTreeMap<NodeId, String>,
 }
 
 /// A card that comes into view because a command names its node.

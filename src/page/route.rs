@@ -7,8 +7,10 @@ use super::lesson::OpenLesson;
 use super::lesson_plan::{LessonPlan, Part};
 use super::mode::{Mode, scenario_named};
 use super::place::Place;
+use crate::base::text::printable;
+use crate::message::PAYLOAD_CHARS_MAX;
 use crate::scenario::file::SCENARIOS;
-use crate::scenario::link::query_value;
+use crate::scenario::link::{percent_encoded, query_value};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::rooms::PuzzleRoom;
@@ -19,6 +21,8 @@ use crate::teaching::lesson::{Lesson, find_built_in};
 pub(crate) enum Route {
     Place(Place),
     Experiment(&'static ExperimentPage),
+    /// The crowd as the end of the first minute, with the visitor's favourite as its rumor.
+    Crowd(String),
     /// A built-in lesson or a real failure, by its slug.
     Lesson(&'static str),
     Puzzle(PuzzleRoom),
@@ -84,6 +88,7 @@ impl Route {
     pub(crate) fn experiment(&self) -> Option<&'static ExperimentPage> {
         match self {
             Self::Experiment(page) => Some(page),
+            Self::Crowd(_) => Some(&CROWD_PAGE),
             _ => (self.part() == Some(Part::Crowd)).then_some(&CROWD_PAGE),
         }
     }
@@ -142,6 +147,7 @@ impl Route {
                 self.place().label().to_ascii_lowercase()
             }
             Self::Experiment(page) => page.option.to_owned(),
+            Self::Crowd(title) => format!("{}&book={}", CROWD_PAGE.option, percent_encoded(title)),
             Self::Lesson(slug) => format!("lesson={slug}"),
             Self::Puzzle(room) => room.options(),
             Self::Homework(homework, None) => homework.options(),
@@ -157,7 +163,7 @@ impl Route {
     /// it names that one.
     pub(crate) fn query(&self, scenario: Option<usize>, query: &str) -> String {
         let is_replaced = |option: &str| match name_of(option) {
-            "moves" | "room" | "part" | "marking" => true,
+            "book" | "moves" | "room" | "part" | "marking" => true,
             "scenario" => scenario.is_some(),
             name => place_named(name).is_some(),
         };
@@ -196,11 +202,14 @@ pub(crate) struct Address {
 impl Address {
     /// Reads a query. If it names several screens, an experiment wins, then a lesson, then Write, and then the first.
     pub(crate) fn read(query: &str) -> Self {
-        let (mode, notes) = Mode::parse(query);
+        let (mode, mut notes) = Mode::parse(query);
         let (taught, refusal) = teaching_in(query, mode.lesson);
         let experiment = mode.dialog.and_then(ExperimentPage::of);
 
         let route = match (experiment, taught) {
+            (Some(&CROWD_PAGE), _) if let Some(title) = book_in(query, &mut notes) => {
+                Route::Crowd(title)
+            }
             (Some(page), _) => Route::Experiment(page),
             (None, Some(route))
                 if !mode.is_writing || route.has_lesson() || route.place() == Place::Write =>
@@ -223,6 +232,18 @@ impl Address {
             notes,
         }
     }
+}
+
+/// Returns the title that a query gives the crowd's rumor. One that is too long gets a note.
+fn book_in(query: &str, notes: &mut Vec<String>) -> Option<String> {
+    let title = printable(query_value(query, "book")?.trim()).into_owned();
+    if title.chars().count() > PAYLOAD_CHARS_MAX {
+        notes.push(format!(
+            "book= in the address should have at most {PAYLOAD_CHARS_MAX} characters"
+        ));
+        return None;
+    }
+    Some(title).filter(|title| !title.is_empty())
 }
 
 /// Returns the homework, the plan or the lesson that a query names, and what is wrong with it.

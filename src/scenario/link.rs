@@ -475,6 +475,18 @@ pub(crate) fn query_value(address: &str, name: &str) -> Option<String> {
         .map(percent_decoded)
 }
 
+/// Encodes a text as the value of an option in an address.
+pub(crate) fn percent_encoded(text: &str) -> String {
+    let encoded = |byte: u8| {
+        if byte.is_ascii_alphanumeric() {
+            char::from(byte).to_string()
+        } else {
+            format!("%{byte:02X}")
+        }
+    };
+    text.bytes().map(encoded).collect()
+}
+
 /// Decodes `%20` and the like. Browsers leave a percent sign as it is, so one without two hexadecimal digits behind it stays.
 fn percent_decoded(text: &str) -> String {
     let (mut bytes, mut rest) = (Vec::with_capacity(text.len()), text.as_bytes());

@@ -148,6 +148,8 @@ pub struct Loader {
     whole: usize,
     /// The work done so far.
     worked: u64,
+    /// The most recorded commands that are given as the set-up.
+    set_up_max: usize,
 }
 
 /// The stage of an opening.
@@ -282,7 +284,13 @@ impl Loader {
             stage,
             opened,
             worked: 0,
+            set_up_max: usize::MAX,
         }
+    }
+
+    /// Gives only so many recorded commands of the first instant as the set-up. The others are the user's, and can be undone.
+    pub(crate) fn set_up_only(&mut self, count: usize) {
+        self.set_up_max = count;
     }
 
     /// Returns the work done so far.
@@ -383,7 +391,9 @@ impl Loader {
                 beginning.work() - before
             }
             LoadStage::Recorded => {
-                is_done = beginning.catch_up_in(WORK_PER_LOOK).map_err(wrong)?;
+                is_done = beginning
+                    .catch_up_until(self.set_up_max, WORK_PER_LOOK)
+                    .map_err(wrong)?;
                 beginning.work() - before
             }
         };

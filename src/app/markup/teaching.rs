@@ -16,7 +16,12 @@ impl App {
     pub(super) fn view_lesson_tools(&self) -> Html {
         let model = &self.model;
         if let Route::Homework(homework, Some(part)) = &model.route {
-            return homework_toolbar(&self.dispatch, homework, *part);
+            return homework_toolbar(
+                &self.dispatch,
+                homework,
+                *part,
+                model.screens.homework.typed_name.trim(),
+            );
         }
 
         lesson_toolbar(

@@ -18,6 +18,12 @@ pub(crate) struct FavouriteFieldProps {
     /// Gets the new title, or `None` for a random one.
     pub on_title: Callback<Option<String>>,
     pub on_cancel: Callback<()>,
+    /// What was typed before the field went out of sight. It then comes back without the focus.
+    #[prop_or_default]
+    pub typed: Option<String>,
+    /// Gets the text after each key, or `None` if that is no new title.
+    #[prop_or_default]
+    pub on_type: Callback<Option<String>>,
 }
 
 /// The field. The browser keeps its text, so no update of the room changes it. It stays open without the focus if the text was changed.
@@ -25,14 +31,21 @@ pub(crate) struct FavouriteFieldProps {
 pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
     let (form, input) = (use_node_ref(), use_node_ref());
     let first_title = use_state(|| props.title.clone());
-    use_effect_with((input.clone(), (*first_title).clone()), |(input, title)| {
-        if let Some(input) = input.cast::<HtmlInputElement>() {
-            input.set_value(title);
-            // This cannot fail for an input.
-            let _ = input.focus();
-            input.select();
-        }
-    });
+    let earlier = props.typed.clone();
+    use_effect_with(
+        (input.clone(), (*first_title).clone()),
+        move |(input, title)| {
+            let Some(input) = input.cast::<HtmlInputElement>() else {
+                return;
+            };
+            input.set_value(earlier.as_deref().unwrap_or(title));
+            if earlier.is_none() {
+                // This cannot fail for an input.
+                let _ = input.focus();
+                input.select();
+            }
+        },
+    );
 
     let typed = {
         let input = input.clone();
@@ -63,6 +76,10 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
             }
         }
     };
+    let on_type = props.on_type.reform({
+        let typed = typed.clone();
+        move |()| typed()
+    });
     let onfocusout = {
         let (form, on_cancel) = (form.clone(), props.on_cancel.clone());
         move |event: FocusEvent| {
@@ -100,7 +117,7 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
                 spellcheck="false"
                 enterkeyhint="send"
                 translate="no"
-                oninput={move |event: InputEvent| forget_problem(&event)}
+                oninput={move |event: InputEvent| { forget_problem(&event); on_type.emit(()); }}
                 onkeydown={move |event: KeyboardEvent| forget_problem(&event)}
                 onblur={move |event: FocusEvent| forget_problem(&event)}
             />

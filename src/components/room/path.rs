@@ -5,7 +5,9 @@ use yew::prelude::*;
 
 use super::caption::{caption_with, offer_button};
 use crate::components::widgets::controls::send_on_click;
-use crate::components::widgets::handlers::{field_value, send_on_first_click, send_on_submit};
+use crate::components::widgets::handlers::{
+    field_value, send_on_first_click, send_on_submit, target_value,
+};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
@@ -69,13 +71,23 @@ pub(crate) struct PathCaptionProps {
     pub step: Step,
     pub words: Words,
     pub story: Story,
+    /// The text that the field had when it was last seen.
+    pub typed_title: String,
 }
 
-/// The caption on the path. Its field is only hidden while it is not needed, so that it keeps what was typed.
+/// The caption on the path.
 #[component]
 pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let (dispatch, offer) = (&props.dispatch, props.story.offer.as_ref());
-    let input = use_node_ref();
+    let (input, title) = (use_node_ref(), props.typed_title.clone());
+    // From then on the browser keeps the text, so that no late update overtakes a key.
+    use_effect_with(input.clone(), move |input| {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            input.set_value(&title);
+        }
+    });
+    let oninput =
+        dispatch.reform(|event: InputEvent| action(PathAction::Type(target_value(&event))));
 
     let question = offer.filter(|offer| {
         matches!(
@@ -112,8 +124,11 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
             { path_steps(dispatch, props.step) }
             { caption_with(dispatch, &props.words, &props.story, next_steps) }
             <form class="path-field" hidden={question.is_none()} {onsubmit}>
+                // Otherwise the sentence above is about the field.
+                if !props.story.is_attempt { <label for="path-title">{ "Your favourite book" }</label> }
                 <input
                     ref={input}
+                    {oninput}
                     id="path-title"
                     aria-label="Your favourite book"
                     placeholder={EXAMPLE_TITLE}

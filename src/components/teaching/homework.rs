@@ -120,6 +120,7 @@ pub(crate) fn homework_toolbar(
     dispatch: &Callback<Action>,
     homework: &Homework,
     part: usize,
+    student: &str,
 ) -> Html {
     html! {
         <section class="room-tools" aria-label="The homework">
@@ -132,6 +133,7 @@ pub(crate) fn homework_toolbar(
                 { "Homework" }
             </button>
             { format!("Puzzle {} of {}: {}", part + 1, homework.puzzles.len(), homework.puzzles[part].puzzle().title()) }
+            <span class="note student">{ "Playing as " }<b translate="no">{ student.to_owned() }</b></span>
         </section>
     }
 }

@@ -1,12 +1,12 @@
 //! The headline and the path through the first minute: when they are in sight, and their actions.
 
+use std::rc::Rc;
+
 use super::Model;
 use super::echo::Echo;
 use crate::display::news::News;
-use crate::experiments::crowd::CrowdConditions;
-use crate::page::action::{Action, CrowdAction, PathAction, Place, View};
+use crate::page::action::{Action, PathAction, Place, View};
 use crate::page::env::Effect;
-use crate::page::experiment::CROWD_PAGE;
 use crate::page::room::following::Choice;
 use crate::page::route::Route;
 use crate::page::story::path::{Path, Step};
@@ -30,11 +30,15 @@ impl Model {
 
     pub(super) fn act_on_path(&mut self, action: &PathAction) {
         match action {
+            PathAction::Type(title) => {
+                title.clone_into(&mut Rc::make_mut(&mut self.stage.typed_titles).first)
+            }
             PathAction::Open => self.open_path(),
             PathAction::Close => {
                 // If this fails, the path is back at the next visit.
                 let _ = self.env.shared_storage().set(CLOSED_KEY, "1");
                 self.story.path = None;
+                self.run_notes.forget_paths();
                 self.tell_choice();
             }
             _ => self.walk_path(action),
@@ -78,11 +82,8 @@ impl Model {
         let lines = path.act(action, self.session.run()).join("; ");
 
         if *action == PathAction::Step(Step::Crowd as usize) {
-            self.story.crowd_title = Some(path.title().to_owned());
-            self.go(Route::Experiment(&CROWD_PAGE));
-            return self.act(Action::Crowd(
-                CrowdAction::Begin(CrowdConditions::default()),
-            ));
+            let title = path.title().to_owned();
+            return self.go(Route::Crowd(title));
         }
 
         self.show_room();
@@ -114,7 +115,10 @@ impl Model {
 
     /// Returns the visitor's favourite, if the crowd in sight tells of it.
     pub(crate) fn crowd_book(&self) -> Option<&str> {
-        self.story.crowd_title.as_deref()
+        match &self.route {
+            Route::Crowd(title) => Some(title),
+            _ => None,
+        }
     }
 
     /// Returns whether the crowd is in sight as the last step of the path.

@@ -8,9 +8,10 @@ use super::echo::Echo;
 use super::settling::ADDRESS_CHARS_MAX;
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
-use crate::page::action::{Dialog, Place, View};
-use crate::page::env::{Effect, Location};
-use crate::page::experiment::{CROWD_PAGE, ExperimentPage};
+use crate::experiments::crowd::CrowdConditions;
+use crate::page::action::{Action, CrowdAction, Dialog, Place, View};
+use crate::page::env::{Effect, Env, Location};
+use crate::page::experiment::ExperimentPage;
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
@@ -25,19 +26,25 @@ pub(super) struct Navigation {
     options: String,
     query: String,
     /// The number of the entry's room. Each choice of a scenario counts on.
-    room: u32,
+    pub(super) room: u32,
     /// The rooms that were left, by number, each with whether it played.
     parked: BTreeMap<u32, (ParkedRun, bool)>,
     /// The scenario that was just chosen, and has no entry yet.
     chosen: Option<usize>,
     /// Whether the run plays on when it is shown again.
     plays_on: bool,
+    /// The link of the entry that has just brought another room. The browser may yet report it, but it is no newer than the room.
+    outdated_hash: Option<String>,
 }
 
 impl Navigation {
-    pub(super) fn new(location: &Location) -> Self {
+    pub(super) fn new(env: &dyn Env, route: &Route) -> Self {
+        // A lesson or a plan begins without the playground's run, so the entries around it belong to another room.
+        let known = env.location().room.filter(|_| !route.is_guided());
+        // Earlier pages in this tab have numbered rooms too.
+        let fresh = || env.fresh_seed().map_or(0, |seed| seed.0 as u32 / 2);
         Self {
-            room: location.room.unwrap_or(0),
+            room: known.unwrap_or_else(fresh),
             ..Self::default()
         }
     }
@@ -74,10 +81,11 @@ impl Model {
     fn close_screen(&mut self, next: &Route) {
         self.overlays.dialog = None;
         self.overlays.menu = None;
-        self.screens.experiments.close(&*self.env);
-        if next.experiment() != Some(&CROWD_PAGE) {
-            self.story.crowd_title = None;
+        self.close_message();
+        if take(&mut self.overlays.plays_on) {
+            self.play();
         }
+        self.screens.experiments.close(&*self.env);
         // The path is told in the playground alone.
         self.story.teller.interrupt();
         self.close_puzzle();
@@ -143,6 +151,11 @@ impl Model {
         self.screens.experiments.open(page, &self.session);
         if page.dialog == Dialog::Bugs {
             self.open_built_in_hunt();
+        }
+        if self.crowd_book().is_some() {
+            self.act(Action::Crowd(
+                CrowdAction::Begin(CrowdConditions::default()),
+            ));
         }
         self.refresh();
         self.say(format!("{}.", page.title));
@@ -224,9 +237,10 @@ impl Model {
 
     /// Follows a change of the address: to a link, given from `#` on, or else to another entry in the browser's history.
     pub(super) fn follow_address(&mut self, hash: &str) {
+        let outdated = self.navigation.outdated_hash.take();
         if hash.is_empty() {
             self.follow_history();
-        } else {
+        } else if outdated.as_deref() != Some(hash) {
             self.open_address(hash, false);
         }
         self.note_entry(self.env.location().query);
@@ -249,11 +263,11 @@ impl Model {
         } else if let Some(is_room_back) = is_room_back {
             self.go(address.route);
             if is_room_back {
-                // The browser may yet report the entry's link, which is no newer than the room.
                 link.clone_into(&mut self.address_link);
             } else {
-                self.open_address(&hash, true);
+                self.reopen_room(link);
             }
+            self.navigation.outdated_hash = Some(hash);
         } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
             if address.route.options() != self.route.options() {
                 self.open_route(address);
@@ -287,13 +301,30 @@ impl Model {
         true
     }
 
+    /// Opens the run of a room that was no longer in memory: as it was left, or else from the link of its entry.
+    fn reopen_room(&mut self, link: &str) {
+        let note = self.run_notes.of_room(self.navigation.room);
+        let link = note.as_ref().map_or(link, |note| &note.link);
+
+        self.address_link = self.session.link(Extent::Moment, None);
+        self.recall_fresh_run();
+        self.open_address(link, true);
+        self.effects
+            .push(Effect::ReplaceLink(self.link_in_address()));
+    }
+
+    /// Returns the link that the address needs to lead to the run; empty if its query does that, or if the link is too long.
     fn link_in_address(&self) -> String {
-        let is_worth_it = self.is_own_run() && self.address_link.len() <= ADDRESS_CHARS_MAX;
-        if is_worth_it {
-            self.address_link.clone()
-        } else {
-            String::new()
+        let is_named = || {
+            let scenario = Address::read(&self.env.location().query).scenario;
+            !self.session.has_begun()
+                && self.address_link == super::first_session(scenario).link(Extent::Moment, None)
+        };
+
+        if !self.outlasts_reload() || self.address_link.len() > ADDRESS_CHARS_MAX || is_named() {
+            return String::new();
         }
+        self.address_link.clone()
     }
 
     /// Takes the current entry in the browser's history for that of the route and the room.

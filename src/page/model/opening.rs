@@ -3,6 +3,7 @@
 use super::Model;
 use super::echo::Echo;
 use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
+use super::run_notes::RunNote;
 use super::state::StoredAt;
 use super::texts::short;
 use crate::base::encoding::{self, Text};
@@ -26,6 +27,8 @@ pub(super) struct BeingOpened {
     from: OpenedFrom,
     /// The link that was in the address before.
     written: String,
+    /// What this tab knows about the run, if it has had it before.
+    note: Option<RunNote>,
 }
 
 /// A stored run that is being restored.
@@ -123,8 +126,17 @@ impl Model {
             self.show_room();
         }
         match opening {
-            Ok(opening) => {
+            Ok(mut opening) => {
+                let note = match &from {
+                    OpenedFrom::Link(true) => self.run_notes.of_link(&self.address_link),
+                    OpenedFrom::Stored(returning) => self.run_notes.of_link(&returning.kept.link),
+                    OpenedFrom::Link(false) | OpenedFrom::File(_) => None,
+                };
+                if let Some(note) = &note {
+                    opening.set_up_only(note.set_up);
+                }
                 self.opening = Some(BeingOpened {
+                    note,
                     opening,
                     from,
                     written,
@@ -155,32 +167,8 @@ impl Model {
                 self.say(self.texts.words.text.clone());
             }
             Ok(LoadProgress::Opened(opened)) => {
-                match self.opening.take().map(|being_opened| being_opened.from) {
-                    Some(OpenedFrom::File(name)) => {
-                        self.open(*opened, &format!("opened {name}"), None);
-                        self.show_script_of_run(false);
-                        if let Some(why) = self.lesson.misspelt.take() {
-                            self.add_note(&format!("this is no lesson yet: {why}"));
-                        }
-                    }
-                    Some(OpenedFrom::Stored(returning)) => self.show_stored_run(*opened, returning),
-                    Some(OpenedFrom::Link(is_loaded_with)) => {
-                        let stored_at = is_loaded_with
-                            .then(|| self.stored_at_of_address())
-                            .flatten();
-                        let is_own = stored_at.is_some()
-                            || is_loaded_with && self.env.visit() == Visit::Reload;
-                        self.open(*opened, "opened the link", stored_at);
-                        self.show_script_of_run(is_own);
-                        if let Some(view) = self.mode.view.filter(|_| is_loaded_with) {
-                            self.show_view(view);
-                            self.refresh();
-                        }
-                        if is_loaded_with && self.mode.is_playing {
-                            self.play();
-                        }
-                    }
-                    None => {}
+                if let Some(being_opened) = self.opening.take() {
+                    self.finish_opening(*opened, being_opened);
                 }
             }
             Err(why) => {
@@ -190,6 +178,43 @@ impl Model {
             }
         }
         true
+    }
+
+    fn finish_opening(&mut self, opened: LoadedRun, BeingOpened { from, note, .. }: BeingOpened) {
+        match from {
+            OpenedFrom::File(name) => {
+                self.open(opened, &format!("opened {name}"), None);
+                self.show_script_of_run(false);
+                if let Some(why) = self.lesson.misspelt.take() {
+                    self.add_note(&format!("this is no lesson yet: {why}"));
+                }
+            }
+            OpenedFrom::Stored(returning) => self.show_stored_run(opened, returning),
+            OpenedFrom::Link(false) => {
+                self.open(opened, "opened the link", None);
+                self.show_script_of_run(false);
+            }
+            OpenedFrom::Link(true) => {
+                let stored_at = note
+                    .as_ref()
+                    .and_then(|note| note.stored_at.clone())
+                    .or_else(|| self.stored_at_of_address());
+                let is_own = stored_at.is_some() || self.env.visit() == Visit::Reload;
+                self.open(opened, "opened the link", stored_at);
+                self.show_script_of_run(is_own);
+                if let Some(view) = self.mode.view {
+                    self.show_view(view);
+                    self.refresh();
+                }
+                if self.mode.is_playing {
+                    self.play();
+                }
+            }
+        }
+
+        if let Some(note) = note {
+            self.recall_run(note);
+        }
     }
 
     /// Reports that something was not opened.

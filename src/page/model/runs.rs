@@ -7,6 +7,7 @@ use crate::base::rng::Seed;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::View;
+use crate::page::room::following::Choice;
 
 impl Model {
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
@@ -49,6 +50,8 @@ impl Model {
             session: std::mem::replace(&mut self.session, session),
             view: self.stage.view,
             selected: self.selection.node,
+            followed: self.story.teller.choice(),
+            together: self.bar.together.take(),
             is_greeting: self.is_greeting,
             path: self.story.path.take(),
         }
@@ -64,6 +67,12 @@ impl Model {
         self.is_greeting = parked.is_greeting;
         self.story.path = parked.path;
         self.show_view(parked.view);
+        self.bar.together = parked.together;
+        if parked.followed != Choice::Automatic {
+            self.story
+                .teller
+                .choose(self.session.run(), parked.followed);
+        }
         self.resume_run(parked.stored_at);
         left
     }

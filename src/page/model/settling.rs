@@ -62,15 +62,21 @@ impl Model {
         self.effects
             .push(Effect::ReplaceLink(in_address.to_owned()));
         self.address_link = link;
+        self.note_run(false);
         said.is_some()
     }
 
-    /// Leaves the link to the run for the next page in this tab, unless the address has something newer or the same.
-    pub(crate) fn leave_link_for_reload(&self) {
+    /// Leaves the note on the run for the next page in this tab, and its link unless the address has something newer or the same.
+    pub(crate) fn leave_run_for_reload(&self) {
         let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
-        if is_arriving || self.opening.is_some() || !self.is_own_run() {
+        let Some(note) = self.run_note(false).filter(|_| !is_arriving) else {
+            return;
+        };
+        self.run_notes.clone().add(note, &*self.env.tab_storage());
+        if !self.outlasts_reload() {
             return;
         }
+
         let link = self.session.link(Extent::Moment, self.selection.node);
         if link != self.address_link || link.len() > ADDRESS_CHARS_MAX {
             // If this fails, a reload opens the link in the address.

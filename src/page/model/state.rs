@@ -3,6 +3,8 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use super::echo::Echo;
 use crate::base::time::SimTime;
 use crate::command::Completion;
@@ -27,6 +29,7 @@ use crate::page::notices::Words;
 use crate::page::panels::{PanelData, ShareData};
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
+use crate::page::room_context::TypedTitles;
 use crate::page::story::path::Path;
 
 /// The number of log rows shown at first, and of those that "more" adds.
@@ -51,7 +54,7 @@ pub(super) struct Revision {
 }
 
 /// Where a run is stored, and the link that was last written there.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) struct StoredAt {
     pub(super) key: String,
     pub(super) link: String,
@@ -215,6 +218,7 @@ pub(crate) struct Stage {
     /// The indexes of the nodes whose full cards are on the screen.
     pub(super) cards_in_sight: std::ops::Range<usize>,
     pub form: FormState,
+    pub typed_titles: Rc<TypedTitles>,
     /// On the stage of *Present*, the other controls are in sight too.
     pub shows_more: bool,
 }
@@ -331,6 +335,8 @@ pub(super) struct ParkedRun {
     pub(super) stored_at: Option<StoredAt>,
     pub(super) view: View,
     pub(super) selected: Option<NodeId>,
+    pub(super) followed: Choice,
+    pub(super) together: Option<Batch>,
     pub(super) is_greeting: bool,
     pub(super) path: Option<Path>,
 }

@@ -26,7 +26,7 @@ pub(super) struct StoredRuns {
     storage: Box<dyn Storage>,
     /// The id of this tab, which survives a reload.
     page: String,
-    open: Option<StoredAt>,
+    pub(super) open: Option<StoredAt>,
     /// The texts of the runs that the storage refused, by key: they are lost when the page is closed.
     unsaved: BTreeMap<String, String>,
     /// The run that this tab had open before.
@@ -146,17 +146,20 @@ fn page_id(env: &dyn Env) -> String {
 }
 
 impl Model {
-    /// Returns whether the run is worth keeping: not that of an embedded page or of a lesson, and not one that only greeted the user.
+    /// Returns whether the run is worth storing.
     pub(super) fn is_own_run(&self) -> bool {
-        !self.mode.is_embedded
-            && !self.route.is_guided()
-            && self.session.has_begun()
-            && !self.is_only_greeting()
+        self.outlasts_reload() && self.session.has_begun()
+    }
+
+    /// Returns whether a reload keeps the run. That of a frame, a lesson or a plan begins again, and so does the greeting.
+    pub(super) fn outlasts_reload(&self) -> bool {
+        !self.mode.is_embedded && !self.route.is_guided() && !self.is_only_greeting()
     }
 
     /// Returns whether the run has started by itself, and the user has given no command.
     pub(super) fn is_only_greeting(&self) -> bool {
-        self.is_greeting && self.session.history.is_untouched()
+        let history = &self.session.history;
+        self.is_greeting && history.is_untouched() && history.runs().len() == 1
     }
 
     /// Stores the open run; `is_left` means that another is about to replace it. Returns a message if the storage refused it, or if other
@@ -212,6 +215,7 @@ impl Model {
             let said = said.map_or(String::new(), |said| format!("; {said}"));
             self.stored_runs.left = Some(said);
         }
+        self.note_run(true);
         let stored_at = self.stored_runs.open.take();
         self.list_stored_runs();
         stored_at

@@ -1,5 +1,7 @@
 //! The playground's story on the page: its caption, the news that is followed, and the cards that are open.
 
+use std::rc::Rc;
+
 use super::Model;
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
@@ -36,8 +38,6 @@ pub(crate) struct StoryState {
     cards_fit: usize,
     /// The path through the first minute, in the room that has greeted the visitor.
     pub path: Option<Path>,
-    /// The visitor's favourite, while the crowd is open as the last step of the path.
-    pub crowd_title: Option<String>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
     pub(super) wants_rules: Option<bool>,
 }
@@ -75,6 +75,11 @@ impl Model {
             RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),
             RoomAction::Message(action) => return self.act_on_message(action),
             RoomAction::Path(action) => return self.act_on_path(&action),
+            RoomAction::TypeFavourite(node, title) => {
+                let favourites = &mut Rc::make_mut(&mut self.stage.typed_titles).favourites;
+                favourites.remove(&node);
+                return favourites.extend(title.map(|title| (node, title)));
+            }
             RoomAction::ShowMore(is_shown) => {
                 (self.stage.shows_more, self.bar.is_open) = (is_shown, is_shown);
                 return;

@@ -43,6 +43,7 @@ fn shown(address: &Address) -> String {
     let mut words = vec![match &address.route {
         Route::Place(place) => place.label().to_owned(),
         Route::Experiment(page) => page.title.to_owned(),
+        Route::Crowd(title) => format!("the crowd, about {title}"),
         Route::Lesson(slug) => format!("lesson {slug}"),
         Route::Puzzle(room) => format!(
             "puzzle {}, room {}",
@@ -108,6 +109,20 @@ fn every_route_has_an_address_that_leads_there_from_any_other() {
             );
         }
     }
+}
+
+#[test]
+fn only_a_title_is_the_book_of_the_crowd() {
+    let crowd = Route::Experiment(&CROWD_PAGE);
+    let long = Address::read(&format!(
+        "?crowd&book={}",
+        "x".repeat(PAYLOAD_CHARS_MAX + 1)
+    ));
+
+    assert_eq!((long.route, long.notes.len()), (crowd.clone(), 1));
+    assert_eq!(Address::read("?crowd&book=%20").route, crowd);
+    assert_eq!(Address::read("?learn&book=Kim").route, Place::Learn.into());
+    assert_eq!(crowd.query(None, "?crowd&book=Kim"), "?crowd");
 }
 
 #[test]

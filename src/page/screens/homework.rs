@@ -39,6 +39,8 @@ impl HomeworkScreen {
 
     pub(crate) fn open(&mut self, env: &dyn Env) {
         self.is_storage_usable = can_store(&*env.shared_storage());
+        // From now on the name is this tab's, whatever is typed in another. Without storage the student types it again.
+        let _ = env.tab_storage().set(STUDENT_KEY, &self.typed_name);
     }
 
     pub(crate) fn update(&mut self, action: HomeworkAction, cx: &mut Cx<'_>) {

@@ -1,5 +1,7 @@
 //! The dare to keep a node's next favourite from someone, and how the attempt ends.
 
+use serde::{Deserialize, Serialize};
+
 use super::books::of_news;
 use super::offers::new_favourite;
 use super::{Figures, Offer, Situation, Story, left_out};
@@ -14,7 +16,7 @@ const MEANS: &str =
     "First click the people in between and freeze or kill them, or cut their links.";
 
 /// A dare that the user has accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub(super) struct Dare {
     /// The origin's favourite when the dare was accepted. The next one is the secret.
     pub before: News,

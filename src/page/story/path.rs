@@ -2,6 +2,8 @@
 //!
 //! The visitor may do anything in between. So a step is read off the run, and begins by repairing what it needs.
 
+use serde::{Deserialize, Serialize};
+
 use super::books::{count, of_news};
 use super::dare::Dare;
 use super::rehearsal::Rehearsal;
@@ -33,7 +35,7 @@ const TTL_OF_MANY: u8 = 12;
 /// The time after which news that is still on its way is no longer waited for.
 const PATIENCE: Span = Span::from_secs(25);
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 pub(crate) enum Step {
     #[default]
     Spread,
@@ -76,7 +78,7 @@ pub(crate) fn action(action: PathAction) -> Action {
 }
 
 /// A visitor's place on the path.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(crate) struct Path {
     /// The step in the room. The crowd has a page of its own.
     pub step: Step,
@@ -138,7 +140,7 @@ impl Path {
                 self.tell(&mut rehearsal, None);
             }
             PathAction::Step(index) => self.begin(Step::ALL.get(*index).copied(), &mut rehearsal),
-            PathAction::Open | PathAction::Close => {}
+            PathAction::Open | PathAction::Close | PathAction::Type(_) => {}
         }
         rehearsal.lines
     }
@@ -335,11 +337,16 @@ impl Path {
             action: action(PathAction::Tell(String::new())),
         });
 
+        let instruction = format!("Give {name} your favourite book, and watch it spread.");
         if situation.last_command().is_some() {
-            return Story { offer, ..of_room() };
+            return Story {
+                offer,
+                aside: instruction,
+                ..of_room()
+            };
         }
         Story {
-            lead: format!("Give {name} your favourite book, and watch it spread."),
+            lead: instruction,
             offer,
             is_attempt: true,
             ..Story::default()

@@ -78,12 +78,22 @@ impl ScheduledRun {
     /// # Errors
     /// The first that fails, and why; it no longer waits.
     pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
+        self.catch_up_until(usize::MAX, work_max)
+    }
+
+    /// As [`catch_up_in`](Self::catch_up_in), but is done once the run has `count` commands.
+    pub(crate) fn catch_up_until(
+        &mut self,
+        count: usize,
+        work_max: u64,
+    ) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         loop {
             if !self.finish_command_until(enough) {
                 return Ok(false);
             }
-            let Some(moment) = self.is_due() else {
+            let is_wanted = self.simulation.commands().len() < count;
+            let Some(moment) = self.is_due().filter(|_| is_wanted) else {
                 return Ok(true);
             };
             if self.work() >= enough || !self.approach(moment, enough) {

@@ -16,6 +16,7 @@ use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room_context::TypedTitles;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BooksTableProps {
@@ -135,7 +136,13 @@ struct OwnFavouriteProps {
 /// The cell with a node's own favourite, which a click turns into a field.
 #[component]
 fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
-    let (cell, is_editing, holder) = (use_node_ref(), use_state_eq(|| false), props.holder);
+    let (cell, holder) = (use_node_ref(), props.holder);
+    let typed =
+        use_context::<Rc<TypedTitles>>().and_then(|titles| titles.favourites.get(&holder).cloned());
+    let is_editing = use_state_eq(|| typed.is_some());
+    let on_type = props
+        .dispatch
+        .reform(move |title| Action::Room(RoomAction::TypeFavourite(holder, title)));
     let (dispatch, set_editing) = (props.dispatch.clone(), state_setter(&is_editing));
 
     // The selected node keeps its card, even in a large room.
@@ -144,8 +151,9 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         true
     });
     let on_cancel = set_editing.reform({
-        let cell = cell.clone();
+        let (cell, on_type) = (cell.clone(), on_type.clone());
         move |()| {
+            on_type.emit(None);
             if cell
                 .cast::<web_sys::Element>()
                 .is_some_and(|cell| cell.matches(":focus-within") == Ok(true))
@@ -183,6 +191,8 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
                     status={props.status}
                     {on_title}
                     {on_cancel}
+                    {typed}
+                    {on_type}
                 />
             }
         </td>

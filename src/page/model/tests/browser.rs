@@ -179,7 +179,7 @@ impl Tab {
 
     pub(crate) fn reload(&mut self) {
         // The page ends before Yew would deliver a message.
-        self.model.leave_link_for_reload();
+        self.model.leave_run_for_reload();
 
         self.window.visit.set(Visit::Reload);
         self.model = Model::new(self.window.clone());

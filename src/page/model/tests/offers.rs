@@ -1,6 +1,7 @@
 //! What a visitor can press and type on the screen that the model shows. Each function returns groups of actions that belong together.
 
 use crate::base::time::SimTime;
+use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, DraftAction, DraftsAction, FormAction, HomeworkAction, LessonAction,
     MenuAt, PathAction, Place, RoomAction, SweepAction, Tab, TimeAction, View, WriteAction,
@@ -80,13 +81,19 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
             Action::Bar(BarAction::Type("book ada Half a ti".to_owned())),
             Action::Room(RoomAction::Form(FormAction::Name("tod".to_owned()))),
             Action::Draft(DraftAction::Write("{\"ttl\":".to_owned())),
+            Action::Room(RoomAction::TypeFavourite(
+                NodeId(8001),
+                Some("Em".to_owned()),
+            )),
             Action::Seed("7".to_owned()),
         ]);
     }
     if model.path_in_sight().is_some() {
-        groups.push(vec![path::action(PathAction::Tell(
-            "Kim & <b>#1".to_owned(),
-        ))]);
+        groups.push(
+            [PathAction::Type, PathAction::Tell]
+                .map(|action| path::action(action("Kim & <b>#1".to_owned())))
+                .to_vec(),
+        );
     }
     if model.place() == Place::Write {
         let codes = [

@@ -5,8 +5,11 @@ use std::collections::BTreeSet;
 use super::browser::{Browser, Tab};
 use super::offers::{buttons, typings};
 use crate::base::rng::Stream;
-use crate::page::action::{Action, BarAction, DraftAction, FormAction, RoomAction, WriteAction};
+use crate::page::action::{
+    Action, BarAction, DraftAction, FormAction, PathAction, RoomAction, WriteAction,
+};
 use crate::page::model::Model;
+use crate::page::room_context::TypedTitles;
 use crate::page::route::Route;
 use crate::page::story::path;
 use crate::page::wins::is_of_win;
@@ -193,7 +196,7 @@ fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
     if !has_unstored_runs && !has_plans {
         same("a reload keeps what Undo does", &before.undo, &after.undo)?;
     }
-    if !has_unstored_draft {
+    if !has_unstored_draft && before.code.is_some() {
         same("a reload keeps the draft", &before.code, &after.code)?;
     }
     Ok(())
@@ -271,10 +274,11 @@ struct Sight {
     /// The link to the run and its moment. Lessons, plans and the greeting begin again.
     run: Option<String>,
     step: Option<path::Step>,
-    student: String,
+    student: Option<String>,
     /// The moves in a puzzle that is not solved yet.
     moves: Option<String>,
     undo: Option<String>,
+    /// The code in the editor, unless that is an example that was never edited.
     code: Option<String>,
 }
 
@@ -305,7 +309,10 @@ impl Sight {
                 .as_ref()
                 .map(|path| path.step)
                 .filter(|_| !model.route.is_guided()),
-            student: model.screens.homework.typed_name.clone(),
+            student: model
+                .route
+                .homework()
+                .map(|_| model.screens.homework.typed_name.clone()),
             moves: puzzle
                 .and_then(|puzzle| puzzle.play_so_far())
                 .filter(|moves| !moves.is_empty()),
@@ -314,7 +321,8 @@ impl Sight {
                 .writing
                 .open
                 .as_ref()
-                .map(|writing| writing.code().to_owned()),
+                .map(|writing| writing.code().to_owned())
+                .filter(|_| model.writing.drafts.view().is_stored),
         }
     }
 }
@@ -325,6 +333,7 @@ struct Typed {
     line: String,
     name: String,
     message: String,
+    titles: TypedTitles,
 }
 
 impl Typed {
@@ -332,6 +341,7 @@ impl Typed {
         Self {
             line: model.bar.text.clone(),
             name: model.stage.form.draft.name.clone(),
+            titles: (*model.stage.typed_titles).clone(),
             message: model.send_panel.draft.text.to_string(),
         }
     }
@@ -346,6 +356,10 @@ impl Typed {
             Action::Bar(BarAction::Type(line) | BarAction::Fill(line)) => self.line = line,
             Action::Room(RoomAction::Form(FormAction::Name(name))) => self.name = name,
             Action::Draft(DraftAction::Write(message)) => self.message = message,
+            Action::Room(RoomAction::Path(PathAction::Type(title))) => self.titles.first = title,
+            Action::Room(RoomAction::TypeFavourite(node, Some(title))) => {
+                drop(self.titles.favourites.insert(node, title))
+            }
             _ => {}
         }
         self

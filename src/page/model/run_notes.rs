@@ -1,0 +1,135 @@
+//! What a tab knows about its runs beyond their links, so that a reload, Back and *Undo* bring a run back as it was.
+
+use serde::{Deserialize, Serialize};
+
+use super::Model;
+use super::state::{Batch, Revision, StoredAt};
+use crate::page::story::path::Path;
+use crate::scenario::link::Extent;
+use crate::scenario::storage::backend::Storage;
+
+/// The key in the tab's storage, with the version of the format.
+const KEY: &str = "watercooler.run-notes.1";
+/// The most notes, and the most bytes of their links. The latest note is always kept.
+const NOTES_MAX: usize = 30;
+const LINK_BYTES_MAX: usize = 500_000;
+
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct RunNote {
+    /// The number of the room in the browser's history.
+    room: u32,
+    /// Another run has replaced this one, so the note is final.
+    is_left: bool,
+    /// Empty for the run that has only greeted the visitor, which begins again.
+    pub link: String,
+    pub stored_at: Option<StoredAt>,
+    /// The number of commands that have set the room up. *Undo* takes only later ones back.
+    pub set_up: usize,
+    /// The number of commands up to the end of those that were last entered together, and the number of those.
+    batch: Option<(usize, usize)>,
+    path: Option<Path>,
+}
+
+/// The notes of a tab, the latest first.
+#[derive(Clone, Default)]
+pub(super) struct RunNotes(Vec<RunNote>);
+
+impl RunNotes {
+    pub(super) fn read(storage: &dyn Storage) -> Self {
+        let notes = storage
+            .get(KEY)
+            .and_then(|json| serde_json::from_str(&json).ok());
+        Self(notes.unwrap_or_default())
+    }
+
+    pub(super) fn add(&mut self, note: RunNote, storage: &dyn Storage) {
+        self.0
+            .retain(|other| other.room != note.room || other.is_left && other.link != note.link);
+        self.0.truncate(NOTES_MAX - 1);
+        let mut bytes = note.link.len();
+        self.0.retain(|other| {
+            bytes += other.link.len();
+            bytes <= LINK_BYTES_MAX
+        });
+        self.0.insert(0, note);
+
+        let json =
+            serde_json::to_string(&self.0).expect("BUG: numbers and texts can always be written");
+        if storage.set(KEY, &json).is_err() {
+            // Outdated notes would bring back an older run.
+            storage.remove(KEY);
+        }
+    }
+
+    pub(super) fn of_link(&self, link: &str) -> Option<RunNote> {
+        self.0.iter().find(|note| note.link == link).cloned()
+    }
+
+    /// Returns the note on the run that a room had last.
+    pub(super) fn of_room(&self, room: u32) -> Option<RunNote> {
+        self.0.iter().find(|note| note.room == room).cloned()
+    }
+
+    pub(super) fn forget_paths(&mut self) {
+        for note in &mut self.0 {
+            note.path = None;
+        }
+    }
+}
+
+impl Model {
+    /// Returns the note on the open run, unless that is a lesson's or only stands in for one that is being opened.
+    pub(super) fn run_note(&self, is_left: bool) -> Option<RunNote> {
+        if self.mode.is_embedded || self.route.is_guided() || self.opening.is_some() {
+            return None;
+        }
+
+        let history = &self.session.history;
+        let batch = self
+            .bar
+            .together
+            .filter(|batch| batch.until.run == history.current().id);
+        Some(RunNote {
+            room: self.navigation.room,
+            is_left,
+            link: if self.is_only_greeting() {
+                String::new()
+            } else {
+                self.session.link(Extent::Moment, self.selection.node)
+            },
+            stored_at: self.stored_runs.open.clone(),
+            set_up: history.beginning().commands().len(),
+            batch: batch.map(|batch| (batch.until.commands, batch.count)),
+            path: self.story.path.clone(),
+        })
+    }
+
+    pub(super) fn note_run(&mut self, is_left: bool) {
+        if let Some(note) = self.run_note(is_left) {
+            self.run_notes.add(note, &*self.env.tab_storage());
+        }
+    }
+
+    /// Gives the run that has just been opened what its note says.
+    pub(super) fn recall_run(&mut self, note: RunNote) {
+        let run = self.session.history.current().id;
+        self.bar.together = note.batch.map(|(commands, count)| Batch {
+            until: Revision { run, commands },
+            count,
+        });
+        self.is_greeting = note.link.is_empty();
+        self.story.path = note.path;
+        self.story.teller.interrupt();
+        self.refresh();
+    }
+
+    /// Recalls the room's run, if that is the scenario as it begins, and so has no link to be opened.
+    pub(super) fn recall_fresh_run(&mut self) {
+        let note = self.run_notes.of_room(self.navigation.room);
+        if let Some(note) =
+            note.filter(|note| note.link.is_empty() || note.link == self.address_link)
+        {
+            self.recall_run(note);
+        }
+    }
+}
