@@ -194,13 +194,6 @@ test("lessons: Learn shows what is done, also at the next visit, and continues f
   await becomes(() => place(page), /^Lesson 2/);
 });
 
-test("lessons: before the answer, the one button to the playground keeps the room", async ({ newPage }) => {
-  const page = await lesson(newPage);
-  await button(page, "Open it in the playground").click();
-  await becomes(() => cards(page).count(), 20);
-  assert.equal(await isPlaying(page), false);
-});
-
 test("lessons: Page Down follows a plan through every kind of part, and the address keeps the place", async ({
   newPage,
 }) => {

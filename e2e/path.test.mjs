@@ -2,26 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import {
-  act,
-  becomes,
-  button,
-  caption,
-  card,
-  cards,
-  choose,
-  commands,
-  echo,
-  go,
-  header,
-  menu,
-  must,
-  open,
-  place,
-  run,
-  scenario,
-  speed,
-} from "./page.mjs";
+import { act, becomes, button, caption, card, go, header, menu, must, open, place, run, speed } from "./page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
@@ -68,7 +49,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     const onward = await button(page, "Share this").boundingBox();
     assert.ok(onward.y + onward.height <= page.viewportSize().height, "the end is in sight");
     await button(page, "Share this").click();
-    assert.match(await page.locator("#share-link").inputValue(), /\/\?crowd$/);
+    assert.match(await page.locator("#share-link").inputValue(), /\/\?crowd&book=Kim%20%3Cb%3E$/);
     assert.doesNotMatch(await page.getByRole("dialog").innerHTML(), /my commands|First rumor|recording/);
     await page.keyboard.press("Escape");
     await next("Learn how it works");
@@ -76,58 +57,32 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
   });
 }
 
-test("path: it belongs to the bare address, stays closed, and Help brings it back", async ({ newPage, site }) => {
-  const page = await open(newPage);
-  const count = () => page.locator(".headline, .path-steps").count();
-  const arrive = async () => {
-    await page.goto(site.url);
-    await cards(page).first().waitFor();
-  };
-  assert.equal(await count(), 0);
-
-  await arrive();
+test("path: typed titles outlast their fields, the steps a reload, and Help brings them back", async ({ newPage }) => {
+  const page = await open(newPage, { path: "", reducedMotion: "reduce" });
+  const favourite = page.getByRole("textbox", { name: "Favourite book of grace" });
   await title(page).fill("Half a ti");
-  await button(page, "Freeze all").click();
-  await button(page, "Begin again").click();
-  assert.equal(await title(page).inputValue(), "Half a ti");
-  await button(page, "3 Grow it").click();
-  await becomes(() => caption(page), /^Now there are 60 people/);
-  await button(page, "2 Block it").click();
-  await becomes(() => caption(page), /^Keep Ada's next book from Barbara/);
-  assert.match(await page.locator(".caption ul").innerText(), /Undo brings the large one back/);
-  await go(page, "Learn");
-  await button(page, "Begin with lesson 1").click();
+  await card(page, "grace").locator(".changes").click();
+  await favourite.fill("Em");
+
+  await go(page, "Check");
   await go(page, "Playground");
-  await becomes(count, 2);
+  assert.deepEqual([await title(page).inputValue(), await favourite.inputValue()], ["Half a ti", "Em"]);
+  await favourite.press("Escape");
+  await button(page, "Knowledge").click();
+  await button(page, "Room").click();
+  assert.equal(await favourite.count(), 0);
+
+  await must(page, "new 1");
+  assert.ok(await page.locator(".path-field label").isVisible());
+  await button(page, "2 Block it").click();
+  await page.reload();
+  await becomes(() => caption(page), /^Keep Ada's next book from /);
 
   await button(page, "Close the four steps").click();
-  await becomes(count, 0);
-  await arrive();
-  assert.equal(await count(), 0);
-
-  await scenario(page, "Fifty people");
+  assert.equal(await page.locator(".headline, .path-steps").count(), 0);
   await header(page, "Help");
   await button(page, "Bring back the four steps").click();
-  await becomes(count, 2);
-  await becomes(() => cards(page).count(), 5);
-  await arrive();
-  assert.equal(await count(), 2);
-});
-
-test("path: a button that grows the room raises the TTL and says so, and a typed line does not", async ({
-  newPage,
-}) => {
-  const page = await open(newPage);
-  const notes = page.locator(".caption ul");
-
-  await choose(page, "Everyone", "Add twelve nodes");
-  await becomes(() => notes.innerText(), /^A TTL of 4 would not reach everyone, so it is now \d+\.$/);
-  assert.match(await echo(page), /^watercooler new 12: .*; with set ttl \d+$/);
-
-  await button(page, "Undo").click();
-  await becomes(() => cards(page).count(), 5);
-  await must(page, "new 12");
-  assert.doesNotMatch((await commands(page))[1], /ttl/);
+  await page.locator(".path-steps").waitFor();
 });
 
 test("path: the menu of scenarios and the table of knowledge need no scrolling", async ({ newPage }) => {

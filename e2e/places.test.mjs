@@ -87,20 +87,6 @@ test("places: a chosen scenario has an entry, and Back returns to the room as it
   assert.equal(await fingerprint(page), own);
 });
 
-test("places: Write opens with the room, unless its address names a view", async ({ newPage }) => {
-  const page = await open(newPage);
-  // The second time, the editor has been open before.
-  for (const name of ["Spread", "Messages"]) {
-    await view(page, name);
-    await go(page, "Write");
-    assert.equal(await shownView(page), "Room");
-    await go(page, "Playground");
-  }
-
-  const named = await open(newPage, { path: "?write&view=curves" });
-  assert.equal(await shownView(named), "Spread");
-});
-
 test("places: a run waits while it is out of sight, and keys leave it alone", async ({ newPage }) => {
   const page = await open(newPage, { path: "" });
   await go(page, "Learn");

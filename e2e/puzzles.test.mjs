@@ -72,30 +72,6 @@ test.inBothBuilds(
   },
 );
 
-test("puzzles: moves outlast a reload and a visit to the list, and watched ones earn nothing", async ({ newPage }) => {
-  const page = await puzzle(newPage, "?lesson=shortcut");
-  await page.mouse.click(...(await point(page, GRACE)));
-  await action(page, "Link to…").click();
-  await page.mouse.click(...(await point(page, FRANCES)));
-  await says(page, /^You linked Grace and Frances\./);
-
-  await page.reload();
-  await says(page, /^You linked Grace and Frances\./);
-  await go(page, "Learn");
-  await page.goBack();
-  await says(page, /^You linked Grace and Frances\./);
-  await button(page, "Undo").click();
-  await becomes(() => button(page, "Undo").isDisabled(), true);
-
-  const watcher = await puzzle(newPage, "?lesson=narrow&moves=1.8006_1.8007");
-  await button(watcher, "Play on").click();
-  await watcher.locator(".puzzle-caption.won").waitFor();
-  await go(watcher, "Learn");
-  assert.equal(await watcher.locator(".gallery .done").count(), 0);
-  await watcher.getByRole("button", { name: /The narrow place/ }).click();
-  await watcher.locator(".puzzle-caption:not(.won)").waitFor();
-});
-
 test("puzzles: a finger adds a link on a phone", async ({ newPage }) => {
   const page = await puzzle(newPage, "?lesson=shortcut", PHONE);
   await page.touchscreen.tap(...(await point(page, GRACE)));

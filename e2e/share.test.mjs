@@ -26,7 +26,6 @@ import {
   seek,
   speed,
   step,
-  sweepOver,
   tab,
 } from "./page.mjs";
 
@@ -211,17 +210,6 @@ test("share: a run that is playing is stored after a command, and survives a rel
   await becomes(() => card(page, "zoe").count(), 1);
   assert.equal(await card(page, "jimmy").count(), 1);
   assert.ok((await milliseconds(page)) >= before);
-});
-
-test("share: the link has the sweep that is on the screen", async ({ newPage }) => {
-  const page = await open(newPage);
-  await sweepOver(page, "ttl 1..2, seeds 2");
-  await button(page, "Share").click();
-  const address = await page.getByLabel("Link", { exact: true }).inputValue();
-  await page.goto("about:blank");
-  await page.goto(address);
-  const sweep = page.getByRole("main", { name: "Try many settings" });
-  await becomes(() => sweep.getByRole("textbox").first().inputValue(), /^ttl 1.*seeds 2/);
 });
 
 test("share: a bad link is reported, and later links open in the same page", async ({ newPage }) => {
@@ -413,28 +401,6 @@ test("share: the next visit offers to continue the last run", async ({ newPage, 
   await page.goto(`${site.url}#${GOOD}`);
   await becomes(() => clock(page), "5.000 s");
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
-});
-
-test("share: a damaged stored run is reported and deleted", async ({ newPage, site }) => {
-  // An init script would store the run again after the page has deleted it.
-  const page = await newPage({ path: "boot.js", allow: [/favicon/] });
-  await page.waitForLoadState();
-  await page.evaluate(
-    ([key, value]) => localStorage.setItem(key, value),
-    [KEPT, JSON.stringify({ version: 1, link: '<img src=x onerror="window.pwned=1">' })],
-  );
-  await page.goto(site.url);
-  await page.locator("#app > .app").waitFor();
-  await becomes(
-    () => page.locator("#echo.refused").innerText(),
-    /^the last run stored in this browser cannot be opened: .+; it was deleted$/,
-  );
-  assert.ok((await echo(page)).length < 300, await echo(page));
-  assert.equal(await kept(page), null);
-  assert.match(await caption(page), /^Give Ada your favourite book/);
-  assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
-  await run(page, "3s");
-  assert.equal(await page.evaluate(() => window.pwned), undefined);
 });
 
 test("share: the page works without storage, clipboard and history", async ({ newPage }) => {

@@ -1,4 +1,4 @@
-// Planned commands, and going back to the previous run.
+// Planned commands.
 
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
@@ -17,8 +17,6 @@ import {
   open,
   run,
   runName,
-  runs,
-  scenario,
   tab,
 } from "./page.mjs";
 
@@ -107,58 +105,4 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   await becomes(() => planned(other), ["heal"]);
   await run(other, "10s");
   assert.deepEqual((await commands(other)).slice(0, 3), DEMONSTRATION.toReversed());
-});
-
-test("timetable: Undo restores the previous run, also after a reload", async ({ newPage }) => {
-  const page = await open(newPage);
-  await run(page, "9s");
-  await must(page, "freeze grace");
-  const print = await fingerprint(page);
-  for (const leave of [
-    () => button(page, "Begin again").click(),
-    () => choose(page, "Run", "Random seed"),
-    () => scenario(page, "Lossy room"),
-  ]) {
-    await leave();
-    await becomes(() => clock(page), "0.000 s");
-    await becomes(() => echo(page), /; Undo brings back the previous run$/);
-    await button(page, "Undo").click();
-    await becomes(() => clock(page), "9.000 s");
-    assert.equal(await fingerprint(page), print);
-    await becomes(() => echo(page), /^went back to: First rumor/);
-    await becomes(() => linesOf(page.url())[2], /^9s/, "a reload now would open it");
-  }
-  await scenario(page, "Lossy room");
-  await becomes(() => new URL(page.url()).searchParams.get("scenario"), "lossy-room");
-  await page.reload();
-  await page.locator("#app > .app").waitFor();
-  await becomes(() => page.locator(".run-title").innerText(), "Lossy room");
-  await button(page, "Undo").click();
-  await becomes(() => clock(page), "9.000 s");
-  assert.equal(await fingerprint(page), print);
-  // The list offers the run as well, even after other runs.
-  await scenario(page, "Fifty people");
-  await run(page, "1s");
-  const panel = await runs(page);
-  await panel.getByRole("button", { name: "Bring back First rumor, 9.0 s" }).first().click();
-  await becomes(() => clock(page), "9.000 s");
-  assert.equal(await fingerprint(page), print);
-});
-
-test("timetable: two pages store a run each", async ({ newPage, site }) => {
-  const page = await open(newPage);
-  await run(page, "7s");
-  const second = await page.context().newPage();
-  await second.goto(`${site.url}?explore`);
-  await second.locator("#app > .app").waitFor();
-  await run(second, "3s");
-  const labels = () =>
-    page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("watercooler.run")).length);
-  await becomes(labels, 2);
-  await run(page, "1s");
-  await run(second, "1s");
-  await becomes(labels, 2);
-  await scenario(second, "Lossy room");
-  await button(second, "Undo").click();
-  await becomes(() => clock(second), "4.000 s", "Undo restores this page's own run");
 });

@@ -1,4 +1,4 @@
-//! The actions of the page as data: components send them, the app carries them out.
+//! The actions of the page as data: components send them, the model carries them out.
 //!
 //! Everything that changes the run is a line of the command language ([`Action::Command`]); the rest is about time and the display.
 

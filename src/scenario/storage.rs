@@ -1,7 +1,7 @@
 //! Runs saved in the browser's storage: the last one of every visit, and those that were left for another.
 //!
 //! Each has its own key in the storage, so that two pages open at once never overwrite each other's runs. The storage is untrusted
-//! input. Pure: the app reads and writes the storage.
+//! input. Pure: the model reads and writes the storage.
 
 use serde::{Deserialize, Serialize};
 

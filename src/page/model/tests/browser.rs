@@ -48,7 +48,6 @@ impl Browser {
             window,
             now_ms: 0.0,
             settles_ms: None,
-            downloads: Vec::new(),
         };
         tab.carry_out();
         tab.rest();
@@ -112,8 +111,6 @@ pub(crate) struct Tab {
     /// The time of the latest frame.
     pub now_ms: f64,
     settles_ms: Option<f64>,
-    /// The texts of the files that were saved.
-    pub downloads: Vec<String>,
 }
 
 impl Tab {
@@ -236,11 +233,7 @@ impl Tab {
                 Effect::SettleAfter(ms) => {
                     self.settles_ms = ms.map(|ms| self.now_ms + f64::from(ms))
                 }
-                Effect::Download { name, text, .. }
-                | Effect::DownloadPng {
-                    name, svg: text, ..
-                } => {
-                    self.downloads.push(text);
+                Effect::Download { name, .. } | Effect::DownloadPng { name, .. } => {
                     self.send(Event::Saved(name, Ok(())));
                 }
                 Effect::Copy(_) => self.send(Event::Copied(true)),

@@ -1,5 +1,6 @@
 //! What a visitor can press and type on the screen that the model shows. Each function returns groups of actions that belong together.
 
+use super::scenario;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::{
@@ -11,7 +12,6 @@ use crate::page::route::Route;
 use crate::page::story::path::{self, Step};
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
-use crate::scenario::file::SCENARIOS;
 use crate::scenario::link::Extent;
 
 /// Small rooms of several kinds.
@@ -193,15 +193,7 @@ fn of_time(model: &Model) -> Vec<Action> {
 }
 
 fn of_room(model: &Model) -> Vec<Action> {
-    let index = |slug| {
-        SCENARIOS
-            .iter()
-            .position(|scenario| scenario.slug == slug)
-            .expect(slug)
-    };
-    let mut actions = SCENARIO_SLUGS
-        .map(|slug| Action::Scenario(index(slug)))
-        .to_vec();
+    let mut actions = SCENARIO_SLUGS.map(scenario).to_vec();
     actions.extend([View::Both, View::Matrix, View::Lanes, View::Tree].map(Action::View));
     actions.extend([PathAction::Open, PathAction::Close].map(path::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));

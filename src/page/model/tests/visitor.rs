@@ -175,7 +175,11 @@ fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
     // docs/page.md has these exceptions.
     let has_unstored_runs = is_storage_full || tab.model.stored_runs.is_refused();
-    let has_plans = tab.model.session.history.current().last_plan().is_some();
+    let run = tab.model.session.history.current();
+    let is_by_scenario = |index| run.command_source(index) == "The scenario";
+    let mut later =
+        tab.model.session.history.beginning().commands().len()..run.live().commands().len();
+    let has_timetable = run.left() > 0 || later.any(is_by_scenario);
     let has_unstored_draft = tab.model.has_something_to_lose();
 
     tab.reload();
@@ -193,7 +197,7 @@ fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
         &before.moves,
         &after.moves,
     )?;
-    if !has_unstored_runs && !has_plans {
+    if !has_unstored_runs && !has_timetable {
         same("a reload keeps what Undo does", &before.undo, &after.undo)?;
     }
     if !has_unstored_draft && before.code.is_some() {

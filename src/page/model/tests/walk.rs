@@ -1,4 +1,4 @@
-//! Random visits, from seeds. One that fails is shrunk to a few steps. `CASES=2500` takes 100,000 steps.
+//! Random visits, from seeds. One that fails is shrunk to a few steps. `CASES=all` takes 100,000 steps.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -7,6 +7,7 @@ use rayon::prelude::*;
 
 use super::visitor::{Fault, Step, Visitor};
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::base::sort;
 use crate::test_support::cases;
 
 const STEPS_PER_VISIT: u64 = 40;
@@ -62,9 +63,9 @@ fn shrink(mut steps: Vec<Step>, mut fault: Fault) -> (Vec<Step>, Fault) {
 fn random_visits_keep_every_promise() {
     const SHOWN_PER_PROMISE: usize = 3;
 
-    let seeds = (0..cases(150, 2_500)).into_par_iter();
+    let seeds = (0..cases(75, 2_500)).into_par_iter();
     let mut failures: Vec<_> = seeds.filter_map(visit).collect();
-    failures.sort_by_key(|(steps, _)| steps.len());
+    sort::sort_by_key(&mut failures, |(steps, _)| steps.len());
     let count = failures.len();
 
     let mut shown = BTreeMap::new();

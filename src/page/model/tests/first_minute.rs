@@ -1,0 +1,133 @@
+//! Tests of the first minute, as it meets reloads, Undo and other places.
+
+use super::browser::{BASE, Browser, Tab};
+use super::{UNDO, caption, open, scenario};
+use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place};
+use crate::page::story::path::{self, Step};
+use crate::scenario::link::Extent;
+
+fn tell(title: &str) -> Action {
+    path::action(PathAction::Tell(title.to_owned()))
+}
+
+fn step(tab: &Tab) -> Option<Step> {
+    tab.model.path_in_sight().map(|path| path.step)
+}
+
+#[test]
+fn a_reload_keeps_the_steps_and_the_task_of_the_first_minute() {
+    let mut tab = open("");
+    tab.act(tell("Kim"));
+    tab.wait(2_000);
+    tab.act(Step::Block.action());
+
+    tab.reload();
+    assert_eq!(step(&tab), Some(Step::Block));
+    assert!(
+        caption(&tab).starts_with("Keep Ada's next book from Barbara."),
+        "{}",
+        caption(&tab)
+    );
+    assert_eq!(tab.model.story.path.unwrap().title(), "Kim");
+}
+
+#[test]
+fn undo_brings_the_large_room_back_with_its_steps() {
+    let mut tab = open("");
+    tab.act(Step::Grow.action());
+    tab.act(Step::Block.action());
+
+    tab.act(UNDO);
+    assert_eq!(
+        (step(&tab), tab.model.snapshot.nodes.len()),
+        (Some(Step::Grow), 60)
+    );
+}
+
+#[test]
+fn the_crowd_keeps_the_visitors_book_in_its_address() {
+    const TITLE: &str = "Kim & <b>#1 100%25 é?";
+    let mut tab = open("");
+    tab.act(tell(TITLE));
+    tab.act(Step::Crowd.action());
+
+    assert!(tab.back() && tab.forward());
+    assert_eq!(tab.model.crowd_book(), Some(TITLE));
+    assert!(tab.model.is_on_last_step());
+
+    tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
+    let guest = open(
+        tab.model
+            .overlays
+            .shared
+            .address
+            .strip_prefix(BASE)
+            .unwrap(),
+    );
+    assert_eq!(guest.model.crowd_book(), Some(TITLE));
+    assert!(
+        !guest.model.is_on_last_step(),
+        "a guest has not taken the other steps"
+    );
+}
+
+#[test]
+fn the_first_step_keeps_its_instruction_beside_another_command() {
+    let mut tab = open("");
+    tab.give("new 1");
+
+    let story = tab.model.story.teller.shown().unwrap();
+    assert!(story.lead.starts_with("You added "), "{}", story.lead);
+    assert_eq!(
+        story.aside,
+        "Give Ada your favourite book, and watch it spread."
+    );
+}
+
+#[test]
+fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
+    let browser = Browser::default();
+    assert_eq!(step(&browser.open("?explore")), None);
+
+    let mut tab = browser.open("");
+    tab.act(Action::Reset);
+    tab.act(Action::Lesson(LessonAction::Open(0)));
+    tab.act(Action::Go(Place::Playground));
+    assert_eq!(step(&tab), Some(Step::Spread));
+
+    tab.act(Step::Grow.action());
+    tab.act(Step::Block.action());
+    tab.act(path::action(PathAction::Close));
+    tab.act(UNDO);
+    assert_eq!((step(&tab), step(&browser.open(""))), (None, None));
+
+    tab.act(scenario("fifty-people"));
+    tab.act(path::action(PathAction::Open));
+    assert_eq!(
+        (step(&tab), tab.model.snapshot.nodes.len()),
+        (Some(Step::Spread), 5)
+    );
+    assert_eq!(step(&browser.open("")), Some(Step::Spread));
+}
+
+#[test]
+fn a_reload_elsewhere_keeps_the_greeting_for_the_way_back() {
+    let mut tab = open("");
+    tab.act(Action::Go(Place::Learn));
+
+    tab.reload();
+    assert!(!tab.model.session.is_moving(), "the room is out of sight");
+    tab.back();
+    assert_eq!(step(&tab), Some(Step::Spread));
+}
+
+#[test]
+fn a_command_that_was_undone_in_the_greeting_stays_undone() {
+    let mut tab = open("");
+    tab.give("new 1");
+    tab.wait(1_000);
+    tab.act(UNDO);
+
+    tab.reload();
+    assert_eq!(tab.model.snapshot.nodes.len(), 5);
+}

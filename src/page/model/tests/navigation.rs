@@ -1,0 +1,185 @@
+//! Tests of going from screen to screen, and of Back and Forward.
+
+use super::browser::Browser;
+use super::{open, scenario, status};
+use crate::page::action::{
+    Action, Dialog, HomeworkAction, LessonAction, Place, RoomAction, TimeAction, View,
+};
+use crate::page::lesson::progress;
+use crate::page::room::following::Choice;
+use crate::scenario::link::Extent;
+use crate::simulation::Status;
+
+const HOMEWORK: &str = "?lesson=bridge,narrow&homework=week-3";
+
+#[test]
+fn a_message_closes_with_its_screen() {
+    let mut tab = open("?check");
+    tab.act(Action::Go(Place::Playground));
+    tab.give("run 5s");
+    tab.act(Action::Catch(Some(1)));
+    assert!(tab.model.overlays.message.is_some());
+
+    tab.back();
+    assert_eq!(
+        (tab.model.place(), tab.model.overlays.message.is_some()),
+        (Place::Check, false)
+    );
+}
+
+#[test]
+fn a_tab_keeps_its_student_and_their_room() {
+    let name = |name: &str| Action::Homework(HomeworkAction::Name(name.to_owned()));
+    let browser = Browser::default();
+    let mut first = browser.open(HOMEWORK);
+    first.act(name("Ann"));
+    let mut second = browser.open(HOMEWORK);
+    second.act(Action::Homework(HomeworkAction::Play(0)));
+    let room = second.model.puzzle_room().unwrap();
+
+    first.act(name("Cyd"));
+    second.reload();
+    assert_eq!(
+        (
+            &*second.model.screens.homework.typed_name,
+            second.model.puzzle_room()
+        ),
+        ("Ann", Some(room))
+    );
+}
+
+#[test]
+fn a_room_that_was_left_at_once_keeps_its_last_command() {
+    let mut tab = open("?explore");
+    tab.act(scenario("fifty-people"));
+    tab.back();
+    tab.give("kill 8003");
+    tab.forward();
+
+    tab.reload();
+    tab.back();
+    assert_eq!(
+        (tab.model.snapshot.nodes.len(), status(&tab, 8003)),
+        (5, Status::Dead)
+    );
+}
+
+#[test]
+fn back_follows_the_book_that_was_followed() {
+    let mut tab = open("?explore");
+    let grace = tab.model.snapshot.nodes[1].id;
+    tab.act(Action::Room(RoomAction::Follow {
+        holder: grace,
+        origin: grace,
+    }));
+    let followed = tab.model.story.room.follow_choice;
+    assert!(matches!(followed, Choice::News(_)));
+
+    tab.act(scenario("fifty-people"));
+    tab.back();
+    assert_eq!(tab.model.story.room.follow_choice, followed);
+}
+
+#[test]
+fn the_older_link_of_an_entry_does_not_replace_its_room() {
+    let mut tab = open("?scenario=lossy-room");
+    tab.give("kill 8002");
+    tab.wait(1_000);
+    tab.act(scenario("lossy-room"));
+    tab.back();
+    tab.give("kill 8003");
+    tab.forward();
+
+    tab.reload();
+    tab.back();
+    assert_eq!(
+        [8002, 8003].map(|port| status(&tab, port)),
+        [Status::Dead; 2]
+    );
+}
+
+#[test]
+fn back_finds_the_run_after_a_reload_in_a_lesson() {
+    let mut tab = open("?explore");
+    tab.give("kill 8003");
+    tab.act(Action::Lesson(LessonAction::Open(0)));
+
+    tab.reload();
+    tab.back();
+    assert_eq!(
+        (tab.model.place(), status(&tab, 8003)),
+        (Place::Playground, Status::Dead)
+    );
+}
+
+#[test]
+fn a_run_plays_on_after_back_has_closed_the_dialog_that_paused_it() {
+    let mut tab = open("?check");
+    tab.act(Action::Go(Place::Playground));
+    tab.act(Action::Time(TimeAction::Play));
+    tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
+
+    tab.back();
+    tab.forward();
+    assert!(tab.model.session.is_moving() && !tab.model.overlays.plays_on);
+}
+
+#[test]
+fn write_opens_with_the_room_unless_its_address_names_a_view() {
+    let mut tab = open("?explore");
+    // The second time, the editor has been open before.
+    for view in [View::Curves, View::Lanes] {
+        tab.act(Action::View(view));
+        tab.act(Action::Go(Place::Write));
+        assert_eq!(tab.model.stage.view, View::Both);
+        tab.act(Action::Go(Place::Playground));
+    }
+
+    assert_eq!(open("?write&view=curves").model.stage.view, View::Curves);
+}
+
+#[test]
+fn a_lesson_that_is_left_for_the_playground_keeps_its_room_also_after_a_reload() {
+    let mut tab = open("?lesson=gossip");
+    tab.act(Action::Lesson(LessonAction::Leave));
+    assert_eq!(
+        (
+            tab.model.snapshot.nodes.len(),
+            tab.model.session.is_moving()
+        ),
+        (20, false)
+    );
+
+    tab.reload();
+    assert_eq!(tab.model.snapshot.nodes.len(), 20);
+}
+
+#[test]
+fn the_moves_of_a_puzzle_outlast_a_reload_and_a_visit_to_the_list() {
+    let mut tab = open("?lesson=shortcut");
+    tab.act(Action::Lesson(LessonAction::Move(0)));
+    let made = tab.model.lesson.puzzle_view.clone();
+    assert!(made.can_undo);
+
+    tab.reload();
+    assert_eq!(tab.model.lesson.puzzle_view, made);
+    tab.act(Action::Go(Place::Learn));
+    tab.back();
+    assert_eq!(tab.model.lesson.puzzle_view, made);
+    tab.act(Action::Time(TimeAction::Undo));
+    assert!(!tab.model.lesson.puzzle_view.can_undo);
+}
+
+#[test]
+fn moves_that_were_only_watched_earn_nothing() {
+    let browser = Browser::default();
+    let mut tab = browser.open("?lesson=narrow&moves=1.8006_1.8007");
+    tab.act(Action::Lesson(LessonAction::Next));
+    tab.wait(30_000);
+    assert!(tab.model.lesson.puzzle_view.is_won);
+
+    tab.act(Action::Go(Place::Learn));
+    assert_eq!(progress::finished(&browser.storage), [""]);
+    tab.back();
+    assert!(!tab.model.lesson.puzzle_view.is_won);
+}

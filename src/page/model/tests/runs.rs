@@ -1,0 +1,178 @@
+//! Tests of the playground's runs: commands, Undo, links and the browser's storage.
+
+use super::browser::{BASE, Browser, Tab};
+use super::{UNDO, caption, open, scenario, status};
+use crate::page::action::{Action, Dialog, RunAction};
+use crate::scenario::link::Extent;
+use crate::scenario::storage::PREFIX;
+use crate::scenario::storage::backend::Storage as _;
+use crate::simulation::Status;
+
+fn echo(tab: &Tab) -> String {
+    tab.model.bar.echo.text().to_string()
+}
+
+fn link(tab: &Tab) -> String {
+    tab.model.session.link(Extent::Moment, None)
+}
+
+#[test]
+fn undo_after_a_reload_takes_the_last_command_back() {
+    let mut tab = open("?explore");
+    tab.give("book ada One");
+    tab.act(scenario("fifty-people"));
+    tab.give("kill 8003");
+
+    tab.reload();
+    assert_eq!(status(&tab, 8003), Status::Dead);
+    tab.act(UNDO);
+    assert_eq!(
+        (tab.model.snapshot.nodes.len(), status(&tab, 8003)),
+        (50, Status::Up)
+    );
+}
+
+#[test]
+fn commands_that_were_entered_together_are_undone_together_after_a_reload_and_after_back() {
+    for leaves_room in [false, true] {
+        let mut tab = open("?explore");
+        tab.give("kill 8002; kill 8003");
+        if leaves_room {
+            tab.act(scenario("lossy-room"));
+            tab.give("kill 8002; kill 8003; kill 8004");
+            tab.back();
+        } else {
+            tab.reload();
+        }
+
+        tab.act(UNDO);
+        assert_eq!([8002, 8003].map(|port| status(&tab, port)), [Status::Up; 2]);
+    }
+}
+
+#[test]
+fn undo_brings_the_previous_run_back_also_after_a_reload() {
+    let mut tab = open("?explore");
+    tab.give("run 9s; freeze grace");
+    let own = link(&tab);
+
+    for leave in [Action::Reset, Action::FreshSeed, scenario("lossy-room")] {
+        tab.act(leave);
+        assert!(
+            echo(&tab).ends_with("; Undo brings back the previous run"),
+            "{}",
+            echo(&tab)
+        );
+        tab.act(UNDO);
+        assert!(
+            echo(&tab).starts_with("went back to: First rumor"),
+            "{}",
+            echo(&tab)
+        );
+        assert_eq!(link(&tab), own);
+    }
+
+    tab.act(scenario("lossy-room"));
+    tab.reload();
+    assert_eq!(tab.model.session.title, "Lossy room");
+    tab.act(UNDO);
+    assert_eq!(link(&tab), own);
+
+    tab.act(scenario("fifty-people"));
+    tab.give("run 1s");
+    let (key, _) = tab
+        .model
+        .stored_runs
+        .others()
+        .find(|(_, label)| label == "First rumor, 9.0 s")
+        .unwrap();
+    tab.act(Action::Runs(RunAction::BringBack(key)));
+    assert_eq!(link(&tab), own);
+}
+
+#[test]
+fn a_reload_at_once_keeps_another_seed() {
+    let mut tab = open("?explore");
+    tab.act(Action::Seed("7".to_owned()));
+
+    tab.reload();
+    assert_eq!(tab.model.session.seed().0, 7);
+}
+
+#[test]
+fn two_tabs_store_a_run_each() {
+    let browser = Browser::default();
+    let mut tabs = [browser.open("?explore"), browser.open("?explore")];
+    for (index, line) in [(0, "run 7s"), (1, "run 3s"), (1, "run 1s"), (0, "run 1s")] {
+        tabs[index].give(line);
+        tabs[index].wait(1_000);
+    }
+    assert_eq!(browser.storage.keys(PREFIX).unwrap().len(), 2);
+
+    let own = link(&tabs[1]);
+    tabs[1].act(scenario("lossy-room"));
+    tabs[1].act(UNDO);
+    assert_eq!(link(&tabs[1]), own);
+}
+
+#[test]
+fn a_damaged_stored_run_is_reported_and_deleted() {
+    let browser = Browser::default();
+    browser
+        .storage
+        .set(PREFIX, r#"{"version": 1, "link": "<img src=x>"}"#)
+        .unwrap();
+
+    let tab = browser.open("");
+    let refusal = tab.model.bar.echo.refused().unwrap();
+    assert!(
+        refusal.starts_with("the last run stored in this browser cannot be opened: ")
+            && refusal.ends_with("; it was deleted")
+    );
+    assert_eq!(
+        (browser.storage.get(PREFIX), &tab.model.last_run_offer),
+        (None, &None)
+    );
+    assert!(caption(&tab).starts_with("Give Ada your favourite book"));
+}
+
+#[test]
+fn the_link_has_the_sweep_that_is_on_the_screen() {
+    let mut tab = open("?explore");
+    tab.give("sweep ttl 1..2, seeds 2");
+    tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
+
+    let guest = open(
+        tab.model
+            .overlays
+            .shared
+            .address
+            .strip_prefix(BASE)
+            .unwrap(),
+    );
+    assert!(guest.model.sweep_in_sight().is_some());
+    assert_eq!(guest.model.sweep_in_sight(), tab.model.sweep_in_sight());
+}
+
+#[test]
+fn a_button_that_grows_the_room_raises_the_ttl_and_says_so_and_a_typed_line_does_not() {
+    let ttl = |tab: &Tab| tab.model.session.run().settings().ttl();
+    let mut tab = open("?explore");
+
+    tab.act(Action::Command("new 12".to_owned()));
+    let note = format!(
+        "A TTL of 4 would not reach everyone, so it is now {}.",
+        ttl(&tab)
+    );
+    assert_eq!(tab.model.caption_with_notes().notes, [note]);
+    assert!(
+        echo(&tab).ends_with(&format!("; with set ttl {}", ttl(&tab))),
+        "{}",
+        echo(&tab)
+    );
+
+    tab.act(UNDO);
+    assert_eq!((tab.model.snapshot.nodes.len(), ttl(&tab)), (5, 4));
+    tab.give("new 12");
+    assert_eq!(ttl(&tab), 4);
+}
