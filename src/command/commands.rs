@@ -394,7 +394,6 @@ impl Command {
     }
 
     /// Describes the command as one that is planned for later.
-    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn planned_meaning(&self) -> String {
         match self {
             Self::Nemesis(nemesis) => nemesis.meaning_from("then"),
