@@ -172,7 +172,7 @@ impl App {
         match effect {
             Effect::Focus(id) => browser::focus(id),
             Effect::Restyle => {
-                browser::restyle(&self.model.appearance, self.model.mode.is_presenting)
+                browser::restyle(&self.model.appearance, self.model.mode.is_presenting);
             }
             Effect::ReplaceLink(link) => browser::write_hash(&link),
             Effect::PushEntry { query, link } => {
@@ -198,7 +198,7 @@ impl App {
                 });
             }
             Effect::Copy(text) => browser::copy(&text, move |is_done| {
-                link.send_message(Msg::Copied(is_done))
+                link.send_message(Msg::Copied(is_done));
             }),
             Effect::AskForFile => browser::click("open-file"),
             Effect::LoadEditor => browser::load_editor(),

@@ -74,6 +74,8 @@ pub struct Run {
     plans: Vec<(u64, TimedCommand)>,
     /// The commands that it was restarted with.
     varied: Varied,
+    /// It was opened, but its commands are those that the user has given before.
+    is_own: bool,
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
@@ -234,14 +236,16 @@ impl Run {
         };
         if self.live.is_by_file(place) {
             "The scenario"
-        } else if self.recorded_end().is_some()
-            && self.live.planned(place).is_some()
-            && !is_planned()
-        {
+        } else if self.is_foreign() && self.live.planned(place).is_some() && !is_planned() {
             "The recording"
         } else {
             YOU
         }
+    }
+
+    /// Returns whether it was opened from a link or a file, and not brought back for its user.
+    pub(crate) fn is_foreign(&self) -> bool {
+        self.recorded_end().is_some() && !self.is_own
     }
 
     /// Returns the commands given by hand after the first `given`, each moved to the end of its instant.
@@ -306,6 +310,7 @@ impl History {
             given_before,
             plans: Vec::new(),
             varied: Varied::default(),
+            is_own: false,
         };
         Self::of(run, 1)
     }
@@ -427,6 +432,11 @@ impl History {
             None => self.current().live.next_at(),
             Some(past) => Some(past.next_at().unwrap_or(self.live_at()).min(self.live_at())),
         }
+    }
+
+    /// Takes the commands of the opened run for the user's own, as after a reload.
+    pub(crate) fn mark_as_own(&mut self) {
+        self.current_mut().is_own = true;
     }
 
     /// Returns whether the user has given the current run no command.

@@ -147,7 +147,7 @@ impl Model {
                 display,
                 ..Appearance::default()
             },
-            navigation: navigation::Navigation::new(&*env, &address.route),
+            navigation: navigation::Navigation::new(&*env),
             address_link: String::new(),
             screens: Screens::new(&*env),
             lesson: LessonState::default(),
@@ -198,13 +198,28 @@ impl Model {
             .push(Effect::KeepForCrash(self.address_link.clone()));
         self.story.room.has_inspector = self.has_inspector();
         self.note_entry(self.env.location().query);
+        self.open_waiting_link();
     }
 
     /// Opens what the address names at the start, and plays the room if it is to play.
     fn open_first_address(&mut self, mut address: Address, hash: &str) {
         let (mode, is_clean) = (self.mode, self.env.visit() == Visit::Clean);
+        // The address of a lesson has no link to the playground's run, and neither has that of a very long run.
+        if hash.is_empty() && !is_clean {
+            let note = self.run_notes.of_room(self.navigation.room);
+            let link = note.map(|note| note.link);
+            self.navigation.waiting_link = link.filter(|link| {
+                address.route.is_guided() || !["", &self.address_link].contains(&&**link)
+            });
+        }
+
         // A link to a run or to a scenario is not the place to offer another run.
-        if !mode.is_embedded && hash.is_empty() && address.scenario.is_none() && !is_clean {
+        if !mode.is_embedded
+            && hash.is_empty()
+            && address.scenario.is_none()
+            && !is_clean
+            && self.navigation.waiting_link.is_none()
+        {
             self.offer_last_run();
             self.refresh_words();
         }
@@ -229,9 +244,10 @@ impl Model {
         }
 
         self.apply_display();
-        self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean;
+        let is_waiting = self.navigation.waiting_link.is_some();
+        self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean && !is_waiting;
         self.offer_path();
-        if is_first_run && !is_clean {
+        if is_first_run && !is_clean && !is_waiting {
             self.recall_fresh_run();
         }
         if self.story.path.is_some() {
@@ -260,6 +276,7 @@ impl Model {
         }
         self.story.room.has_inspector = self.has_inspector();
         self.add_entry();
+        self.open_waiting_link();
         if has_changed && (!is_frame || !self.session.is_moving()) {
             self.schedule_settling();
         }

@@ -276,6 +276,7 @@ impl History {
             given_before: self.current().given_before,
             plans: self.current().plans.clone(),
             varied: varied.unwrap_or_default(),
+            is_own: self.current().is_own,
             live,
         };
         self.runs.push(run);

@@ -1,10 +1,12 @@
 //! The things that a user chooses among: views, tabs, themes, dialogs and kinds of files.
 
+use serde::{Deserialize, Serialize};
+
 use crate::display::chart::Chart;
 use crate::scenario::link::Extent;
 
 /// The views of the stage.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub enum View {
     /// The cards and the picture, side by side.
     #[default]

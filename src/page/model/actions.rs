@@ -164,19 +164,19 @@ impl Model {
             Action::Log(action) => self.act_on_log(action),
             Action::Draft(action) => self.act_on_draft(action),
             Action::Papers(action) => {
-                self.with_screens(|screens, cx| screens.experiments.update_papers(action, cx))
+                self.with_screens(|screens, cx| screens.experiments.update_papers(action, cx));
             }
             Action::Contest(action) => {
-                self.with_screens(|screens, cx| screens.experiments.update_contest(action, cx))
+                self.with_screens(|screens, cx| screens.experiments.update_contest(action, cx));
             }
             Action::Safety(action) => {
-                self.with_screens(|screens, cx| screens.check.update(action, cx))
+                self.with_screens(|screens, cx| screens.check.update(action, cx));
             }
             Action::Crowd(action) => {
-                self.with_screens(|screens, cx| screens.experiments.update_crowd(action, cx))
+                self.with_screens(|screens, cx| screens.experiments.update_crowd(action, cx));
             }
             Action::Sweep(action) => {
-                self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx))
+                self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx));
             }
             Action::Go(place) => self.go(place),
             Action::Dialog(Some(Dialog::Safety)) => self.go(Place::Check),
@@ -199,7 +199,7 @@ impl Model {
             Action::Display(display) => self.set_display(display),
             Action::Lesson(action) => self.act_on_lesson(&action),
             Action::Homework(action) => {
-                self.with_screens(|screens, cx| screens.homework.update(action, cx))
+                self.with_screens(|screens, cx| screens.homework.update(action, cx));
             }
             Action::Write(action) => self.act_on_writing(&action),
         }

@@ -31,7 +31,7 @@ impl Model {
     pub(super) fn act_on_path(&mut self, action: &PathAction) {
         match action {
             PathAction::Type(title) => {
-                title.clone_into(&mut Rc::make_mut(&mut self.stage.typed_titles).first)
+                title.clone_into(&mut Rc::make_mut(&mut self.stage.typed_titles).first);
             }
             PathAction::Open => self.open_path(),
             PathAction::Close => {

@@ -135,7 +135,7 @@ impl Model {
         self.pace.worked_ms = now_ms;
         match work {
             Work::Experiment if is_done => {
-                self.with_screens(|screens, cx| screens.experiments.follow_job(cx))
+                self.with_screens(|screens, cx| screens.experiments.follow_job(cx));
             }
             Work::Experiment | Work::Rooms | Work::Bugs => {}
             Work::Puzzle => self.refresh(),

@@ -140,10 +140,10 @@ impl Model {
         if view.is_some_and(|view| view.is_done && view.at.0 == view.at.1) {
             match self.writing.drafts.view().assignment {
                 Assignment::BuiltIn => {
-                    progress::add(&*self.env.shared_storage(), progress::EXERCISE)
+                    progress::add(&*self.env.shared_storage(), progress::EXERCISE);
                 }
                 Assignment::Challenge(challenge) => {
-                    progress::add(&*self.env.shared_storage(), challenge.name)
+                    progress::add(&*self.env.shared_storage(), challenge.name);
                 }
                 Assignment::Free | Assignment::File { .. } => {}
             }
@@ -187,6 +187,7 @@ impl Model {
                         self.keep_lesson_seats();
                     }
                     self.lesson.parked = None;
+                    self.navigation.waiting_link = None;
                     self.go_paused(Place::Playground);
                 }
             }

@@ -35,22 +35,24 @@ pub(super) struct Navigation {
     plays_on: bool,
     /// The link of the entry that has just brought another room. The browser may yet report it, but it is no newer than the room.
     outdated_hash: Option<String>,
+    /// The link of the room's run, while a scenario stands in for that. It is opened once no lesson or plan is in sight.
+    pub(super) waiting_link: Option<String>,
 }
 
 impl Navigation {
-    pub(super) fn new(env: &dyn Env, route: &Route) -> Self {
-        // A lesson or a plan begins without the playground's run, so the entries around it belong to another room.
-        let known = env.location().room.filter(|_| !route.is_guided());
+    pub(super) fn new(env: &dyn Env) -> Self {
         // Earlier pages in this tab have numbered rooms too.
         let fresh = || env.fresh_seed().map_or(0, |seed| seed.0 as u32 / 2);
         Self {
-            room: known.unwrap_or_else(fresh),
+            room: env.location().room.unwrap_or_else(fresh),
             ..Self::default()
         }
     }
 
     /// Parks the current room, and makes another number the current one.
     fn leave_room(&mut self, left: Option<ParkedRun>, was_playing: bool, next: u32) {
+        let is_stand_in = self.waiting_link.take().is_some();
+        let left = left.filter(|_| !is_stand_in);
         self.parked
             .extend(left.map(|left| (self.room, (left, was_playing))));
         self.parked
@@ -253,20 +255,19 @@ impl Model {
         let (address, link) = (Address::read(&query), hash.trim_start_matches('#'));
         let is_elsewhere = query != self.navigation.query;
         let other_room = room.filter(|room| *room != self.navigation.room);
-        let is_room_back = other_room.map(|room| self.return_to_room(room, address.scenario));
+        let is_of_run = !link.starts_with(CHECK) && !link.starts_with(LESSON);
+        if let Some(room) = other_room {
+            self.return_to_room(room, address.scenario, if is_of_run { link } else { "" });
+        }
 
-        if link.starts_with(CHECK) || link.starts_with(LESSON) {
+        if !is_of_run {
             // With the same query, the browser reports the link itself.
             if is_elsewhere {
                 self.open_address(&hash, false);
             }
-        } else if let Some(is_room_back) = is_room_back {
+        } else if other_room.is_some() {
             self.go(address.route);
-            if is_room_back {
-                link.clone_into(&mut self.address_link);
-            } else {
-                self.reopen_room(link);
-            }
+            link.clone_into(&mut self.address_link);
             self.navigation.outdated_hash = Some(hash);
         } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
             if address.route.options() != self.route.options() {
@@ -279,8 +280,9 @@ impl Model {
         }
     }
 
-    /// Swaps the room for that of another entry, and returns whether that was still in memory. If not, its scenario stands in.
-    fn return_to_room(&mut self, number: u32, scenario: Option<usize>) -> bool {
+    /// Swaps the room for that of another entry. If that is no longer in memory, its scenario stands in, and its run waits to be opened:
+    /// as it was left, or else from the entry's link.
+    fn return_to_room(&mut self, number: u32, scenario: Option<usize>, link: &str) {
         if self.route.has_lesson() {
             self.go(Place::Learn);
         }
@@ -290,7 +292,9 @@ impl Model {
             let left = self.load(scenario.unwrap_or(0), None);
             let was_playing = take(&mut self.navigation.plays_on);
             self.navigation.leave_room(left, was_playing, number);
-            return false;
+            let note = self.run_notes.of_room(number);
+            self.navigation.waiting_link = Some(note.map_or(link.to_owned(), |note| note.link));
+            return;
         };
 
         let left = self.resume(parked);
@@ -298,17 +302,18 @@ impl Model {
             .leave_room(Some(left), self.navigation.plays_on, number);
         self.navigation.plays_on = plays_on;
         self.bar.echo = Echo::Done(format!("back in {}", self.session.title).into());
-        true
     }
 
-    /// Opens the run of a room that was no longer in memory: as it was left, or else from the link of its entry.
-    fn reopen_room(&mut self, link: &str) {
-        let note = self.run_notes.of_room(self.navigation.room);
-        let link = note.as_ref().map_or(link, |note| &note.link);
+    /// Opens the run that a scenario stands in for, unless a lesson or a plan has the room.
+    pub(super) fn open_waiting_link(&mut self) {
+        let is_free = !self.route.is_guided();
+        let Some(link) = self.navigation.waiting_link.take_if(|_| is_free) else {
+            return;
+        };
 
         self.address_link = self.session.link(Extent::Moment, None);
         self.recall_fresh_run();
-        self.open_address(link, true);
+        self.open_address(&link, true);
         self.effects
             .push(Effect::ReplaceLink(self.link_in_address()));
     }
@@ -316,7 +321,7 @@ impl Model {
     /// Returns the link that the address needs to lead to the run; empty if its query does that, or if the link is too long.
     fn link_in_address(&self) -> String {
         let is_named = || {
-            let scenario = Address::read(&self.env.location().query).scenario;
+            let scenario = Address::read(&self.navigation.query).scenario;
             !self.session.has_begun()
                 && self.address_link == super::first_session(scenario).link(Extent::Moment, None)
         };

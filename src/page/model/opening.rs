@@ -189,7 +189,16 @@ impl Model {
                     self.add_note(&format!("this is no lesson yet: {why}"));
                 }
             }
-            OpenedFrom::Stored(returning) => self.show_stored_run(opened, returning),
+            OpenedFrom::Stored(returning) => {
+                // A visitor who goes on with the first room of an earlier visit keeps the steps.
+                let keeps_path = self.is_only_greeting() && opened.scenario == Some(0);
+                let path = self.story.path.clone().filter(|_| keeps_path);
+                self.show_stored_run(opened, returning);
+                self.session.history.mark_as_own();
+                self.story.path = path;
+                self.story.teller.interrupt();
+                self.refresh();
+            }
             OpenedFrom::Link(false) => {
                 self.open(opened, "opened the link", None);
                 self.show_script_of_run(false);
@@ -305,6 +314,7 @@ impl Model {
         let echo = format!("{what}: {}", opened.title);
         self.overlays.dialog = None;
         self.begin(Session::opened(opened));
+        self.navigation.waiting_link = None;
         if self.route.showcase().is_some() {
             self.go(Place::Playground);
         }

@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Model;
 use super::state::{Batch, Revision, StoredAt};
+use crate::page::action::{Place, View};
+use crate::page::room::following::Choice;
 use crate::page::story::path::Path;
 use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage;
@@ -28,6 +30,8 @@ pub(super) struct RunNote {
     /// The number of commands up to the end of those that were last entered together, and the number of those.
     batch: Option<(usize, usize)>,
     path: Option<Path>,
+    view: View,
+    followed: Choice,
 }
 
 /// The notes of a tab, the latest first.
@@ -80,7 +84,8 @@ impl RunNotes {
 impl Model {
     /// Returns the note on the open run, unless that is a lesson's or only stands in for one that is being opened.
     pub(super) fn run_note(&self, is_left: bool) -> Option<RunNote> {
-        if self.mode.is_embedded || self.route.is_guided() || self.opening.is_some() {
+        let is_stand_in = self.opening.is_some() || self.navigation.waiting_link.is_some();
+        if self.mode.is_embedded || self.route.is_guided() || is_stand_in {
             return None;
         }
 
@@ -101,6 +106,8 @@ impl Model {
             set_up: history.beginning().commands().len(),
             batch: batch.map(|batch| (batch.until.commands, batch.count)),
             path: self.story.path.clone(),
+            view: self.stage.view,
+            followed: self.story.teller.choice(),
         })
     }
 
@@ -119,6 +126,13 @@ impl Model {
         });
         self.is_greeting = note.link.is_empty();
         self.story.path = note.path;
+        self.story.followed_on_arrival =
+            Some(note.followed).filter(|choice| *choice != Choice::Automatic);
+        self.session.history.mark_as_own();
+        // Write chooses its own view.
+        if self.place() != Place::Write {
+            self.show_view(note.view);
+        }
         self.story.teller.interrupt();
         self.refresh();
     }

@@ -38,6 +38,8 @@ pub(crate) struct StoryState {
     cards_fit: usize,
     /// The path through the first minute, in the room that has greeted the visitor.
     pub path: Option<Path>,
+    /// The news to follow once the run has reached its moment. Before that it may not have happened.
+    pub(super) followed_on_arrival: Option<Choice>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
     pub(super) wants_rules: Option<bool>,
 }
@@ -238,6 +240,11 @@ impl Model {
         if self.route.has_lesson() {
             return self.story.forget_run(false);
         }
+        let has_arrived = !self.session.is_seeking();
+        if let Some(choice) = self.story.followed_on_arrival.take_if(|_| has_arrived) {
+            self.story.teller.choose(self.session.run(), choice);
+        }
+
         let is_playing = self.session.playback.is_playing;
         let has_new_step = self.with_teller(|teller, situation, history| {
             teller.look(situation, is_playing);

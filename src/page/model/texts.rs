@@ -123,7 +123,8 @@ impl Model {
 
     /// Returns whether the position is where the run ended when it was recorded.
     fn is_at_recorded_end(&self) -> bool {
-        self.session.history.current().recorded_end() == Some(self.session.run().now())
+        let run = self.session.history.current();
+        run.is_foreign() && run.recorded_end() == Some(self.session.run().now())
     }
 
     /// Tells screen readers a text. A lesson has [its own words](Self::announce_lesson), which nothing may cut short.

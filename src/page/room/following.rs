@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use super::prospect::{Prospects, Stop};
 use crate::base::time::Span;
 use crate::command::Command;
@@ -22,7 +24,7 @@ const PATIENCE: Span = Span::from_secs(1);
 const CANDIDATES_MAX: usize = 64;
 
 /// What the user has chosen to follow.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub(crate) enum Choice {
     /// Nothing in a small room, the latest change in a large one.
     #[default]

@@ -231,7 +231,7 @@ impl Tab {
                     window.at.set(at + 1);
                 }
                 Effect::SettleAfter(ms) => {
-                    self.settles_ms = ms.map(|ms| self.now_ms + f64::from(ms))
+                    self.settles_ms = ms.map(|ms| self.now_ms + f64::from(ms));
                 }
                 Effect::Download { name, .. } | Effect::DownloadPng { name, .. } => {
                     self.send(Event::Saved(name, Ok(())));

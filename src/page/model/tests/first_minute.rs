@@ -131,3 +131,32 @@ fn a_command_that_was_undone_in_the_greeting_stays_undone() {
     tab.reload();
     assert_eq!(tab.model.snapshot.nodes.len(), 5);
 }
+
+#[test]
+fn a_reload_goes_on_following_the_visitors_book() {
+    let mut tab = open("");
+    tab.wait(3_000);
+    tab.act(tell("Kim"));
+    tab.wait(2_000);
+
+    tab.reload();
+    let followed = tab.model.story.room.followed_news.as_ref();
+    assert_eq!(followed.map(|it| &*it.audience.title), Some("Kim"));
+}
+
+#[test]
+fn going_on_in_another_tab_keeps_the_steps() {
+    let browser = Browser::default();
+    let mut first = browser.open("");
+    first.act(tell("Kim"));
+    first.wait(1_000);
+
+    let mut second = browser.open("");
+    second.act(Action::OpenKept);
+    assert_eq!(step(&second), Some(Step::Spread));
+    assert!(
+        caption(&second).starts_with("Ada now likes Kim."),
+        "{}",
+        caption(&second)
+    );
+}

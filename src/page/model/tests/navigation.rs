@@ -99,7 +99,7 @@ fn the_older_link_of_an_entry_does_not_replace_its_room() {
 }
 
 #[test]
-fn back_finds_the_run_after_a_reload_in_a_lesson() {
+fn the_run_waits_behind_a_lesson_that_was_reloaded() {
     let mut tab = open("?explore");
     tab.give("kill 8003");
     tab.act(Action::Lesson(LessonAction::Open(0)));
@@ -109,6 +109,29 @@ fn back_finds_the_run_after_a_reload_in_a_lesson() {
     assert_eq!(
         (tab.model.place(), status(&tab, 8003)),
         (Place::Playground, Status::Dead)
+    );
+    tab.forward();
+    assert!(tab.model.route.has_lesson());
+
+    tab.reload();
+    tab.act(Action::Go(Place::Playground));
+    assert_eq!(status(&tab, 8003), Status::Dead);
+}
+
+#[test]
+fn back_leads_to_a_lesson_whose_room_is_no_longer_in_memory() {
+    let mut tab = open("?explore");
+    tab.give("kill 8003");
+    tab.act(Action::Lesson(LessonAction::Open(0)));
+    tab.act(scenario("lossy-room"));
+
+    tab.reload();
+    tab.back();
+    assert!(tab.model.route.has_lesson());
+    tab.back();
+    assert_eq!(
+        (tab.model.snapshot.nodes.len(), status(&tab, 8003)),
+        (5, Status::Dead)
     );
 }
 

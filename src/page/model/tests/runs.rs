@@ -176,3 +176,22 @@ fn a_button_that_grows_the_room_raises_the_ttl_and_says_so_and_a_typed_line_does
     tab.give("new 12");
     assert_eq!(ttl(&tab), 4);
 }
+
+#[test]
+fn after_a_reload_the_commands_are_still_the_users_but_not_for_a_guest() {
+    let mut tab = open("?explore");
+    tab.give("run 1s; kill ada");
+    let guest = open(&format!("#{}", link(&tab)));
+    assert!(
+        caption(&guest).starts_with("The recording killed "),
+        "{}",
+        caption(&guest)
+    );
+
+    tab.reload();
+    assert!(
+        caption(&tab).starts_with("You killed ") && !caption(&tab).contains("recording"),
+        "{}",
+        caption(&tab)
+    );
+}

@@ -6,7 +6,7 @@ use super::browser::{Browser, Tab};
 use super::offers::{buttons, typings};
 use crate::base::rng::Stream;
 use crate::page::action::{
-    Action, BarAction, DraftAction, FormAction, PathAction, RoomAction, WriteAction,
+    Action, BarAction, DraftAction, FormAction, PathAction, Place, RoomAction, View, WriteAction,
 };
 use crate::page::model::Model;
 use crate::page::room_context::TypedTitles;
@@ -185,6 +185,7 @@ fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
     tab.reload();
     let after = Sight::of(&tab.model);
     same("a reload keeps the screen", &before.screen, &after.screen)?;
+    same("a reload keeps the view", before.view, after.view)?;
     same("a reload keeps the run", &before.run, &after.run)?;
     same("a reload keeps the first minute", before.step, after.step)?;
     same(
@@ -278,6 +279,8 @@ struct Sight {
     /// The link to the run and its moment. Lessons, plans and the greeting begin again.
     run: Option<String>,
     step: Option<path::Step>,
+    /// The view of the playground.
+    view: Option<View>,
     student: Option<String>,
     /// The moves in a puzzle that is not solved yet.
     moves: Option<String>,
@@ -313,6 +316,7 @@ impl Sight {
                 .as_ref()
                 .map(|path| path.step)
                 .filter(|_| !model.route.is_guided()),
+            view: Some(model.stage.view).filter(|_| model.route == Place::Playground.into()),
             student: model
                 .route
                 .homework()
@@ -362,7 +366,7 @@ impl Typed {
             Action::Draft(DraftAction::Write(message)) => self.message = message,
             Action::Room(RoomAction::Path(PathAction::Type(title))) => self.titles.first = title,
             Action::Room(RoomAction::TypeFavourite(node, Some(title))) => {
-                drop(self.titles.favourites.insert(node, title))
+                drop(self.titles.favourites.insert(node, title));
             }
             _ => {}
         }
