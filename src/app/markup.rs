@@ -61,7 +61,7 @@ impl App {
         };
         let is_lesson = model.route.has_lesson();
         let is_puzzle = model.lesson.puzzle.is_some();
-        let writing = model.writing.open.as_ref();
+        let writing = model.screens.write.open.as_ref();
         let writing = writing.filter(|_| !model.mode.is_embedded);
         let place = model.place();
         // A lesson has a room, but not its controls.

@@ -23,7 +23,6 @@ use state::{
 
 mod actions;
 mod appearance;
-mod bugs;
 mod charts;
 mod commands;
 mod comparison;
@@ -92,7 +91,6 @@ pub(crate) struct Model {
     // The screens with a state of their own.
     pub screens: Screens,
     pub lesson: LessonState,
-    pub writing: writing::WritingState,
 
     // The run, and where it comes from.
     pub session: Session,
@@ -151,7 +149,6 @@ impl Model {
             address_link: String::new(),
             screens: Screens::new(&*env),
             lesson: LessonState::default(),
-            writing: writing::WritingState::new(&*env),
             snapshot: Snapshotter::default().snapshot(session.run(), 0),
             session,
             is_greeting: false,
@@ -307,7 +304,7 @@ impl Model {
             Event::Saved(name, outcome) => self.saved(&name, outcome),
             Event::Copied(is_done) => {
                 self.overlays.shared.copied = Some(if is_done { Ok(()) } else { Err(()) });
-                self.copied_exercise(is_done);
+                self.with_screens(|screens, cx| screens.write.note_copied(is_done, cx));
             }
             Event::Address(hash) => self.follow_address(&hash),
         }
@@ -324,7 +321,7 @@ impl Model {
 
     /// Returns whether a draft or a win would be lost with the page.
     pub(crate) fn has_something_to_lose(&self) -> bool {
-        self.writing.drafts.unsaved_names().is_some() || self.screens.homework.has_win_to_lose
+        self.screens.write.drafts.unsaved_names().is_some() || self.screens.homework.has_win_to_lose
     }
 
     pub(crate) fn has_inspector(&self) -> bool {

@@ -2,18 +2,20 @@
 
 use crate::experiments::job::AnyJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, Place};
+use crate::page::action::{Action, Place, View};
 use crate::page::env::{Effect, Env};
 use crate::page::route::Route;
 
 pub(crate) mod check;
 pub(crate) mod experiments;
 pub(crate) mod homework;
+pub(crate) mod write;
 
 pub(crate) struct Screens {
     pub check: check::CheckScreen,
     pub experiments: experiments::Experiments,
     pub homework: homework::HomeworkScreen,
+    pub write: write::WriteScreen,
 }
 
 impl Screens {
@@ -22,6 +24,7 @@ impl Screens {
             check: check::CheckScreen::default(),
             experiments: experiments::Experiments::default(),
             homework: homework::HomeworkScreen::new(env),
+            write: write::WriteScreen::new(env),
         }
     }
 
@@ -40,9 +43,21 @@ pub(crate) struct Cx<'a> {
     pub env: &'a dyn Env,
     pub route: &'a Route,
     pub session: &'a Session,
+    pub view: View,
+    pub is_embedded: bool,
     pub effects: &'a mut Vec<Effect>,
     /// The root grants them afterwards, in order.
     pub requests: Vec<Request>,
+}
+
+impl Cx<'_> {
+    fn ask(&mut self, request: impl Into<Request>) {
+        self.requests.push(request.into());
+    }
+
+    fn go(&mut self, route: impl Into<Route>) {
+        self.ask(Request::Go(route.into()));
+    }
 }
 
 /// What a screen asks of the root.
@@ -54,4 +69,14 @@ pub(crate) enum Request {
     Begin(Box<Session>),
     /// Acts as if the user had.
     Act(Action),
+    /// Tells the user what was done.
+    Confirm(String),
+    /// Tells the user why something cannot be done.
+    Refuse(String),
+    Pause,
+    /// Shows the run anew.
+    Refresh,
+    /// Leaves the lesson, if one is open, for the first scenario.
+    LeaveLesson,
+    Write(write::WriteRequest),
 }

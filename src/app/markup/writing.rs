@@ -20,10 +20,11 @@ impl App {
         let script = model.session.run().script();
         let context = WritingContext {
             report: writing.report(),
-            notes: model.writing.notes.clone(),
-            drafts: model.writing.drafts.view(),
+            notes: model.screens.write.notes.clone(),
+            drafts: model.screens.write.drafts.view(),
             hunt: model
-                .writing
+                .screens
+                .write
                 .hunt
                 .as_ref()
                 .map(|hunt| model.hunt_view(hunt)),
@@ -57,7 +58,8 @@ impl App {
     pub(super) fn view_case(&self) -> Html {
         let model = &self.model;
         let view = model
-            .writing
+            .screens
+            .write
             .hunt
             .as_ref()
             .map(|hunt| model.hunt_view(hunt));
@@ -81,7 +83,7 @@ impl App {
     /// The search for a bug in a built-in protocol.
     pub(super) fn view_built_in_hunt(&self) -> Html {
         let model = &self.model;
-        let hunt = &model.writing.built_in_hunt;
+        let hunt = &model.screens.write.built_in_hunt;
         let script = model.session.run().script();
         let name = script.map_or(model.snapshot.choice.about().name, |it| it.name());
         let current = format!("As in your playground: {name}");

@@ -201,7 +201,9 @@ impl Model {
             Action::Homework(action) => {
                 self.with_screens(|screens, cx| screens.homework.update(action, cx));
             }
-            Action::Write(action) => self.act_on_writing(&action),
+            Action::Write(action) => {
+                self.with_screens(|screens, cx| screens.write.update(&action, cx));
+            }
         }
     }
 

@@ -79,7 +79,7 @@ impl Model {
             && self.overlays.message.is_none()
         {
             self.play_on(now_ms, &stopwatch);
-            if self.session.run().mistakes() != self.writing.mistakes {
+            if self.session.run().mistakes() != self.screens.write.mistakes {
                 self.stop_at_mistake();
             }
         } else {

@@ -47,7 +47,11 @@ impl Work {
 impl Model {
     /// Returns the work to do next for what is visible.
     fn next_work(&mut self) -> Option<Work> {
-        let is_hunting = self.is_hunting();
+        let is_hunting = self
+            .screens
+            .write
+            .hunt(&self.route)
+            .is_some_and(|hunt| hunt.is_running());
         let job = self.screens.job(&self.route);
         let charts = &self.charts;
         let has_curves = self.stage.view == View::Curves;
@@ -63,7 +67,7 @@ impl Model {
                     .is_some_and(|puzzle| puzzle.is_checking()),
                 Work::Puzzle,
             ),
-            (self.writing.is_trying(), Work::Rooms),
+            (self.screens.write.is_trying(), Work::Rooms),
             (
                 has_rumor && charts.rumor_replay.is_some(),
                 Work::RumorReplay,
@@ -116,13 +120,15 @@ impl Model {
                 survival.is_none_or(|survival| survival.work(&is_late))
             }
             Work::Rooms => {
-                let is_done = self.writing.work(&is_late);
+                let is_done = self.screens.write.work(&is_late);
                 if is_done {
-                    self.note_exercise();
+                    self.screens.write.note_progress(&*self.env);
                 }
                 is_done
             }
-            Work::Bugs => self.hunt_on(&is_late),
+            Work::Bugs => {
+                self.with_screens(|screens, cx| screens.write.advance_search(&is_late, cx))
+            }
             Work::Puzzle => self.check_puzzle(&is_late),
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
                 self.env.advance_job(job, &is_late);

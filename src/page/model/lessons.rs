@@ -16,8 +16,6 @@ use crate::page::announcements::Announcer;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::route::Route;
-use crate::page::writing::Writing;
-use crate::page::writing::assignment::Assignment;
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lint::describe_problems;
 use crate::teaching::lesson::puzzle::is_puzzle;
@@ -60,7 +58,8 @@ impl Model {
     /// Opens the lessons or the exercise of a file, if it has any; returns whether it has.
     pub(super) fn open_lesson_file(&mut self, name: &str, text: &str) -> bool {
         if is_exercise(text) {
-            if let Err(why) = self.open_exercise(text) {
+            if let Err(why) = self.with_screens(|screens, cx| screens.write.open_exercise(text, cx))
+            {
                 self.refuse(format!("{}: {why}", printable(name)));
             }
             return true;
@@ -131,22 +130,6 @@ impl Model {
         let done = self.lesson.open.as_ref().filter(|lesson| lesson.is_done());
         if let Some(slug) = done.and_then(OpenLesson::slug) {
             progress::add(&*self.env.shared_storage(), slug);
-        }
-    }
-
-    /// Remembers that the built-in exercise or a challenge is finished, once the last of its graded steps has passed.
-    pub(super) fn note_exercise(&self) {
-        let view = self.writing.open.as_deref().map(Writing::view);
-        if view.is_some_and(|view| view.is_done && view.at.0 == view.at.1) {
-            match self.writing.drafts.view().assignment {
-                Assignment::BuiltIn => {
-                    progress::add(&*self.env.shared_storage(), progress::EXERCISE);
-                }
-                Assignment::Challenge(challenge) => {
-                    progress::add(&*self.env.shared_storage(), challenge.name);
-                }
-                Assignment::Free | Assignment::File { .. } => {}
-            }
         }
     }
 

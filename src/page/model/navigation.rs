@@ -98,8 +98,10 @@ impl Model {
                 self.bar.echo = Echo::Idle;
             }
         }
-        if next.place() != Place::Write {
-            self.close_editor();
+        if next.place() != Place::Write
+            && let Some(warning) = self.screens.write.close()
+        {
+            self.refuse(warning);
         }
 
         match (self.route.has_lesson(), next.has_lesson()) {
@@ -152,7 +154,7 @@ impl Model {
     fn open_experiment(&mut self, page: &ExperimentPage) {
         self.screens.experiments.open(page, &self.session);
         if page.dialog == Dialog::Bugs {
-            self.open_built_in_hunt();
+            self.screens.write.open_built_in_hunt(&self.session);
         }
         if self.crowd_book().is_some() {
             self.act(Action::Crowd(

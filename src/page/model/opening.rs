@@ -100,7 +100,7 @@ impl Model {
             }
             if is_script(name, &text) {
                 return self
-                    .open_protocol(name, &text)
+                    .with_screens(|screens, cx| screens.write.open_protocol(name, &text, cx))
                     .unwrap_or_else(|why| self.refuse(why));
             }
         }

@@ -1,6 +1,7 @@
 //! Lends the screens what they need, and grants what they ask for.
 
 use super::Model;
+use super::echo::Echo;
 use super::opening::OpenedFrom;
 use crate::command::{Sweep, Until};
 use crate::page::screens::{Cx, Request, Screens};
@@ -18,6 +19,8 @@ impl Model {
             env: &*self.env,
             route: &self.route,
             session: &self.session,
+            view: self.stage.view,
+            is_embedded: self.mode.is_embedded,
             effects: &mut self.effects,
             requests: Vec::new(),
         };
@@ -42,6 +45,15 @@ impl Model {
             }
             Request::Begin(session) => drop(self.begin(*session)),
             Request::Act(action) => self.act(action),
+            Request::Confirm(done) => {
+                self.bar.echo = Echo::Done(done.into());
+                self.say_echo();
+            }
+            Request::Refuse(why) => self.refuse(why),
+            Request::Pause => self.session.pause(),
+            Request::Refresh => self.refresh(),
+            Request::LeaveLesson => drop(self.leave_lesson_for(0)),
+            Request::Write(request) => self.grant_to_write(request),
         }
     }
 

@@ -83,7 +83,7 @@ impl Model {
         let speed = self.session.playback.speed;
         let left = self.replace_run(session);
         self.is_greeting = false;
-        self.writing.forget_run();
+        self.screens.write.forget_run();
         self.session.playback.speed = speed;
         self.overlays.menu = None;
         self.texts.is_task_done = false;

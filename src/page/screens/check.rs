@@ -33,8 +33,7 @@ impl CheckScreen {
             (SafetyAction::Ask(question, within), _) => self.ask(question, within, cx.env),
             (SafetyAction::Run(is_running), Some(job)) => job.is_running = is_running,
             (SafetyAction::Open(point, fault), Some(job)) => {
-                cx.requests
-                    .push(Request::OpenRun(job.work.example(point, fault)));
+                cx.ask(Request::OpenRun(job.work.example(point, fault)));
             }
             (SafetyAction::Run(_) | SafetyAction::Open(..), None) => {}
         }

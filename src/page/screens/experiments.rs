@@ -102,8 +102,7 @@ impl Experiments {
             of: swept_room(cx.session),
         };
         if cx.route.experiment() != Some(&SWEEP_PAGE) {
-            cx.requests
-                .push(Request::Go(Route::Experiment(&SWEEP_PAGE)));
+            cx.go(Route::Experiment(&SWEEP_PAGE));
         }
         Ok(())
     }
@@ -154,7 +153,7 @@ impl Experiments {
             (PapersAction::Choose(table), _) => self.papers = Some(Job::of(Papers::of(table))),
             (PapersAction::Run(is_running), Some(papers)) => papers.is_running = is_running,
             (PapersAction::Open(row), Some(papers)) => {
-                cx.requests.push(Request::OpenRun(papers.work.script(row)));
+                cx.ask(Request::OpenRun(papers.work.script(row)));
             }
             (PapersAction::Run(_) | PapersAction::Open(_), None) => {}
         }
@@ -189,12 +188,12 @@ impl Experiments {
             ContestAction::Run(is_running) => contest.is_running = is_running,
             ContestAction::Open(index) => {
                 if let Some(example) = example_for_contest(cx.session) {
-                    cx.requests.push(Request::Begin(Box::new(example)));
+                    cx.ask(Request::Begin(Box::new(example)));
                 }
-                cx.requests.push(Request::Act(Action::View(View::Compare)));
+                cx.ask(Request::Act(Action::View(View::Compare)));
                 if let Some(entrant) = contest.work.entrants().get(index) {
                     let vary = RunAction::Vary(Side::Other, format!("protocol {}", entrant.choice));
-                    cx.requests.push(Request::Act(Action::Runs(vary)));
+                    cx.ask(Request::Act(Action::Runs(vary)));
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! Leads a student through a homework, and keeps the moves of all wins.
 
-use super::{Cx, Request};
+use super::Cx;
 use crate::page::action::HomeworkAction;
 use crate::page::env::{Effect, Env};
 use crate::page::route::Route;
@@ -56,13 +56,9 @@ impl HomeworkScreen {
                 }
                 self.typed_name = name;
             }
-            HomeworkAction::Play(index) => cx
-                .requests
-                .push(Request::Go(Route::Homework(homework, Some(index)))),
-            HomeworkAction::List => cx
-                .requests
-                .push(Request::Go(Route::Homework(homework, None))),
-            HomeworkAction::Mark => cx.requests.push(Request::Go(Route::Marking(homework))),
+            HomeworkAction::Play(index) => cx.go(Route::Homework(homework, Some(index))),
+            HomeworkAction::List => cx.go(Route::Homework(homework, None)),
+            HomeworkAction::Mark => cx.go(Route::Marking(homework)),
             HomeworkAction::HandIn => self.download_wins(&homework, cx),
             HomeworkAction::Download {
                 name,

@@ -239,11 +239,11 @@ fn of_nodes(model: &Model) -> Vec<Action> {
 }
 
 fn of_editor(model: &Model) -> Vec<Action> {
-    let Some(writing) = &model.writing.open else {
+    let Some(writing) = &model.screens.write.open else {
         return Vec::new();
     };
 
-    let drafts = (0..model.writing.drafts.view().names.len()).map(DraftsAction::Choose);
+    let drafts = (0..model.screens.write.drafts.view().names.len()).map(DraftsAction::Choose);
     let mut actions: Vec<WriteAction> = drafts.map(WriteAction::Drafts).collect();
     actions.push(WriteAction::Example(0));
     actions.extend(

@@ -326,11 +326,12 @@ impl Sight {
                 .filter(|moves| !moves.is_empty()),
             undo: undo.filter(|_| !model.route.is_guided()),
             code: model
-                .writing
+                .screens
+                .write
                 .open
                 .as_ref()
                 .map(|writing| writing.code().to_owned())
-                .filter(|_| model.writing.drafts.view().is_stored),
+                .filter(|_| model.screens.write.drafts.view().is_stored),
         }
     }
 }
