@@ -60,7 +60,7 @@ impl App {
             _ => model.selection.range,
         };
         let is_lesson = model.route.has_lesson();
-        let is_puzzle = model.lesson.puzzle.is_some();
+        let is_puzzle = model.screens.lesson.puzzle.is_some();
         let writing = model.screens.write.open.as_ref();
         let writing = writing.filter(|_| !model.mode.is_embedded);
         let place = model.place();

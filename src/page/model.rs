@@ -17,7 +17,7 @@ use crate::page::screens::Screens;
 use crate::scenario::link::Extent;
 
 use state::{
-    Appearance, BarState, InspectorState, Knowledge, LaneState, LessonState, Overlays, Pace,
+    Appearance, BarState, InspectorState, Knowledge, LaneState, Overlays, Pace, ParkedRun,
     Selection, SendState, Stage, Texts,
 };
 
@@ -90,7 +90,6 @@ pub(crate) struct Model {
 
     // The screens with a state of their own.
     pub screens: Screens,
-    pub lesson: LessonState,
 
     // The run, and where it comes from.
     pub session: Session,
@@ -98,6 +97,8 @@ pub(crate) struct Model {
     is_greeting: bool,
     /// The file or link that is being opened.
     opening: Option<opening::BeingOpened>,
+    /// The playground as it was before the open lesson.
+    interrupted: Option<Box<ParkedRun>>,
     stored_runs: stored_runs::StoredRuns,
     run_notes: run_notes::RunNotes,
     /// The label of the button that opens the run that was stored last.
@@ -148,11 +149,11 @@ impl Model {
             navigation: navigation::Navigation::new(&*env),
             address_link: String::new(),
             screens: Screens::new(&*env),
-            lesson: LessonState::default(),
             snapshot: Snapshotter::default().snapshot(session.run(), 0),
             session,
             is_greeting: false,
             opening: None,
+            interrupted: None,
             stored_runs: stored_runs::StoredRuns::new(&*env),
             run_notes: run_notes::RunNotes::read(&*env.tab_storage()),
             last_run_offer: None,
@@ -290,8 +291,10 @@ impl Model {
             Event::Frame(now_ms) => return self.on_frame(now_ms),
             Event::Settle => return self.settle(),
             // In a puzzle only its moves change the room.
-            Event::Act(Action::Menu(Some(_))) if self.lesson.puzzle.is_some() => return false,
-            Event::Act(Action::Time(TimeAction::Undo)) if self.lesson.puzzle.is_some() => {
+            Event::Act(Action::Menu(Some(_))) if self.screens.lesson.puzzle.is_some() => {
+                return false;
+            }
+            Event::Act(Action::Time(TimeAction::Undo)) if self.screens.lesson.puzzle.is_some() => {
                 self.act_on_lesson(&LessonAction::Back);
             }
             // The pointer often moves within one thing.

@@ -93,6 +93,14 @@ impl Route {
         }
     }
 
+    /// Returns the room to practise in next. A plan and a homework have their own way on.
+    pub(crate) fn another_room(&self) -> Option<PuzzleRoom> {
+        match self {
+            Self::Puzzle(room) if room.has_rooms() => Some(room.next()),
+            _ => None,
+        }
+    }
+
     /// Returns the protocol's scenario that a plan shows.
     pub(crate) fn showcase(&self) -> Option<Showcase> {
         match self.part()? {

@@ -9,12 +9,14 @@ use crate::page::route::Route;
 pub(crate) mod check;
 pub(crate) mod experiments;
 pub(crate) mod homework;
+pub(crate) mod lesson;
 pub(crate) mod write;
 
 pub(crate) struct Screens {
     pub check: check::CheckScreen,
     pub experiments: experiments::Experiments,
     pub homework: homework::HomeworkScreen,
+    pub lesson: lesson::LessonScreen,
     pub write: write::WriteScreen,
 }
 
@@ -24,6 +26,7 @@ impl Screens {
             check: check::CheckScreen::default(),
             experiments: experiments::Experiments::default(),
             homework: homework::HomeworkScreen::new(env),
+            lesson: lesson::LessonScreen::default(),
             write: write::WriteScreen::new(env),
         }
     }
@@ -74,9 +77,11 @@ pub(crate) enum Request {
     /// Tells the user why something cannot be done.
     Refuse(String),
     Pause,
+    Deselect,
     /// Shows the run anew.
     Refresh,
     /// Leaves the lesson, if one is open, for the first scenario.
     LeaveLesson,
+    Lesson(lesson::LessonRequest),
     Write(write::WriteRequest),
 }

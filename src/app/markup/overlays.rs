@@ -25,7 +25,7 @@ impl App {
             Some(Dialog::Display) => {
                 display_preferences_dialog(dispatch, model.appearance.display, model.stage.density)
             }
-            Some(Dialog::Share(_) | Dialog::Code) if model.lesson.puzzle.is_some() => {
+            Some(Dialog::Share(_) | Dialog::Code) if model.screens.lesson.puzzle.is_some() => {
                 self.view_share_puzzle()
             }
             Some(Dialog::Share(_)) if model.route.homework().is_some() => {

@@ -26,22 +26,23 @@ impl App {
 
         lesson_toolbar(
             &self.dispatch,
-            &model.lesson.view,
+            &model.screens.lesson.view,
             model
+                .screens
                 .lesson
                 .puzzle
                 .is_none()
-                .then_some(&model.lesson.step_context),
+                .then_some(&model.screens.lesson.step_context),
         )
     }
 
     pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
         let model = &self.model;
-        if model.lesson.puzzle.is_some() {
+        if model.screens.lesson.puzzle.is_some() {
             return self.view_puzzle(scene);
         }
 
-        let (dispatch, lesson) = (&self.dispatch, &model.lesson);
+        let (dispatch, lesson) = (&self.dispatch, &model.screens.lesson);
         html! {
             <LessonPage
                 {dispatch}
@@ -63,13 +64,13 @@ impl App {
         html! {
             <PuzzlePage
                 dispatch={&self.dispatch}
-                view={&model.lesson.puzzle_view}
-                figure={model.lesson.figure.clone()}
+                view={&model.screens.lesson.puzzle_view}
+                figure={model.screens.lesson.figure.clone()}
                 quoted_rules={model.story.room.quoted_rules()}
-                has_another_room={model.another_room().is_some()}
+                has_another_room={model.route.another_room().is_some()}
                 has_rules={model.story.room.rules.is_some()}
-                is_over={model.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !model.session.is_moving()}
-                file_errors={&model.lesson.problems}
+                is_over={model.screens.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !model.session.is_moving()}
+                file_errors={&model.screens.lesson.problems}
                 refusal={model.bar.echo.refused().or(model.route.homework().and(model.screens.homework.warning())).map(str::to_owned)}
             >
                 { stage(&self.dispatch, scene) }

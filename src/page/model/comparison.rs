@@ -251,7 +251,7 @@ impl Model {
             }
             comparison.sentences = other.sentences(&self.snapshot, history);
             // The number that the lesson was about comes first.
-            let lesson = self.lesson.left.as_ref().map(OpenLesson::lesson);
+            let lesson = self.screens.lesson.left.as_ref().map(OpenLesson::lesson);
             if let Some(lesson) = lesson.filter(|lesson| lesson.title == self.session.title) {
                 let ours = (&*current.name, history.simulation());
                 let follower = &other.follower;

@@ -61,7 +61,8 @@ impl Model {
             (self.comparison.is_working(), Work::Comparison),
             (is_hunting, Work::Bugs),
             (
-                self.lesson
+                self.screens
+                    .lesson
                     .puzzle
                     .as_ref()
                     .is_some_and(|puzzle| puzzle.is_checking()),
@@ -129,7 +130,9 @@ impl Model {
             Work::Bugs => {
                 self.with_screens(|screens, cx| screens.write.advance_search(&is_late, cx))
             }
-            Work::Puzzle => self.check_puzzle(&is_late),
+            Work::Puzzle => {
+                self.with_screens(|screens, cx| screens.lesson.check_puzzle(&is_late, cx))
+            }
             Work::Seeds => charts.job.as_mut().is_none_or(|(_, job)| {
                 self.env.advance_job(job, &is_late);
                 job.is_over()

@@ -16,10 +16,12 @@ impl Model {
             .plan()
             .filter(|plan| plan.at == 0 && self.mode.is_presenting)?;
         let has_begun = match plan.part() {
-            Part::Lesson(_) if self.lesson.puzzle.is_some() => {
-                self.lesson.puzzle_view.can_begin_again
+            Part::Lesson(_) if self.screens.lesson.puzzle.is_some() => {
+                self.screens.lesson.puzzle_view.can_begin_again
             }
-            Part::Lesson(_) => self.lesson.step_context.progress.0 > 0 || self.session.is_moving(),
+            Part::Lesson(_) => {
+                self.screens.lesson.step_context.progress.0 > 0 || self.session.is_moving()
+            }
             Part::Crowd => self
                 .screens
                 .experiments
@@ -38,11 +40,12 @@ impl Model {
             return false;
         };
         let is_protocol = matches!(plan.part(), Part::Protocol(_));
-        let (is_at_start, is_over) = match (&self.lesson.puzzle, &self.lesson.open) {
-            (Some(puzzle), _) => (!self.lesson.puzzle_view.can_undo, puzzle.is_won()),
+        let (is_at_start, is_over) = match (&self.screens.lesson.puzzle, &self.screens.lesson.open)
+        {
+            (Some(puzzle), _) => (!self.screens.lesson.puzzle_view.can_undo, puzzle.is_won()),
             (None, Some(_)) => (
-                self.lesson.step_context.progress.0 == 0,
-                is_at_end(&self.lesson.step_context),
+                self.screens.lesson.step_context.progress.0 == 0,
+                is_at_end(&self.screens.lesson.step_context),
             ),
             (None, None) => (true, true),
         };
@@ -108,8 +111,9 @@ impl Model {
             return self.crowd_key("PageDown", focus);
         }
 
-        let view = &self.lesson.puzzle_view;
+        let view = &self.screens.lesson.puzzle_view;
         let is_stuck = self
+            .screens
             .lesson
             .puzzle
             .as_ref()

@@ -1,4 +1,4 @@
-//! Carries out the steps of a lesson, and remembers in the browser which lessons are finished.
+//! Keeps a lesson's room in step with its cues, and prepares its texts and its picture.
 
 use std::rc::Rc;
 
@@ -16,6 +16,7 @@ use crate::page::announcements::Announcer;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson, progress};
 use crate::page::route::Route;
+use crate::page::screens::lesson::LessonRequest;
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lint::describe_problems;
 use crate::teaching::lesson::puzzle::is_puzzle;
@@ -32,8 +33,8 @@ fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
 impl Model {
     /// Returns the label and the action of the button that leaves the open lesson.
     pub(crate) fn way_back(&self) -> Option<(String, Action)> {
-        self.lesson.open.as_ref()?;
-        let view = &self.lesson.view;
+        self.screens.lesson.open.as_ref()?;
+        let view = &self.screens.lesson.view;
 
         Some(if self.route.homework().is_some() {
             (
@@ -67,13 +68,13 @@ impl Model {
         let problems = describe_problems(text);
         if !is_lesson(text) {
             // It opens as a scenario, which takes a while, and then says why it is no lesson.
-            self.lesson.misspelt = problems.into_iter().next();
+            self.screens.lesson.misspelt = problems.into_iter().next();
             return false;
         }
         match Lesson::read_all(text) {
             Ok(all) => {
                 self.go(Route::File(all.into()));
-                self.lesson.problems = problems.into();
+                self.screens.lesson.problems = problems.into();
             }
             Err(why) => {
                 let is_named = problems.is_empty() || problems.contains(&why);
@@ -87,49 +88,24 @@ impl Model {
     pub(super) fn open_lesson(&mut self, lesson: OpenLesson) {
         self.texts.notes.clear();
         self.texts.announcer = Announcer::default();
-        self.lesson.problems = Rc::default();
-        self.lesson.open = Some(lesson);
+        self.screens.lesson.problems = Rc::default();
+        self.screens.lesson.open = Some(lesson);
         self.follow_cues(vec![Cue::Begin]);
     }
 
     pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
-        if self.act_on_plan(action) || self.act_on_puzzle(action) {
-            return;
+        if !self.act_on_plan(action) {
+            self.with_screens(|screens, cx| screens.lesson.update(action, cx));
         }
+    }
 
-        let lesson = match (&mut self.lesson.open, action) {
-            (_, LessonAction::Puzzle(at)) => {
-                return self.go(Route::Puzzle(PuzzleRoom::original(*at)));
+    pub(super) fn grant_to_lesson(&mut self, request: LessonRequest) {
+        match request {
+            LessonRequest::Follow(cues) => {
+                self.follow_cues(cues);
+                self.screens.lesson.note_progress(&*self.env);
             }
-            (_, LessonAction::Failure(at)) => {
-                return self.go(Route::Lesson(FAILURE_LESSONS[*at].slug));
-            }
-            (None, LessonAction::Open(at)) => return self.go(Route::Lesson(LESSONS[*at].slug)),
-            (None, _) => return,
-            (Some(lesson), _) => lesson,
-        };
-        // Whatever is tried next is compared with the number at the answer.
-        if !self.lesson.step_context.is_playing {
-            lesson.note_number(&self.lesson.view);
-        }
-
-        let mut next = lesson.clone();
-        let cues = next.act(action);
-        if let Some(route) =
-            Route::of_lesson(&next).filter(|route| Some(route) != Route::of_lesson(lesson).as_ref())
-        {
-            return self.go(route);
-        }
-        // The last button of the last lesson.
-        if *action == LessonAction::Next && cues == [Cue::Leave] {
-            return self.choose_scenario(0);
-        }
-
-        *lesson = next;
-        self.follow_cues(cues);
-        let done = self.lesson.open.as_ref().filter(|lesson| lesson.is_done());
-        if let Some(slug) = done.and_then(OpenLesson::slug) {
-            progress::add(&*self.env.shared_storage(), slug);
+            LessonRequest::SetPuzzleUp => self.set_puzzle_up(),
         }
     }
 
@@ -137,7 +113,7 @@ impl Model {
         for cue in cues {
             match cue {
                 Cue::Begin => {
-                    let Some(lesson) = &self.lesson.open else {
+                    let Some(lesson) = &self.screens.lesson.open else {
                         return;
                     };
                     let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
@@ -145,13 +121,15 @@ impl Model {
                     match Session::of_text(text) {
                         Ok(session) => {
                             self.bar.queue.clear();
-                            self.lesson.plays_to = None;
-                            self.lesson.puzzle = None;
+                            self.screens.lesson.plays_to = None;
+                            self.screens.lesson.puzzle = None;
                             self.begin(session);
                             self.session.playback.speed = speed;
                             self.show_view(View::Picture);
-                            self.selection.node =
-                                find_node(self.session.run(), lesson_about(&self.lesson.open));
+                            self.selection.node = find_node(
+                                self.session.run(),
+                                lesson_about(&self.screens.lesson.open),
+                            );
                             if has_puzzle {
                                 self.open_puzzle();
                             }
@@ -164,12 +142,12 @@ impl Model {
                     self.bar.queue.extend(lines);
                 }
                 Cue::Give(commands) => self.apply_all(&commands),
-                Cue::PlayTo(at) => self.lesson.plays_to = Some(at),
+                Cue::PlayTo(at) => self.screens.lesson.plays_to = Some(at),
                 Cue::Leave => {
-                    if self.lesson.puzzle.is_none() {
+                    if self.screens.lesson.puzzle.is_none() {
                         self.keep_lesson_seats();
                     }
-                    self.lesson.parked = None;
+                    self.interrupted = None;
                     self.navigation.waiting_link = None;
                     self.go_paused(Place::Playground);
                 }
@@ -180,7 +158,7 @@ impl Model {
 
     /// Leaves the lesson, if one is open, for a scenario at its start. Returns the run that the lesson had interrupted.
     pub(super) fn leave_lesson_for(&mut self, scenario: usize) -> Option<ParkedRun> {
-        let interrupted = self.lesson.parked.take()?;
+        let interrupted = self.interrupted.take()?;
         // The lesson's commands and its node mean nothing in another room.
         self.bar.queue.clear();
         self.selection.node = None;
@@ -194,13 +172,13 @@ impl Model {
 
     /// Brings back the run that the lesson has interrupted. If that was given up, the lesson's room stays.
     pub(super) fn close_lesson(&mut self) {
-        let lesson = self.lesson.open.take();
+        let lesson = self.screens.lesson.open.take();
 
-        if let Some(parked) = self.lesson.parked.take() {
+        if let Some(parked) = self.interrupted.take() {
             self.bar.queue.clear();
             self.resume(*parked);
         } else {
-            self.lesson.left = lesson;
+            self.screens.lesson.left = lesson;
             self.session.stop_at = None;
             self.session.playback.speed = REAL_TIME;
             self.show_view(View::Both);
@@ -210,26 +188,26 @@ impl Model {
     /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.
     pub(super) fn refresh_lesson(&mut self) {
         let is_seeking = self.is_catching_up();
-        let Some(lesson) = &mut self.lesson.open else {
+        let Some(lesson) = &mut self.screens.lesson.open else {
             return;
         };
         let has_arrived = !is_seeking && lesson.look(self.session.run().now());
         let mut view = lesson.view(self.session.run());
         if lesson.keeps_caption() {
-            view.text.clone_from(&self.lesson.view.text);
+            view.text.clone_from(&self.screens.lesson.view.text);
         }
         let mut step_context = lesson.step_context();
         if let Some(plan) = self.route.plan() {
             plan.adapt(&mut view, &mut step_context);
         }
         view.titles[view.at] += &self.room_suffix();
-        self.lesson.view = view;
-        if self.lesson.puzzle.is_some() {
+        self.screens.lesson.view = view;
+        if self.screens.lesson.puzzle.is_some() {
             return self.refresh_puzzle();
         }
-        keep_if_equal(&mut self.lesson.step_context, step_context);
-        self.lesson.figure = self.figure();
-        let plays_to = self.lesson.plays_to.take_if(|_| !is_seeking);
+        keep_if_equal(&mut self.screens.lesson.step_context, step_context);
+        self.screens.lesson.figure = self.figure();
+        let plays_to = self.screens.lesson.plays_to.take_if(|_| !is_seeking);
         if has_arrived {
             self.session.pause();
         } else if plays_to.is_some() {
@@ -244,23 +222,28 @@ impl Model {
     }
 
     fn figure(&self) -> Option<Rc<Figure>> {
-        let (open, run) = (self.lesson.open.as_ref()?, self.session.run());
+        let (open, run) = (self.screens.lesson.open.as_ref()?, self.session.run());
         if run.members().len() > PEOPLE_MAX {
             return None;
         }
         let subject = Subject {
             lesson: open.lesson(),
             show: &open.show(),
-            caption: &self.lesson.view.text,
+            caption: &self.screens.lesson.view.text,
             run,
             snapshot: &self.snapshot,
             dots: &self.frame_of(run).dots,
         };
         // A room at its start has nothing to do with the picture before it.
-        let before = self.lesson.figure.clone().filter(|_| run.events() > 0);
+        let before = self
+            .screens
+            .lesson
+            .figure
+            .clone()
+            .filter(|_| run.events() > 0);
         let mut before = before.unwrap_or_default();
         let mut figure = Figure::of(&subject, &before.plan);
-        if self.lesson.step_context.is_playing {
+        if self.screens.lesson.step_context.is_playing {
             figure.keep_keys(&before);
         }
         keep_if_equal(&mut before, figure);
@@ -273,10 +256,10 @@ impl Model {
             return;
         }
 
-        let mut shown = if self.lesson.puzzle.is_some() {
+        let mut shown = if self.screens.lesson.puzzle.is_some() {
             self.puzzle_texts()
         } else {
-            let (view, step) = (&self.lesson.view, &self.lesson.step_context);
+            let (view, step) = (&self.screens.lesson.view, &self.screens.lesson.step_context);
             let count = view.count.as_ref().filter(|_| !self.session.is_moving());
             let count = count.map_or(String::new(), |(number, label)| format!("{number} {label}"));
             let mut texts = vec![
@@ -303,6 +286,7 @@ impl Model {
     /// Returns the titles of the messages in the lesson's picture.
     pub(super) fn lesson_titles(&self) -> Titles {
         let shows_ttl = self
+            .screens
             .lesson
             .open
             .as_ref()
@@ -315,11 +299,11 @@ impl Model {
 
     /// Returns the nodes that have heard the lesson's news, as highlights.
     pub(super) fn heard_in_lesson(&self) -> Highlights {
-        if let Some(puzzle) = &self.lesson.puzzle {
+        if let Some(puzzle) = &self.screens.lesson.puzzle {
             return puzzle.highlights(self.session.run());
         }
 
-        let lesson = self.lesson.open.as_ref().map(OpenLesson::lesson);
+        let lesson = self.screens.lesson.open.as_ref().map(OpenLesson::lesson);
         let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
         let about = lesson.and_then(|lesson| lesson.about.as_deref());
         Highlights {

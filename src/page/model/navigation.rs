@@ -106,7 +106,7 @@ impl Model {
 
         match (self.route.has_lesson(), next.has_lesson()) {
             (false, true) => {
-                self.lesson.parked = Some(Box::new(self.replace_run(super::first_session(None))));
+                self.interrupted = Some(Box::new(self.replace_run(super::first_session(None))));
             }
             (true, false) => self.close_lesson(),
             _ => {}
@@ -232,7 +232,7 @@ impl Model {
     pub(super) fn open_route(&mut self, address: Address) {
         if address.route != self.route {
             self.go(address.route);
-            self.watch_moves(address.moves);
+            self.with_screens(|screens, cx| screens.lesson.watch_moves(address.moves, cx));
         }
         if let Some(why) = address.refusal {
             self.refuse(why);

@@ -63,7 +63,8 @@ impl Model {
             return match open_link_body(lesson) {
                 Ok((text, warning)) => {
                     self.open_lesson_file("the link", &text);
-                    self.watch_moves(Address::read(&self.env.location().query).moves);
+                    let moves = Address::read(&self.env.location().query).moves;
+                    self.with_screens(|screens, cx| screens.lesson.watch_moves(moves, cx));
                     if let Some(warning) = warning {
                         self.add_note(warning);
                     }
@@ -185,7 +186,7 @@ impl Model {
             OpenedFrom::File(name) => {
                 self.open(opened, &format!("opened {name}"), None);
                 self.show_script_of_run(false);
-                if let Some(why) = self.lesson.misspelt.take() {
+                if let Some(why) = self.screens.lesson.misspelt.take() {
                     self.add_note(&format!("this is no lesson yet: {why}"));
                 }
             }

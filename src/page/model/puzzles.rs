@@ -22,138 +22,51 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 const SHARE_SOLUTION: Dialog = Dialog::Share(Extent::Commands);
 
 impl Model {
-    /// Opens the puzzle of the lesson that has just begun.
+    /// Opens the puzzle of the lesson that has just begun, and seats its people.
     pub(super) fn open_puzzle(&mut self) {
-        let open = self.lesson.open.as_ref();
-        let Some(mut puzzle) =
-            open.and_then(|open| OpenPuzzle::of(open.lesson(), open.slug().is_none()))
+        let student = self.screens.homework.student();
+        self.screens
+            .lesson
+            .open_puzzle(self.route.homework(), student.as_ref());
+        let Some(game) = self
+            .screens
+            .lesson
+            .puzzle
+            .as_ref()
+            .map(|puzzle| puzzle.game())
         else {
             return;
         };
 
-        puzzle.is_homework = self.route.homework().is_some();
-        let game = puzzle.game();
         self.story.room.seats = Some(Rc::new(SeatPlan::of(game.run())));
         if let Some(person) = game.goal().people(game.run()).first() {
             self.story.pick(*person);
         }
 
-        if let Some(play) = self
-            .play_key()
-            .and_then(|key| self.env.tab_storage().get(&key))
-        {
-            puzzle.resume(&play);
-        }
-        self.lesson.puzzle = Some(Box::new(puzzle));
+        self.screens.lesson.resume_play(&*self.env);
         self.show_view(View::Both);
         self.set_puzzle_up();
     }
 
-    /// Stores the user's play, so that it outlasts a reload or a visit to another screen.
-    fn keep_play(&self) {
-        let play = self
-            .lesson
-            .puzzle
-            .as_ref()
-            .and_then(|puzzle| puzzle.play_so_far());
-        if let Some((key, play)) = self.play_key().zip(play) {
-            // Without storage the puzzle begins again.
-            let _ = self.env.tab_storage().set(&key, &play);
-        }
-    }
-
-    /// Closes the puzzle, if one is open. A play that has won is over: next time the puzzle begins again.
     pub(super) fn close_puzzle(&mut self) {
-        let Some(puzzle) = self.lesson.puzzle.take() else {
-            return;
-        };
-
-        if let Some(key) = self.play_key().filter(|_| puzzle.is_solved()) {
-            self.env.tab_storage().remove(&key);
+        if self.screens.lesson.close_puzzle(&*self.env) {
+            self.story.room = RoomContext::default();
         }
-        self.story.room = RoomContext::default();
     }
 
     /// Returns the open puzzle and its room, if it is built in.
     pub(super) fn puzzle_room(&self) -> Option<PuzzleRoom> {
-        self.lesson.open.as_ref()?.room()
+        self.screens.lesson.open.as_ref()?.room()
     }
 
-    /// Returns the room to practise in next. A plan and a homework have their own way on.
-    pub(crate) fn another_room(&self) -> Option<PuzzleRoom> {
-        match self.route {
-            Route::Puzzle(room) if room.has_rooms() => Some(room.next()),
-            _ => None,
-        }
-    }
-
-    /// Shows the moves of an address, if it has led to a puzzle.
-    pub(super) fn watch_moves(&mut self, moves: Option<String>) {
-        let Some((puzzle, moves)) = self.lesson.puzzle.as_mut().zip(moves) else {
-            return;
-        };
-
-        match puzzle.watch(&moves) {
-            Ok(()) => self.set_puzzle_up(),
-            Err(why) => self.refuse(why),
-        }
-    }
-
-    /// Carries out an action if it is one of the open puzzle; returns whether it is.
-    pub(super) fn act_on_puzzle(&mut self, action: &LessonAction) -> bool {
-        let is_last = self.is_last_of_series();
-        let Some(puzzle) = &mut self.lesson.puzzle else {
-            return false;
-        };
-
-        match action {
-            LessonAction::Open(_)
-            | LessonAction::Failure(_)
-            | LessonAction::Puzzle(_)
-            | LessonAction::Leave => return false,
-            LessonAction::AnotherRoom => {
-                if let Some(room) = self.another_room() {
-                    self.go(Route::Puzzle(room));
-                }
-            }
-            LessonAction::Next if puzzle.is_won() && puzzle.is_homework => {
-                self.act(Action::Homework(HomeworkAction::List));
-            }
-            LessonAction::Next if puzzle.is_won() && is_last && !self.mode.is_embedded => {
-                self.go(Place::Learn);
-            }
-            LessonAction::Next if puzzle.is_won() && !is_last => {
-                self.act_on_lesson(&LessonAction::Open(self.lesson.view.at + 1));
-            }
-            _ => {
-                if puzzle.act(action) {
-                    self.keep_play();
-                    self.selection.node = None;
-                    self.set_puzzle_up();
-                } else {
-                    self.refresh();
-                }
-            }
-        }
-        true
-    }
-
-    /// Advances the check of the puzzle; returns whether it is over.
-    pub(super) fn check_puzzle(&mut self, is_late: &dyn Fn() -> bool) -> bool {
-        let Some(puzzle) = &mut self.lesson.puzzle else {
-            return true;
-        };
-        let has_solution_begun = puzzle.check(is_late);
-        let is_over = !puzzle.is_checking();
-
-        if has_solution_begun {
-            self.set_puzzle_up();
-        }
-        is_over
-    }
-
-    fn set_puzzle_up(&mut self) {
-        match self.lesson.puzzle.as_ref().map(|puzzle| puzzle.session()) {
+    pub(super) fn set_puzzle_up(&mut self) {
+        match self
+            .screens
+            .lesson
+            .puzzle
+            .as_ref()
+            .map(|puzzle| puzzle.session())
+        {
             Some(Ok(session)) => self.session = session,
             Some(Err(why)) => self.refuse(why),
             None => return,
@@ -161,25 +74,27 @@ impl Model {
         self.jumped();
     }
 
-    fn is_last_of_series(&self) -> bool {
-        self.lesson.view.at + 1 >= self.lesson.view.titles.len()
-    }
-
     /// Updates the words, and what picture, rules and cards are told. Playback stops at a turn and at the outcome.
     pub(super) fn refresh_puzzle(&mut self) {
-        let onward = match (self.is_last_of_series(), self.mode.is_embedded) {
+        let onward = match (
+            self.screens.lesson.is_last_of_series(),
+            self.mode.is_embedded,
+        ) {
             _ if let Some(plan) = self.route.plan() => plan.onward_label(),
             _ if self.route.homework().is_some() => "Back to the list",
             (false, _) => "Next puzzle",
             (true, false) => "All puzzles",
             (true, true) => "Play again",
         };
-        let Some(puzzle) = &mut self.lesson.puzzle else {
+        let Some(puzzle) = &mut self.screens.lesson.puzzle else {
             return;
         };
         let (run, room) = (self.session.run(), &mut self.story.room);
         let has_arrived = puzzle.look(run.now());
-        keep_if_equal(&mut self.lesson.puzzle_view, puzzle.view(run.now(), onward));
+        keep_if_equal(
+            &mut self.screens.lesson.puzzle_view,
+            puzzle.view(run.now(), onward),
+        );
 
         keep_if_equal(
             room.allowed_actions.get_or_insert_default(),
@@ -214,6 +129,7 @@ impl Model {
         room.lit_rules = puzzle.lit_rules();
 
         if let Some(slug) = self
+            .screens
             .lesson
             .open
             .as_ref()
@@ -235,7 +151,7 @@ impl Model {
 
     /// Returns the puzzle's texts that are on the screen.
     pub(super) fn puzzle_texts(&self) -> Vec<String> {
-        let view = &self.lesson.puzzle_view;
+        let view = &self.screens.lesson.puzzle_view;
         let texts = [
             &view.question,
             &view.setting,
@@ -259,6 +175,7 @@ impl Model {
     /// Returns the moves that are left, and the messages that wait in the picture; nothing unless it is the user's turn.
     fn turn_texts(&self) -> Vec<String> {
         let is_over = self
+            .screens
             .lesson
             .puzzle
             .as_ref()
@@ -279,7 +196,7 @@ impl Model {
 
         let mut texts = vec![format!(
             "{} left",
-            counted(self.lesson.puzzle_view.moves_left as u64, "move")
+            counted(self.screens.lesson.puzzle_view.moves_left as u64, "move")
         )];
         texts.extend(self.animation.titles().iter().filter_map(message));
         texts
@@ -304,16 +221,10 @@ impl Model {
         }
     }
 
-    /// Returns the key of the user's play in the open puzzle, in the tab's storage.
-    fn play_key(&self) -> Option<String> {
-        let student = self.screens.homework.student();
-        let owner = self.route.homework().zip(student.as_ref());
-        Some(play_key(owner, self.lesson.open.as_ref()?))
-    }
-
     /// Returns the user's solution of the open puzzle, also from an earlier visit. That of a homework is not for sharing.
     pub(crate) fn own_solution(&self) -> Option<String> {
         let puzzle = self
+            .screens
             .lesson
             .puzzle
             .as_ref()

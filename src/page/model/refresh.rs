@@ -267,7 +267,7 @@ impl Model {
             return;
         }
         let run = self.session.run();
-        if let Some(puzzle) = &self.lesson.puzzle {
+        if let Some(puzzle) = &self.screens.lesson.puzzle {
             let mut frame = self.frame_of(run);
             self.animation
                 .set_titles(puzzle.label_messages(run, &mut frame));

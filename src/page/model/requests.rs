@@ -51,8 +51,10 @@ impl Model {
             }
             Request::Refuse(why) => self.refuse(why),
             Request::Pause => self.session.pause(),
+            Request::Deselect => self.selection.node = None,
             Request::Refresh => self.refresh(),
             Request::LeaveLesson => drop(self.leave_lesson_for(0)),
+            Request::Lesson(request) => self.grant_to_lesson(request),
             Request::Write(request) => self.grant_to_write(request),
         }
     }

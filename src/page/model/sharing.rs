@@ -36,7 +36,7 @@ impl Model {
 
     /// Returns the link to what is on the screen; empty for a built-in lesson, which the query names.
     fn shared_link(&self, extent: Extent) -> String {
-        match (&self.lesson.open, self.sweep_in_sight()) {
+        match (&self.screens.lesson.open, self.sweep_in_sight()) {
             _ if self.route.homework().is_some() || self.roomless_title().is_some() => {
                 String::new()
             }
@@ -49,7 +49,7 @@ impl Model {
 
     /// Returns the option of the address that names the lesson or the experiment on the screen.
     fn shared_option(&self) -> Option<String> {
-        match &self.lesson.open {
+        match &self.screens.lesson.open {
             _ if let Some(homework) = self.route.homework() => Some(homework.options()),
             Some(lesson) => {
                 let name = Route::of_lesson(lesson).map(|route| route.options());

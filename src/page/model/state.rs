@@ -306,29 +306,6 @@ pub(crate) struct Appearance {
     pub is_still: bool,
 }
 
-/// The open lesson, and what the page shows of it.
-#[derive(Default)]
-pub(crate) struct LessonState {
-    pub open: Option<OpenLesson>,
-    pub view: LessonView,
-    /// The play, if the open lesson is a puzzle.
-    pub puzzle: Option<Box<OpenPuzzle>>,
-    pub puzzle_view: Rc<PuzzleView>,
-    pub step_context: Rc<StepContext>,
-    /// The time to play to once the commands before it have been given.
-    pub(super) plays_to: Option<SimTime>,
-    /// The picture; `None` if the room is too large for it.
-    pub figure: Option<Rc<Figure>>,
-    /// The mistakes in the file that was opened.
-    pub problems: Rc<[String]>,
-    /// The reason why the file that is being opened is no lesson, if it was meant to be one.
-    pub(super) misspelt: Option<String>,
-    /// The last lesson whose room the user has kept.
-    pub(super) left: Option<OpenLesson>,
-    /// The playground as it was before the lesson.
-    pub(super) parked: Option<Box<ParkedRun>>,
-}
-
 /// A run that waits while a lesson or another scenario has the room.
 pub(super) struct ParkedRun {
     pub(super) session: Session,

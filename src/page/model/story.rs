@@ -234,7 +234,7 @@ impl Model {
     /// Updates the news that is followed.
     pub(super) fn refresh_following(&mut self) {
         // A puzzle tells the room by itself what to show.
-        if self.lesson.puzzle.is_some() {
+        if self.screens.lesson.puzzle.is_some() {
             return;
         }
         if self.route.has_lesson() {
@@ -288,6 +288,7 @@ impl Model {
     pub(super) fn keep_lesson_seats(&mut self) {
         let run = self.session.run();
         if let Some(figure) = self
+            .screens
             .lesson
             .figure
             .as_ref()
@@ -404,7 +405,7 @@ impl Model {
             .room
             .followed_news
             .as_ref()
-            .filter(|_| self.lesson.puzzle.is_none())
+            .filter(|_| self.screens.lesson.puzzle.is_none())
             .map(|it| it.audience.news)
     }
 }

@@ -181,16 +181,16 @@ fn a_lesson_that_is_left_for_the_playground_keeps_its_room_also_after_a_reload()
 fn the_moves_of_a_puzzle_outlast_a_reload_and_a_visit_to_the_list() {
     let mut tab = open("?lesson=shortcut");
     tab.act(Action::Lesson(LessonAction::Move(0)));
-    let made = tab.model.lesson.puzzle_view.clone();
+    let made = tab.model.screens.lesson.puzzle_view.clone();
     assert!(made.can_undo);
 
     tab.reload();
-    assert_eq!(tab.model.lesson.puzzle_view, made);
+    assert_eq!(tab.model.screens.lesson.puzzle_view, made);
     tab.act(Action::Go(Place::Learn));
     tab.back();
-    assert_eq!(tab.model.lesson.puzzle_view, made);
+    assert_eq!(tab.model.screens.lesson.puzzle_view, made);
     tab.act(Action::Time(TimeAction::Undo));
-    assert!(!tab.model.lesson.puzzle_view.can_undo);
+    assert!(!tab.model.screens.lesson.puzzle_view.can_undo);
 }
 
 #[test]
@@ -199,10 +199,10 @@ fn moves_that_were_only_watched_earn_nothing() {
     let mut tab = browser.open("?lesson=narrow&moves=1.8006_1.8007");
     tab.act(Action::Lesson(LessonAction::Next));
     tab.wait(30_000);
-    assert!(tab.model.lesson.puzzle_view.is_won);
+    assert!(tab.model.screens.lesson.puzzle_view.is_won);
 
     tab.act(Action::Go(Place::Learn));
     assert_eq!(progress::finished(&browser.storage), [""]);
     tab.back();
-    assert!(!tab.model.lesson.puzzle_view.is_won);
+    assert!(!tab.model.screens.lesson.puzzle_view.is_won);
 }

@@ -118,7 +118,7 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
 }
 
 fn of_lesson(model: &Model) -> Vec<Action> {
-    let lesson = &model.lesson;
+    let lesson = &model.screens.lesson;
     let mut actions = vec![LessonAction::Next, LessonAction::Next];
     let mut moves = Vec::new();
 

@@ -231,6 +231,7 @@ fn back_and_forward(tab: &mut Tab) -> Result<(), Fault> {
 /// A solved puzzle has a win, and that of a homework is stored or guarded.
 fn check_win(model: &Model) -> Result<(), Fault> {
     let solution = model
+        .screens
         .lesson
         .puzzle
         .as_ref()
@@ -293,6 +294,7 @@ impl Sight {
     fn of(model: &Model) -> Self {
         let begins_again = model.route.is_guided() || model.is_only_greeting();
         let puzzle = model
+            .screens
             .lesson
             .puzzle
             .as_ref()
