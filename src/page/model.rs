@@ -17,8 +17,8 @@ use crate::page::screens::Screens;
 use crate::scenario::link::Extent;
 
 use state::{
-    Appearance, BarState, InspectorState, Knowledge, LaneState, Overlays, Pace, ParkedRun,
-    Selection, SendState, Stage, Texts,
+    Appearance, BarState, InspectorState, Knowledge, LaneState, Pace, ParkedRun, Selection,
+    SendState, Stage, Texts,
 };
 
 mod actions;
@@ -38,9 +38,11 @@ mod message;
 mod navigation;
 mod node_form;
 mod opening;
+mod overlays;
 mod puzzles;
 mod refresh;
 mod requests;
+mod routing;
 mod run_notes;
 mod runs;
 mod settling;
@@ -82,7 +84,7 @@ pub(crate) struct Model {
     // What is on the screen.
     pub route: Route,
     pub mode: Mode,
-    pub overlays: Overlays,
+    pub overlays: overlays::Overlays,
     pub appearance: Appearance,
     navigation: navigation::Navigation,
     /// The link last read from or written to the address.
@@ -141,7 +143,7 @@ impl Model {
             effects: Vec::new(),
             route: Place::Playground.into(),
             mode: address.mode,
-            overlays: Overlays::default(),
+            overlays: overlays::Overlays::default(),
             appearance: Appearance {
                 display,
                 ..Appearance::default()

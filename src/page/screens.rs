@@ -76,6 +76,7 @@ pub(crate) enum Request {
     Confirm(String),
     /// Tells the user why something cannot be done.
     Refuse(String),
+    Play,
     Pause,
     Deselect,
     /// Shows the run anew.

@@ -10,13 +10,11 @@ use crate::display::highlight::Pointed;
 use crate::display::lanes::SPANS;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, LogAction, MessageAction, Place, RunAction, Tab,
-    TimeAction, Travel, View,
+    Action, BarAction, DraftAction, LogAction, MessageAction, RunAction, Tab, TimeAction, Travel,
+    View,
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
-use crate::page::experiment::ExperimentPage;
-use crate::page::route::Route;
 
 impl Model {
     pub(super) fn act(&mut self, action: Action) {
@@ -179,22 +177,11 @@ impl Model {
                 self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx));
             }
             Action::Go(place) => self.go(place),
-            Action::Dialog(Some(Dialog::Safety)) => self.go(Place::Check),
-            Action::Dialog(Some(Dialog::Failures)) => self.go(Place::Learn),
             Action::Dialog(dialog) => {
-                if let Some(page) = dialog.and_then(ExperimentPage::of) {
-                    return self.go(Route::Experiment(page));
+                if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
+                    self.grant(request);
                 }
-                self.overlays.dialog = dialog;
-                // A link to this moment must not go stale while the window is open.
-                if matches!(dialog, Some(Dialog::Share(_) | Dialog::Code)) {
-                    self.overlays.plays_on |= self.session.is_moving();
-                    self.session.pause();
-                    self.overlays.shared.copied = None;
-                    self.refresh_shared();
-                } else if std::mem::take(&mut self.overlays.plays_on) {
-                    self.play();
-                }
+                self.refresh_shared();
             }
             Action::Display(display) => self.set_display(display),
             Action::Lesson(action) => self.act_on_lesson(&action),

@@ -14,16 +14,14 @@ use crate::history::session::Session;
 use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
 use crate::page::announcements::Announcer;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
-use crate::page::lesson::{Cue, OpenLesson, progress};
+use crate::page::lesson::{Cue, OpenLesson};
 use crate::page::route::Route;
 use crate::page::screens::lesson::LessonRequest;
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lint::describe_problems;
 use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::rooms::PuzzleRoom;
-use crate::teaching::lesson::{
-    Count, FAILURE_LESSONS, LESSONS, Lesson, find_node, informed_nodes, is_lesson,
-};
+use crate::teaching::lesson::{Count, Lesson, find_node, informed_nodes, is_lesson};
 
 /// Returns the name of the node that the lesson is about.
 fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {

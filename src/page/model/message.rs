@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
-use super::state::OpenMessage;
+use super::overlays::OpenMessage;
 use crate::display::geometry::Spot;
 use crate::page::action::{Action, DraftAction, MessageAction, Place, Tab};
 use crate::page::env::Effect;

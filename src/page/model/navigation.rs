@@ -1,20 +1,32 @@
-//! Goes from route to route, and keeps the address and the browser's history in step.
+//! The browser's history: which entry is the current one, what Back and Forward lead to, and when a new entry is due.
 
 use std::collections::BTreeMap;
-use std::mem::take;
 
-use super::Model;
-use super::echo::Echo;
-use super::settling::ADDRESS_CHARS_MAX;
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
-use crate::experiments::crowd::CrowdConditions;
-use crate::page::action::{Action, CrowdAction, Dialog, Place, View};
-use crate::page::env::{Effect, Env, Location};
-use crate::page::experiment::ExperimentPage;
+use crate::page::env::{Env, Location};
 use crate::page::route::{Address, Route};
-use crate::scenario::link::Extent;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
+
+/// What a change of the address asks of the root.
+pub(super) enum NavigationRequest {
+    /// Brings back the room of this number. Its scenario and its link serve if it is no longer in memory.
+    ReturnToRoom {
+        number: u32,
+        scenario: Option<usize>,
+        link: String,
+    },
+    /// Opens a link, given from `#` on.
+    OpenLink(String),
+    /// Shows the screen of an entry whose room is back, and takes the entry's link for that of the run.
+    ShowEntry {
+        route: Route,
+        link: String,
+    },
+    OpenRoute(Box<Address>),
+    /// Writes the run into an entry that has it as it was then.
+    RenewLink,
+}
 
 /// The rooms that wait in memory behind Back, and behind Forward. Those farther away open from their links.
 const NEAR_ROOMS: u32 = 3;
@@ -26,17 +38,17 @@ pub(super) struct Navigation {
     options: String,
     query: String,
     /// The number of the entry's room. Each choice of a scenario counts on.
-    pub(super) room: u32,
+    pub room: u32,
     /// The rooms that were left, by number, each with whether it played.
     parked: BTreeMap<u32, (ParkedRun, bool)>,
     /// The scenario that was just chosen, and has no entry yet.
     chosen: Option<usize>,
     /// Whether the run plays on when it is shown again.
-    plays_on: bool,
+    pub plays_on: bool,
     /// The link of the entry that has just brought another room. The browser may yet report it, but it is no newer than the room.
     outdated_hash: Option<String>,
     /// The link of the room's run, while a scenario stands in for that. It is opened once no lesson or plan is in sight.
-    pub(super) waiting_link: Option<String>,
+    pub waiting_link: Option<String>,
 }
 
 impl Navigation {
@@ -50,7 +62,7 @@ impl Navigation {
     }
 
     /// Parks the current room, and makes another number the current one.
-    fn leave_room(&mut self, left: Option<ParkedRun>, was_playing: bool, next: u32) {
+    pub(super) fn leave_room(&mut self, left: Option<ParkedRun>, was_playing: bool, next: u32) {
         let is_stand_in = self.waiting_link.take().is_some();
         let left = left.filter(|_| !is_stand_in);
         self.parked
@@ -59,309 +71,102 @@ impl Navigation {
             .retain(|number, _| *number != next && number.abs_diff(next) <= NEAR_ROOMS);
         self.room = next;
     }
-}
 
-impl Model {
-    pub(crate) fn place(&self) -> Place {
-        self.route.place()
-    }
-
-    /// Closes what is on the screen, and opens a route. Nothing else changes the route.
-    pub(super) fn go(&mut self, route: impl Into<Route>) {
-        let route = match route.into() {
-            Route::Homework(homework, _) if self.screens.homework.student().is_none() => {
-                Route::Homework(homework, None)
-            }
-            route => route,
-        };
-
-        self.close_screen(&route);
-        self.route = route;
-        self.open_screen();
-    }
-
-    fn close_screen(&mut self, next: &Route) {
-        self.overlays.dialog = None;
-        self.overlays.menu = None;
-        self.close_message();
-        if take(&mut self.overlays.plays_on) {
-            self.play();
-        }
-        self.screens.experiments.close(&*self.env);
-        // The path is told in the playground alone.
-        self.story.teller.interrupt();
-        self.close_puzzle();
-
-        if !next.place().has_room() {
-            self.hold_run();
-            if self.bar.echo.refused().is_some() {
-                self.bar.echo = Echo::Idle;
-            }
-        }
-        if next.place() != Place::Write
-            && let Some(warning) = self.screens.write.close()
-        {
-            self.refuse(warning);
-        }
-
-        match (self.route.has_lesson(), next.has_lesson()) {
-            (false, true) => {
-                self.interrupted = Some(Box::new(self.replace_run(super::first_session(None))));
-            }
-            (true, false) => self.close_lesson(),
-            _ => {}
-        }
-        if next.showcase().is_some() {
-            // Once the plan is open, no run is stored.
-            self.leave_run();
-        }
-    }
-
-    fn open_screen(&mut self) {
-        self.pace.job_frame_ms = None;
-        if self.route.homework().is_some() {
-            self.screens.homework.open(&*self.env);
-        }
-        if let Some(lesson) = self.route.lesson(self.screens.homework.student().as_ref()) {
-            return self.open_lesson(lesson);
-        }
-        if let Some(page) = self.route.experiment() {
-            return self.open_experiment(page);
-        }
-
-        let place = self.place();
-        if place == Place::Write {
-            self.open_editor();
-        }
-        if place.has_room() && take(&mut self.navigation.plays_on) {
-            self.play();
-        }
-        self.say(match &self.route {
-            Route::Homework(homework, _) => format!("{}.", homework.title()),
-            Route::Marking(homework) => format!("Marks for {}.", homework.title()),
-            Route::PlanEnd(_) => "That was the last part.".to_owned(),
-            _ => format!("{}.", place.label()),
-        });
-
-        if let Some(showcase) = self.route.showcase() {
-            self.last_run_offer = None;
-            self.load(showcase.index, None);
-            self.show_view(View::Both);
-        }
-        self.refresh();
-    }
-
-    fn open_experiment(&mut self, page: &ExperimentPage) {
-        self.screens.experiments.open(page, &self.session);
-        if page.dialog == Dialog::Bugs {
-            self.screens.write.open_built_in_hunt(&self.session);
-        }
-        if self.crowd_book().is_some() {
-            self.act(Action::Crowd(
-                CrowdAction::Begin(CrowdConditions::default()),
-            ));
-        }
-        self.refresh();
-        self.say(format!("{}.", page.title));
-        // The button that led here is gone.
-        self.effects.push(Effect::Focus("stage".to_owned()));
-    }
-
-    /// Returns the experiment that is in sight, by the name of its dialog.
-    pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
-        self.route.experiment().map(|page| page.dialog)
-    }
-
-    /// Pauses the run, if it is in sight, until the user comes back to it.
-    fn hold_run(&mut self) {
-        if self.place().has_room() {
-            self.navigation.plays_on = self.session.playback.is_playing;
-            self.session.pause();
-        }
-    }
-
-    /// Goes to a place with the room, and leaves the run paused.
-    pub(super) fn go_paused(&mut self, place: Place) {
-        self.navigation.plays_on = false;
-        self.go(place);
-    }
-
-    /// Leaves a screen without a room, because something is about to happen in the room.
-    pub(super) fn show_room(&mut self) {
-        if !self.place().has_room() && !self.route.has_lesson() {
-            self.go_paused(Place::Playground);
-        }
-    }
-
-    /// Opens a built-in scenario. The room that was there waits behind the browser's Back button.
-    pub(super) fn choose_scenario(&mut self, scenario: usize) {
-        let is_from_lesson = self.route.has_lesson();
-        // It may have been chosen in a dialog.
-        self.overlays.dialog = None;
-        self.last_run_offer = None;
-        self.hold_run();
-        self.settle();
-        let was_playing = take(&mut self.navigation.plays_on);
-
-        let left = if is_from_lesson {
-            self.leave_lesson_for(scenario)
-        } else {
-            self.show_room();
-            self.load(scenario, None)
-        };
-        if self.route.showcase().is_some() {
-            self.go(Place::Playground);
-        }
-        if !self.mode.is_embedded {
-            self.navigation
-                .leave_room(left, was_playing, self.navigation.room + 1);
-            self.navigation.chosen = Some(scenario);
-            self.address_link = self.session.link(Extent::Moment, None);
-        }
-
-        // After a lesson it runs, unless the user wants no motion or could not stop it.
-        if is_from_lesson && !self.appearance.is_still && self.mode.has_transport() {
-            self.play();
-            self.say(format!("{}, running.", self.session.title));
-        } else if !is_from_lesson && self.showcase().is_some() {
-            self.play();
-        }
-    }
-
-    /// Opens the route of an address, and the moves that it has for a puzzle.
-    pub(super) fn open_route(&mut self, address: Address) {
-        if address.route != self.route {
-            self.go(address.route);
-            self.with_screens(|screens, cx| screens.lesson.watch_moves(address.moves, cx));
-        }
-        if let Some(why) = address.refusal {
-            self.refuse(why);
-        }
-    }
-
-    /// Follows a change of the address: to a link, given from `#` on, or else to another entry in the browser's history.
-    pub(super) fn follow_address(&mut self, hash: &str) {
-        let outdated = self.navigation.outdated_hash.take();
+    /// Takes a change of the address: to a link, given from `#` on, or else to another entry.
+    pub(super) fn update(
+        &mut self,
+        hash: &str,
+        location: Location,
+        route: &Route,
+        is_embedded: bool,
+    ) -> Vec<NavigationRequest> {
+        let outdated = self.outdated_hash.take();
         if hash.is_empty() {
-            self.follow_history();
-        } else if outdated.as_deref() != Some(hash) {
-            self.open_address(hash, false);
+            self.follow_entry(location, route, is_embedded)
+        } else if outdated.as_deref() == Some(hash) {
+            Vec::new()
+        } else {
+            vec![NavigationRequest::OpenLink(hash.to_owned())]
         }
-        self.note_entry(self.env.location().query);
     }
 
-    fn follow_history(&mut self) {
-        let Location {
-            query, hash, room, ..
-        } = self.env.location();
-        let (address, link) = (Address::read(&query), hash.trim_start_matches('#'));
-        let is_elsewhere = query != self.navigation.query;
-        let other_room = room.filter(|room| *room != self.navigation.room);
+    fn follow_entry(
+        &mut self,
+        entry: Location,
+        route: &Route,
+        is_embedded: bool,
+    ) -> Vec<NavigationRequest> {
+        let (address, link) = (
+            Address::read(&entry.query),
+            entry.hash.trim_start_matches('#').to_owned(),
+        );
+        let is_elsewhere = entry.query != self.query;
+        let other_room = entry.room.filter(|room| *room != self.room);
         let is_of_run = !link.starts_with(CHECK) && !link.starts_with(LESSON);
-        if let Some(room) = other_room {
-            self.return_to_room(room, address.scenario, if is_of_run { link } else { "" });
+
+        let mut requests = Vec::new();
+        if let Some(number) = other_room {
+            let link = if is_of_run {
+                link.clone()
+            } else {
+                String::new()
+            };
+            requests.push(NavigationRequest::ReturnToRoom {
+                number,
+                scenario: address.scenario,
+                link,
+            });
         }
 
         if !is_of_run {
             // With the same query, the browser reports the link itself.
-            if is_elsewhere {
-                self.open_address(&hash, false);
-            }
+            requests.extend(is_elsewhere.then_some(NavigationRequest::OpenLink(entry.hash)));
         } else if other_room.is_some() {
-            self.go(address.route);
-            link.clone_into(&mut self.address_link);
-            self.navigation.outdated_hash = Some(hash);
-        } else if !self.mode.is_embedded && (is_elsewhere || link.is_empty()) {
-            if address.route.options() != self.route.options() {
-                self.open_route(address);
+            self.outdated_hash = Some(entry.hash);
+            requests.push(NavigationRequest::ShowEntry {
+                route: address.route,
+                link,
+            });
+        } else if !is_embedded && (is_elsewhere || link.is_empty()) {
+            if address.route.options() != route.options() {
+                requests.push(NavigationRequest::OpenRoute(Box::new(address)));
             }
-            self.settle();
-            // That entry has the run as it was then.
-            self.effects
-                .push(Effect::ReplaceLink(self.link_in_address()));
+            requests.push(NavigationRequest::RenewLink);
         }
+        requests
     }
 
-    /// Swaps the room for that of another entry. If that is no longer in memory, its scenario stands in, and its run waits to be opened:
-    /// as it was left, or else from the entry's link.
-    fn return_to_room(&mut self, number: u32, scenario: Option<usize>, link: &str) {
-        if self.route.has_lesson() {
-            self.go(Place::Learn);
-        }
-        self.hold_run();
-
-        let Some((parked, plays_on)) = self.navigation.parked.remove(&number) else {
-            let left = self.load(scenario.unwrap_or(0), None);
-            let was_playing = take(&mut self.navigation.plays_on);
-            self.navigation.leave_room(left, was_playing, number);
-            let note = self.run_notes.of_room(number);
-            self.navigation.waiting_link = Some(note.map_or(link.to_owned(), |note| note.link));
-            return;
-        };
-
-        let left = self.resume(parked);
-        self.navigation
-            .leave_room(Some(left), self.navigation.plays_on, number);
-        self.navigation.plays_on = plays_on;
-        self.bar.echo = Echo::Done(format!("back in {}", self.session.title).into());
+    /// Parks the current room, because a scenario was chosen.
+    pub(super) fn choose_scenario(
+        &mut self,
+        scenario: usize,
+        left: Option<ParkedRun>,
+        was_playing: bool,
+    ) {
+        self.leave_room(left, was_playing, self.room + 1);
+        self.chosen = Some(scenario);
     }
 
-    /// Opens the run that a scenario stands in for, unless a lesson or a plan has the room.
-    pub(super) fn open_waiting_link(&mut self) {
-        let is_free = !self.route.is_guided();
-        let Some(link) = self.navigation.waiting_link.take_if(|_| is_free) else {
-            return;
-        };
-
-        self.address_link = self.session.link(Extent::Moment, None);
-        self.recall_fresh_run();
-        self.open_address(&link, true);
-        self.effects
-            .push(Effect::ReplaceLink(self.link_in_address()));
+    /// Returns a room that waits in memory, and whether it played.
+    pub(super) fn take_room(&mut self, number: u32) -> Option<(ParkedRun, bool)> {
+        self.parked.remove(&number)
     }
 
-    /// Returns the link that the address needs to lead to the run; empty if its query does that, or if the link is too long.
-    fn link_in_address(&self) -> String {
-        let is_named = || {
-            let scenario = Address::read(&self.navigation.query).scenario;
-            !self.session.has_begun()
-                && self.address_link == super::first_session(scenario).link(Extent::Moment, None)
-        };
-
-        if !self.outlasts_reload() || self.address_link.len() > ADDRESS_CHARS_MAX || is_named() {
-            return String::new();
-        }
-        self.address_link.clone()
+    /// Returns the scenario that the current entry names.
+    pub(super) fn scenario(&self) -> Option<usize> {
+        Address::read(&self.query).scenario
     }
 
-    /// Takes the current entry in the browser's history for that of the route and the room.
-    pub(super) fn note_entry(&mut self, query: String) {
-        self.navigation.options = self.route.options();
-        self.navigation.query = query;
-        if !self.mode.is_embedded {
-            self.effects.push(Effect::MarkEntry(self.navigation.room));
-        }
+    /// Takes the entry with this query for that of the route and the room.
+    pub(super) fn note_entry(&mut self, route: &Route, query: String) {
+        self.options = route.options();
+        self.query = query;
     }
 
-    /// Adds an entry to the browser's history if the route has changed, or a scenario was chosen.
-    pub(super) fn add_entry(&mut self) {
-        let chosen = self.navigation.chosen.take();
-        if self.mode.is_embedded
-            || chosen.is_none() && self.route.options() == self.navigation.options
-        {
-            return;
-        }
-
-        let query = self.route.query(chosen, &self.env.location().query);
-        let mut link = String::new();
-        if chosen.is_none() {
-            self.settle();
-            link = self.link_in_address();
-        }
-        self.effects.push(Effect::PushEntry {
-            query: query.clone(),
-            link,
-        });
-        self.note_entry(query);
+    /// Returns the query of a new entry if the route has changed or a scenario was chosen, and whether it is the latter.
+    pub(super) fn due_entry(&mut self, route: &Route, env: &dyn Env) -> Option<(String, bool)> {
+        let chosen = self.chosen.take();
+        let is_due = chosen.is_some() || route.options() != self.options;
+        is_due.then(|| (route.query(chosen, &env.location().query), chosen.is_some()))
     }
 }

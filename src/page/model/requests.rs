@@ -32,7 +32,7 @@ impl Model {
         outcome
     }
 
-    fn grant(&mut self, request: Request) {
+    pub(super) fn grant(&mut self, request: Request) {
         match request {
             Request::Go(route) => self.go(route),
             Request::OpenRun(text) => {
@@ -50,6 +50,7 @@ impl Model {
                 self.say_echo();
             }
             Request::Refuse(why) => self.refuse(why),
+            Request::Play => self.play(),
             Request::Pause => self.session.pause(),
             Request::Deselect => self.selection.node = None,
             Request::Refresh => self.refresh(),

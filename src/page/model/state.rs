@@ -17,16 +17,11 @@ use crate::display::snapshot::{LogFilter, Preview};
 use crate::history::runs::RunId;
 use crate::history::session::Session;
 use crate::message::NodeId;
-use crate::page::action::{Dialog, Display, MenuAt, Tab, View};
+use crate::page::action::{Display, Tab, View};
 use crate::page::announcements::Announcer;
 use crate::page::env::Stopwatch;
-use crate::page::lesson::figure::Figure;
-use crate::page::lesson::puzzle::OpenPuzzle;
-use crate::page::lesson::puzzle::view::PuzzleView;
-use crate::page::lesson::{LessonView, OpenLesson, StepContext};
-use crate::page::message::{MessageView, Opening};
 use crate::page::notices::Words;
-use crate::page::panels::{PanelData, ShareData};
+use crate::page::panels::PanelData;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::room_context::TypedTitles;
@@ -270,32 +265,6 @@ impl Default for HandwrittenMessage {
 pub(crate) struct FormState {
     pub draft: NodeDraft,
     pub view: Option<Rc<NodeFormView>>,
-}
-
-/// The message whose panel is open.
-pub(crate) struct OpenMessage {
-    pub opening: Opening,
-    pub view: Rc<MessageView>,
-    /// The state of the run that the view is of.
-    pub(super) revision: Revision,
-}
-
-/// The open menu or window.
-#[derive(Default)]
-pub(crate) struct Overlays {
-    pub menu: Option<MenuAt>,
-    pub message: Option<OpenMessage>,
-    pub dialog: Option<Dialog>,
-    /// Whether playback resumes when the window that paused it is closed.
-    pub(super) plays_on: bool,
-    pub shared: ShareData,
-}
-
-impl Overlays {
-    /// Returns whether a dialog or a menu takes the keys.
-    pub(super) fn cover_page(&self) -> bool {
-        self.dialog.is_some() || self.menu.is_some()
-    }
 }
 
 /// The user's display settings, and those of the system.

@@ -144,7 +144,14 @@ fn a_run_plays_on_after_back_has_closed_the_dialog_that_paused_it() {
 
     tab.back();
     tab.forward();
-    assert!(tab.model.session.is_moving() && !tab.model.overlays.plays_on);
+    assert!(tab.model.session.is_moving());
+
+    tab.act(Action::Time(TimeAction::Pause));
+    tab.act(Action::Dialog(None));
+    assert!(
+        !tab.model.session.is_moving(),
+        "no dialog has paused it this time"
+    );
 }
 
 #[test]

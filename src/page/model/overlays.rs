@@ -1,0 +1,64 @@
+//! What lies above a screen: a dialog, a node's menu, or an open message.
+
+use std::mem::take;
+use std::rc::Rc;
+
+use super::state::Revision;
+use crate::page::action::{Dialog, MenuAt, Place};
+use crate::page::experiment::ExperimentPage;
+use crate::page::message::{MessageView, Opening};
+use crate::page::panels::ShareData;
+use crate::page::route::Route;
+use crate::page::screens::Request;
+
+/// The message whose panel is open.
+pub(crate) struct OpenMessage {
+    pub opening: Opening,
+    pub view: Rc<MessageView>,
+    /// The state of the run that the view is of.
+    pub(super) revision: Revision,
+}
+
+/// The open menu or window.
+#[derive(Default)]
+pub(crate) struct Overlays {
+    pub menu: Option<MenuAt>,
+    pub message: Option<OpenMessage>,
+    pub dialog: Option<Dialog>,
+    /// Whether playback resumes when the window that paused it is closed.
+    plays_on: bool,
+    pub shared: ShareData,
+}
+
+impl Overlays {
+    /// Returns whether a dialog or a menu takes the keys.
+    pub(super) fn cover_page(&self) -> bool {
+        self.dialog.is_some() || self.menu.is_some()
+    }
+
+    /// Opens a dialog, or closes the open one. Some of the released dialogs have become screens.
+    pub(super) fn update(&mut self, dialog: Option<Dialog>, is_moving: bool) -> Option<Request> {
+        match dialog {
+            Some(Dialog::Safety) => return Some(Request::Go(Place::Check.into())),
+            Some(Dialog::Failures) => return Some(Request::Go(Place::Learn.into())),
+            _ if let Some(page) = dialog.and_then(ExperimentPage::of) => {
+                return Some(Request::Go(Route::Experiment(page)));
+            }
+            _ => self.dialog = dialog,
+        }
+
+        // A link to this moment must not go stale while the window is open.
+        if matches!(dialog, Some(Dialog::Share(_) | Dialog::Code)) {
+            self.plays_on |= is_moving;
+            self.shared.copied = None;
+            return Some(Request::Pause);
+        }
+        take(&mut self.plays_on).then_some(Request::Play)
+    }
+
+    /// Closes the dialog and the menu, and returns whether playback has waited for that.
+    pub(super) fn close(&mut self) -> bool {
+        (self.dialog, self.menu) = (None, None);
+        take(&mut self.plays_on)
+    }
+}
