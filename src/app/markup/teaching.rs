@@ -61,6 +61,8 @@ impl App {
 
     pub(super) fn view_puzzle(&self, scene: &Scene<'_>) -> Html {
         let model = &self.model;
+        let puzzle = model.screens.lesson.puzzle.as_ref();
+        let has_outcome = puzzle.is_some_and(|puzzle| puzzle.game().outcome().is_some());
         html! {
             <PuzzlePage
                 dispatch={&self.dispatch}
@@ -69,7 +71,7 @@ impl App {
                 quoted_rules={model.story.room.quoted_rules()}
                 has_another_room={model.route.another_room().is_some()}
                 has_rules={model.story.room.rules.is_some()}
-                is_over={model.screens.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.game().outcome().is_some()) && !model.session.is_moving()}
+                is_over={has_outcome && !model.session.is_moving()}
                 file_errors={&model.screens.lesson.problems}
                 refusal={model.bar.echo.refused().or(model.route.homework().and(model.screens.homework.warning())).map(str::to_owned)}
             >

@@ -27,7 +27,7 @@ impl Model {
             WriteRequest::ShowRoom => self.show_view(self.stage.room),
             WriteRequest::RunCode => self.run_code_here(),
             WriteRequest::Trace if self.selection.pointed.is_some() => {
-                self.trace(self.selection.pointed)
+                self.trace(self.selection.pointed);
             }
             WriteRequest::Trace => {}
         }

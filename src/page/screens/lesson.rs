@@ -58,7 +58,7 @@ impl LessonScreen {
             LessonAction::Puzzle(at) => cx.go(Route::Puzzle(PuzzleRoom::original(*at))),
             LessonAction::Failure(at) => cx.go(Route::Lesson(FAILURE_LESSONS[*at].slug)),
             LessonAction::Open(at) if self.open.is_none() => {
-                cx.go(Route::Lesson(LESSONS[*at].slug))
+                cx.go(Route::Lesson(LESSONS[*at].slug));
             }
             LessonAction::Open(_) | LessonAction::Leave => self.update_lesson(action, cx),
             _ if self.puzzle.is_some() => self.update_puzzle(action, cx),
@@ -107,7 +107,7 @@ impl LessonScreen {
                 cx.ask(Request::Act(Action::Homework(HomeworkAction::List)));
             }
             LessonAction::Next if puzzle.is_won() && is_last && !cx.is_embedded => {
-                cx.go(Place::Learn)
+                cx.go(Place::Learn);
             }
             LessonAction::Next if puzzle.is_won() && !is_last => {
                 self.update_lesson(&LessonAction::Open(self.view.at + 1), cx);

@@ -146,7 +146,7 @@ impl WriteScreen {
     }
 
     /// Opens the room's script in the editor, and searches it for a bug.
-    fn search_script_of_room(&mut self, cx: &mut Cx<'_>) {
+    fn search_script_of_room(&self, cx: &mut Cx<'_>) {
         if cx.is_embedded {
             return cx.ask(Request::Refuse(EMBEDDED.to_owned()));
         }
@@ -297,7 +297,7 @@ impl WriteScreen {
         match self.drafts.view().assignment {
             Assignment::BuiltIn => progress::add(&*env.shared_storage(), progress::EXERCISE),
             Assignment::Challenge(challenge) => {
-                progress::add(&*env.shared_storage(), challenge.name)
+                progress::add(&*env.shared_storage(), challenge.name);
             }
             Assignment::Free | Assignment::File { .. } => {}
         }
