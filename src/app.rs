@@ -175,6 +175,7 @@ impl App {
                 browser::restyle(&self.model.appearance, self.model.mode.is_presenting);
             }
             Effect::ReplaceLink(link) => browser::write_hash(&link),
+            Effect::ReplaceQuery(query) => browser::write_query(&query),
             Effect::PushEntry { query, link } => {
                 browser::push_address(&query, &link);
                 browser::scroll_to_top();

@@ -233,8 +233,17 @@ fn address_with(query: &str, link: &str) -> String {
 
 /// Writes a link into the address; an empty one removes the link.
 pub(super) fn write_hash(link: &str) {
+    replace_address(&query(), link);
+}
+
+pub(super) fn write_query(query: &str) {
+    let hash = window().location().hash().unwrap_or_default();
+    replace_address(query, hash.trim_start_matches('#'));
+}
+
+fn replace_address(query: &str, link: &str) {
     if let Ok(history) = window().history() {
-        let address = address_with(&query(), link);
+        let address = address_with(query, link);
         // This may fail in an embedded page.
         let _ = history.replace_state_with_url(
             &history.state().unwrap_or_default(),

@@ -73,6 +73,8 @@ pub(crate) enum Effect {
     Restyle,
     /// Writes a link into the address; an empty one removes the link.
     ReplaceLink(String),
+    /// Writes a query into the address, which keeps its link.
+    ReplaceQuery(String),
     /// Adds an entry to the browser's history, and scrolls to the top.
     PushEntry {
         query: String,

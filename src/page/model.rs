@@ -247,7 +247,7 @@ impl Model {
         let is_waiting = self.navigation.waiting_link.is_some();
         self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean && !is_waiting;
         self.offer_path();
-        if is_first_run && !is_clean && !is_waiting {
+        if is_first_run && !is_clean && !is_waiting && !self.route.is_guided() {
             self.recall_fresh_run();
         }
         if self.story.path.is_some() {

@@ -183,13 +183,25 @@ impl Route {
                 .filter(|option| !is_replaced(option))
                 .map(str::to_owned),
         );
-        all.retain(|option| !option.is_empty());
+        query_of(all)
+    }
+}
 
-        if all.is_empty() {
-            String::new()
-        } else {
-            format!("?{}", all.join("&"))
-        }
+/// Returns a query with another scenario, or with none.
+pub(crate) fn with_scenario(query: &str, scenario: Option<usize>) -> String {
+    let named = scenario.map_or("explore".to_owned(), |index| {
+        format!("scenario={}", SCENARIOS[index].slug)
+    });
+    let others = options(query).filter(|option| name_of(option) != "scenario" && *option != named);
+    query_of(others.map(str::to_owned).chain([named.clone()]).collect())
+}
+
+fn query_of(mut options: Vec<String>) -> String {
+    options.retain(|option| !option.is_empty());
+    if options.is_empty() {
+        String::new()
+    } else {
+        format!("?{}", options.join("&"))
     }
 }
 

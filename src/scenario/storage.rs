@@ -222,6 +222,19 @@ impl SavedRuns {
         (key, text, gone)
     }
 
+    /// Returns the text that makes the run at a key the latest; `None` if it is that already, or is not there.
+    pub(crate) fn as_latest(&self, key: &str) -> Option<String> {
+        let (_, latest) = self.runs.last().filter(|(latest, _)| latest != key)?;
+        let number = latest.number.saturating_add(1);
+        Some(
+            SavedRun {
+                number,
+                ..self.at(key)?.clone()
+            }
+            .text(),
+        )
+    }
+
     /// Returns the size of the texts of all runs.
     fn bytes(&self) -> usize {
         let texts = self

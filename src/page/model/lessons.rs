@@ -145,7 +145,8 @@ impl Model {
                     if self.screens.lesson.puzzle.is_none() {
                         self.keep_lesson_seats();
                     }
-                    self.interrupted = None;
+                    let interrupted = self.interrupted.take();
+                    self.keep_as_previous(interrupted.as_deref());
                     self.navigation.waiting_link = None;
                     self.go_paused(Place::Playground);
                 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
 use crate::page::env::{Env, Location};
-use crate::page::route::{Address, Route};
+use crate::page::route::{Address, Route, with_scenario};
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
 
 /// What a change of the address asks of the root.
@@ -155,6 +155,12 @@ impl Navigation {
     /// Returns the scenario that the current entry names.
     pub(super) fn scenario(&self) -> Option<usize> {
         Address::read(&self.query).scenario
+    }
+
+    /// Lets the current entry name another scenario or none, and returns its query.
+    pub(super) fn name_scenario(&mut self, scenario: Option<usize>) -> String {
+        self.query = with_scenario(&self.query, scenario);
+        self.query.clone()
     }
 
     /// Takes the entry with this query for that of the route and the room.

@@ -181,7 +181,11 @@ impl Model {
         true
     }
 
-    fn finish_opening(&mut self, opened: LoadedRun, BeingOpened { from, note, .. }: BeingOpened) {
+    fn finish_opening(
+        &mut self,
+        mut opened: LoadedRun,
+        BeingOpened { from, note, .. }: BeingOpened,
+    ) {
         match from {
             OpenedFrom::File(name) => {
                 self.open(opened, &format!("opened {name}"), None);
@@ -210,6 +214,13 @@ impl Model {
                     .and_then(|note| note.stored_at.clone())
                     .or_else(|| self.stored_at_of_address());
                 let is_own = stored_at.is_some() || self.env.visit() == Visit::Reload;
+                // A link has no title.
+                if let Some(note) = note
+                    .as_ref()
+                    .filter(|note| opened.scenario.is_none() && !note.title.is_empty())
+                {
+                    opened.title.clone_from(&note.title);
+                }
                 self.open(opened, "opened the link", stored_at);
                 self.show_script_of_run(is_own);
                 if let Some(view) = self.mode.view {
@@ -308,13 +319,16 @@ impl Model {
     /// already.
     pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, stored_at: Option<StoredAt>) {
         // A lesson would cover it with its own captions.
-        self.leave_lesson_for(0);
+        let interrupted = self.leave_lesson_for(0);
         restore_failure_story(&mut opened);
         let selected = opened.selected;
         let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
         self.overlays.dialog = None;
-        self.begin(Session::opened(opened));
+        let left = self.begin(Session::opened(opened));
+        if stored_at.is_none() {
+            self.keep_as_previous(Some(&interrupted.unwrap_or(left)));
+        }
         self.navigation.waiting_link = None;
         if self.route.showcase().is_some() {
             self.go(Place::Playground);

@@ -159,6 +159,7 @@ impl Model {
             self.show_room();
             self.load(scenario, None)
         };
+        self.keep_as_previous(left.as_ref());
         if self.route.showcase().is_some() {
             self.go(Place::Playground);
         }
@@ -268,6 +269,18 @@ impl Model {
             return String::new();
         }
         self.address_link.clone()
+    }
+
+    /// Corrects the scenario in the address, if *Undo* or a file has brought another run into the room.
+    pub(super) fn correct_scenario_in_address(&mut self) {
+        let is_stale = self
+            .navigation
+            .scenario()
+            .is_some_and(|named| Some(named) != self.session.scenario);
+        if is_stale && !self.mode.is_embedded && self.navigation.waiting_link.is_none() {
+            let query = self.navigation.name_scenario(self.session.scenario);
+            self.effects.push(Effect::ReplaceQuery(query));
+        }
     }
 
     /// Takes the current entry in the browser's history for that of the route and the room.

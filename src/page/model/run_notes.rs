@@ -24,6 +24,8 @@ pub(super) struct RunNote {
     is_left: bool,
     /// Empty for the run that has only greeted the visitor, which begins again.
     pub link: String,
+    #[serde(default)]
+    pub title: String,
     pub stored_at: Option<StoredAt>,
     /// The number of commands that have set the room up. *Undo* takes only later ones back.
     pub set_up: usize,
@@ -102,6 +104,7 @@ impl Model {
             } else {
                 self.session.link(Extent::Moment, self.selection.node)
             },
+            title: self.session.title.clone(),
             stored_at: self.stored_runs.open.clone(),
             set_up: history.beginning().commands().len(),
             batch: batch.map(|batch| (batch.until.commands, batch.count)),

@@ -31,6 +31,7 @@ impl Model {
         match self.session.scenario {
             Some(scenario) => {
                 let left = self.load(scenario, Some(seed));
+                self.keep_as_previous(left.as_ref());
                 if let Some(path) = left.and_then(|left| left.path) {
                     self.story.path = Some(path.moved_to(self.session.run()));
                     self.refresh();

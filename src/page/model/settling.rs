@@ -62,11 +62,12 @@ impl Model {
         self.effects
             .push(Effect::ReplaceLink(in_address.to_owned()));
         self.address_link = link;
+        self.correct_scenario_in_address();
         self.note_run(false);
         said.is_some()
     }
 
-    /// Leaves the note on the run for the next page in this tab, and its link unless the address has something newer or the same.
+    /// Leaves the note on the run for the next page in this tab, and its link unless the address has something newer.
     pub(crate) fn leave_run_for_reload(&self) {
         let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
         let Some(note) = self.run_note(false).filter(|_| !is_arriving) else {
@@ -78,7 +79,9 @@ impl Model {
         }
 
         let link = self.session.link(Extent::Moment, self.selection.node);
-        if link != self.address_link || link.len() > ADDRESS_CHARS_MAX {
+        // A reload that is under way misses a link that has just been written into the address.
+        let is_in_address = self.env.location().hash.strip_prefix('#') == Some(&link);
+        if link != self.address_link || is_in_address || link.len() > ADDRESS_CHARS_MAX {
             // If this fails, a reload opens the link in the address.
             let _ = self.env.tab_storage().set(RELOAD_KEY, &link);
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Model;
 use super::opening::{OpenedFrom, Returning};
-use super::state::{Revision, StoredAt};
+use super::state::{ParkedRun, Revision, StoredAt};
 use crate::page::env::Env;
 use crate::scenario::link::Extent;
 use crate::scenario::loader::{LoadedRun, Loader};
@@ -219,6 +219,19 @@ impl Model {
         let stored_at = self.stored_runs.open.take();
         self.list_stored_runs();
         stored_at
+    }
+
+    /// Lets *Undo* lead to a run that a new one has replaced, even if the user has come back to it from later ones.
+    pub(super) fn keep_as_previous(&mut self, left: Option<&ParkedRun>) {
+        let Some(StoredAt { key, .. }) = left.and_then(|left| left.stored_at.as_ref()) else {
+            return;
+        };
+
+        let mut shelf = self.stored_runs.shelf();
+        if let Some(text) = shelf.as_latest(key) {
+            self.stored_runs.write(&mut shelf, key, text);
+            self.list_stored_runs();
+        }
     }
 
     /// Goes on storing a run that was left.

@@ -223,6 +223,7 @@ impl Tab {
             let (window, at) = (Rc::clone(&self.window), self.window.at.get());
             match effect {
                 Effect::ReplaceLink(link) => window.history.borrow_mut()[at].hash = hash_of(&link),
+                Effect::ReplaceQuery(query) => window.history.borrow_mut()[at].query = query,
                 Effect::MarkEntry(room) => window.history.borrow_mut()[at].room = Some(room),
                 Effect::PushEntry { query, link } => {
                     let mut history = window.history.borrow_mut();

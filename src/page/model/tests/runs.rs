@@ -2,6 +2,7 @@
 
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
+use crate::page::action::LessonAction;
 use crate::page::action::{Action, Dialog, RunAction};
 use crate::scenario::link::Extent;
 use crate::scenario::storage::PREFIX;
@@ -194,4 +195,55 @@ fn after_a_reload_the_commands_are_still_the_users_but_not_for_a_guest() {
         "{}",
         caption(&tab)
     );
+}
+
+#[test]
+fn undo_brings_back_the_run_that_was_on_the_screen_last() {
+    let to_lessons_room = |tab: &mut super::Tab| {
+        tab.act(Action::Lesson(LessonAction::Open(2)));
+        tab.act(Action::Lesson(LessonAction::Leave));
+    };
+    let replacements: [&dyn Fn(&mut super::Tab); 3] = [
+        &|tab| tab.act(scenario("a-slow-line")),
+        &|tab| tab.act(Action::FreshSeed),
+        &to_lessons_room,
+    ];
+
+    for replace in replacements {
+        let mut tab = open("?explore");
+        tab.give("new bob");
+        tab.act(scenario("lossy-room"));
+        tab.give("run 1s");
+        tab.act(UNDO);
+        tab.give("new eve");
+
+        replace(&mut tab);
+        tab.act(UNDO);
+        assert_eq!(
+            (&*tab.model.session.title, tab.model.snapshot.nodes.len()),
+            ("First rumor", 7)
+        );
+    }
+}
+
+#[test]
+fn the_address_stops_naming_a_scenario_that_undo_has_left() {
+    let mut tab = open("?explore");
+    tab.give("new bob");
+    tab.act(scenario("lossy-room"));
+
+    tab.act(UNDO);
+    tab.wait(3_000);
+    assert_eq!(tab.model.env.location().query, "?scenario=first-rumor");
+}
+
+#[test]
+fn a_reload_keeps_the_title_of_a_lessons_room() {
+    let mut tab = open("?lesson=ttl");
+    tab.act(Action::Lesson(LessonAction::Leave));
+    tab.give("run 1s");
+    tab.wait(3_000);
+
+    tab.reload();
+    assert_eq!(tab.model.session.title, "How far it goes");
 }
