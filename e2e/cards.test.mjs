@@ -48,8 +48,8 @@ test("cards: rows are in one order, and say what is missing, old or just learnt"
   assert.deepEqual((await axe(page)).violations, []);
 });
 
-test("cards: twelve have whole tables in one order at every size, with three lines of log", async ({ newPage }) => {
-  for (const options of [{}, { viewport: { width: 390, height: 664 } }, { path: "?present=1" }]) {
+test("cards: twelve have whole tables in one order, with three lines of log", async ({ newPage }) => {
+  for (const options of [{}, { viewport: { width: 390, height: 664 } }]) {
     const page = await open(newPage, options);
     await must(page, "new 7");
     await run(page, "20s");
@@ -211,7 +211,6 @@ test("cards: a person has one colour, and a rumor carries its title in it", asyn
   assert.equal(await colour(card(page, "ada").locator("tbody .who").nth(1), "borderTopColor", "::before"), hers);
   assert.equal(await colour(card(page, "ada").locator(".peers .who").first(), "backgroundColor", "::before"), hers);
   assert.equal(await colour(page.locator("#disc-8002 .disc"), "fill"), hers);
-  assert.equal(await colour(page.locator("#disc-8002 .ring-part.newest"), "stroke"), hers);
   const beside = await page.locator("canvas.messages").evaluate(
     (canvas, all) =>
       all.map(

@@ -15,7 +15,7 @@ test("joining: a newcomer is one press from the room, on its card and in the cap
   await button(page, "Add node").click();
   await becomes(() => echo(page), /new 1 join ada: creates a node,/);
   await button(card(page, "tod"), "link tod ada").click();
-  await button(page.locator(".caption"), "link jimmy ada").click();
+  await button(page.locator(".caption"), "Introduce Jimmy to Ada").click();
   await run(page, "until converged");
   await becomes(() => allKnow(page, 8), true);
 });

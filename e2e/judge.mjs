@@ -57,7 +57,7 @@ const faint = (page) =>
       if (element.matches(".count") && isDrawn)
         layers.push(getComputedStyle(element.closest("g").querySelector(".disc")).fill);
       if (element.closest(".waiting, .ailing, .side") && isDrawn)
-        layers.push(getComputedStyle(element.closest("g").querySelector("circle")).fill);
+        layers.push(getComputedStyle(element.closest("g").querySelector("circle, rect")).fill);
       const [above, below] = [luminance(...layers, isDrawn ? style.fill : style.color), luminance(...layers)].toSorted(
         (a, b) => b - a,
       );

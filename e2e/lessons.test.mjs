@@ -41,19 +41,19 @@ const unmarked = (page) =>
   });
 
 // phone.test.mjs walks them on a phone.
-test("lessons: all eight by Page Down alone, with everything to try, on a projector", async ({ newPage }) => {
+test("lessons: all nine by Page Down alone, with everything to try, on a projector", async ({ newPage }) => {
   const page = await lesson(newPage, { path: "?lesson=gossip&present=1" });
   const { height, width } = page.viewportSize();
   const pageDown = () => page.keyboard.press("PageDown");
   const pressed = [];
-  for (let at = 1; at <= 8; at += 1) {
-    await becomes(() => place(page), new RegExp(`^Lesson ${at} of 8`));
+  for (let at = 1; at <= 9; at += 1) {
+    await becomes(() => place(page), new RegExp(`^Lesson ${at} of 9`));
     const buttons = await page.locator(".lesson-steps").boundingBox();
     for (let step = 0; !/^(Next lesson|Explore freely)$/.test(await next(page).innerText()); step += 1) {
       assert.ok(step < 9, "the lesson ends");
       if (at === 1 || at === 7) await shot(page, `lesson-${at}-${step}`);
       assert.deepEqual(await unmarked(page), []);
-      const { y, height: high } = await page.locator(".figure-room").boundingBox();
+      const { y, height: high } = await page.locator(".figure-room, .race").boundingBox();
       assert.ok(high > height / 4 && y + high <= height, `the picture has ${high} pixels`);
       pressed.push(await next(page).innerText());
       await goOn(page, pageDown);
@@ -63,10 +63,14 @@ test("lessons: all eight by Page Down alone, with everything to try, on a projec
       const now = await page.locator(".lesson-steps").boundingBox();
       assert.equal(Math.round(now.y + now.height), Math.round(buttons.y + buttons.height), "the buttons do not move");
     }
-    if (at < 8) await pageDown();
+    if (at < 9) await pageDown();
   }
-  assert.equal(pressed.filter((label) => !/^(Start|Next)$/.test(label)).length, 11, "ten things to try, and the wall");
-  assert.equal(await page.locator(".lesson-recap ol > li").count(), 8);
+  assert.equal(
+    pressed.filter((label) => !/^(Start|Next)$/.test(label)).length,
+    12,
+    "eleven things to try, and the wall",
+  );
+  assert.equal(await page.locator(".lesson-recap ol > li").count(), 9);
   assert.equal(await page.locator(".lesson-recap .gallery button").count(), 3);
   assert.deepEqual((await axe(page)).violations, []);
   await pageDown();
@@ -125,7 +129,9 @@ test("lessons: a show of hands ends in bars beside the answer", async ({ newPage
   await becomes(() => page.getByRole("spinbutton", { name: "about 60" }).inputValue(), "");
 });
 
-test("lessons: a worksheet has one page without answers, and the handout has all eight on two", async ({ newPage }) => {
+test("lessons: a worksheet has one page without answers, and the handout has all nine on three", async ({
+  newPage,
+}) => {
   const page = await lesson(newPage);
   const pages = async () => (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
   assert.equal(await pages(), 2);
@@ -133,8 +139,8 @@ test("lessons: a worksheet has one page without answers, and the handout has all
     () => (window.print = () => (document.body.dataset.printed = document.querySelectorAll(".worksheet").length)),
   );
   await page.locator(".print-menu > summary").click();
-  await button(page, "All 8 as a handout").click();
-  await becomes(() => page.locator("body").getAttribute("data-printed"), "8");
+  await button(page, "All 9 as a handout").click();
+  await becomes(() => page.locator("body").getAttribute("data-printed"), "9");
   await page.emulateMedia({ media: "print" });
   const first = page.locator(".worksheet").first();
   assert.match(
@@ -148,7 +154,7 @@ test("lessons: a worksheet has one page without answers, and the handout has all
   );
   assert.equal(await page.locator(".lesson-panel").isVisible(), false);
   assert.match(await page.locator(".handout-top").first().innerText(), /^http:.*\?learn .*Name$/s);
-  assert.equal(await pages(), 3);
+  assert.equal(await pages(), 4);
 });
 
 test("lessons: a double click presses the button once", async ({ newPage }) => {
@@ -188,7 +194,7 @@ test("lessons: Learn shows what is done, also at the next visit, and continues f
   const page = await lesson(newPage);
   for (let step = 0; step < 4; step += 1) await goOn(page);
   await page.goto(`${site.url}?learn`);
-  await page.getByRole("heading", { name: "The basics 1 of 8 done" }).waitFor();
+  await page.getByRole("heading", { name: "The basics 1 of 9 done" }).waitFor();
   assert.match(await page.locator(".gallery .done").innerText(), /^1\. One tells a few/);
   await button(page, "Continue with lesson 2").click();
   await becomes(() => place(page), /^Lesson 2/);

@@ -36,7 +36,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     }
     await next("Give Ada a new favourite");
     await next("Next: grow it");
-    await becomes(() => page.locator(".caption-aside").innerText(), /by “restart all”\. .* may now take 12 hops/);
+    await becomes(() => caption(page), /^12 times the people, and only \d more hops?\. /);
     await next("Next: a crowd");
 
     await page.getByText("Ada tells 3 others about Kim <b>.").waitFor();
@@ -107,7 +107,6 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
       .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText));
 
   await run(page, "20s");
-  await page.keyboard.press("Escape");
   await becomes(controls, [
     "Play",
     "Add node",
@@ -140,7 +139,6 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
 test("stage: Escape closes what is open, and only then leaves", async ({ newPage }) => {
   const page = await open(newPage, { path: "?present=1" });
   await run(page, "9s");
-  await page.keyboard.press("Escape");
 
   for (const [opens, part] of [
     [() => button(page, "More").click(), ".header"],

@@ -41,7 +41,7 @@ test("places: each has an address, Back and Forward work, and the run survives",
   await page.goBack();
   await page.getByRole("heading", { name: "The basics" }).waitFor();
   await page.goForward();
-  await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 3 of 8/);
+  await becomes(() => page.locator(".lesson-place").innerText(), /^Lesson 3 of 9/);
   // The oldest entries are from before the last command.
   for (const name of ["Learn", "Experiments", "Check", "Write", "Learn", "Playground", "Learn", "Playground"]) {
     await page.goBack();

@@ -22,6 +22,7 @@ pub mod notices;
 )]
 pub(crate) mod panels;
 pub(crate) mod place;
+pub(crate) mod race;
 pub(crate) mod room;
 pub(crate) mod room_context;
 pub(crate) mod route;

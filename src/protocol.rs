@@ -139,7 +139,6 @@ impl ProtocolInfo {
     const MEMBERSHIP: Self = Self::DISSEMINATION;
 
     /// Returns its name as its paper spells it, if [`paper`](Self::paper) has the name.
-    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn spelled(&self) -> &'static str {
         let mut words = self
             .paper

@@ -74,7 +74,10 @@ pub const SETTINGS: &[SettingInfo] = &[
         // Enough for a few hundred well-mixed nodes.
         usual: 8,
         what: "how many links a message may cross",
-        does: &[("", "lets new messages cross {} links")],
+        does: &[
+            ("1", "lets new messages cross 1 link"),
+            ("", "lets new messages cross {} links"),
+        ],
         extremes: "If it is too low, news does not reach the far side. A high value is harmless while duplicates are \
             recognised, and causes a storm when they are not.",
         source: None,
@@ -120,7 +123,10 @@ pub const SETTINGS: &[SettingInfo] = &[
         },
         usual: 1_000,
         what: "how many messages a node remembers having seen",
-        does: &[("", "makes nodes remember the last {} messages they saw")],
+        does: &[
+            ("1", "makes nodes remember only the last message they saw"),
+            ("", "makes nodes remember the last {} messages they saw"),
+        ],
         extremes: "If it is too low, a late copy is taken for news and forwarded again. A high value only costs memory.",
         source: None,
         is_carried: false,

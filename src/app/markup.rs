@@ -81,6 +81,9 @@ impl App {
             .shown()
             .filter(|_| words.buttons.is_empty() && !words.text.is_empty());
         let untold = Story::default();
+        let has_strong_caption = words.primary.is_some()
+            || path.is_some()
+            || story.is_some_and(|story| story.is_trouble);
         // Beside the cards the inspector has no column of its own, which would rearrange them.
         let inspector_place = match model.stage.view {
             _ if !is_inspector_open || snapshot.nodes.is_empty() => None,
@@ -141,7 +144,6 @@ impl App {
                             view={model.stage.view}
                             last_room_view={model.stage.room}
                             can_compare={model.can_compare()}
-                            has_room_buttons={!is_on_stage}
                             is_inspector_open={writing.is_none().then_some(model.inspector.is_open)}
                         />
                     }
@@ -225,7 +227,7 @@ impl App {
                             is_running={model.session.is_seeking()}
                             speed={playback.speed}
                             keeping={playback.keeping().map(AttrValue::from)}
-                            is_primary={model.texts.words.primary.is_none() && writing.is_none() && path.is_none()}
+                            is_primary={!has_strong_caption && writing.is_none()}
                         />
                     }
                     if is_on_stage {

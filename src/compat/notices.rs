@@ -9,6 +9,16 @@ use crate::page::joining::called;
 use crate::page::notices::{Words, newcomers, of_late_answers};
 use crate::simulation::Simulation;
 
+/// Returns the letter of a side of a partition: `A` for the first one.
+#[must_use]
+pub fn side_letter(side: u32) -> String {
+    let letter = char::from(b'A' + u8::try_from(side % 26).unwrap_or_default());
+    match side / 26 {
+        0 => letter.to_string(),
+        more => format!("{letter}{more}"),
+    }
+}
+
 /// Returns the most urgent notice and its command: a room where nothing can happen, a partition, or nodes that cannot hear of each other.
 /// `None` if all is well.
 #[must_use]

@@ -24,7 +24,7 @@ pub mod comparison {
     /// Returns the commands, given or planned, that only one of two runs has, each with its time.
     #[must_use]
     pub fn own(a: &Run, b: &Run) -> [Vec<String>; 2] {
-        own_commands(a, b, ToString::to_string)
+        own_commands(a, b, |command| Some(command.to_string()))
     }
 
     /// Describes the different commands of two runs.

@@ -2,4 +2,5 @@
 
 pub(crate) mod comparison;
 pub(crate) mod playback;
+mod race;
 pub(crate) mod timeline;

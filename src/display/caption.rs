@@ -19,7 +19,7 @@ use crate::simulation::{Simulation, Status};
 
 mod cuts;
 mod nodes;
-mod settings;
+pub(crate) mod settings;
 pub(crate) mod suspicion;
 
 /// The most nodes that are listed by name.

@@ -20,6 +20,7 @@ pub(crate) mod detection;
 pub(crate) mod overlay;
 pub(crate) mod pauses;
 pub(crate) mod protocol_comparison;
+pub(crate) mod race;
 pub(crate) mod sweep;
 pub(crate) mod tree;
 

@@ -299,9 +299,10 @@ pub fn groups(group_of: &[u32], names: &[&str], size: Size) -> Seating {
         );
         spacing = spacing.min(gap);
         clusters.push(Cluster {
-            label: names
-                .get(number)
-                .map_or_else(|| letters(number), |name| (*name).to_owned()),
+            label: names.get(number).map_or_else(
+                || format!("Group {}", number + 1),
+                |name| (*name).to_owned(),
+            ),
             count: members[number].len(),
             area,
         });
@@ -455,7 +456,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_have_space_by_size_and_letters() {
+    fn groups_have_space_by_size_and_numbers() {
         let seating = groups(&[0, 1, 1, 0, 1], &[], (400.0, 200.0));
         let areas: Vec<(&str, usize, f64, f64)> = seating
             .clusters
@@ -469,7 +470,10 @@ mod tests {
                 )
             })
             .collect();
-        assert_eq!(areas, [("A", 2, 4.0, 159.0), ("B", 3, 171.0, 225.0)]);
+        assert_eq!(
+            areas,
+            [("Group 1", 2, 4.0, 159.0), ("Group 2", 3, 171.0, 225.0)]
+        );
         for (seat, group) in seating.seats.iter().zip([0, 1, 1, 0, 1]) {
             assert!(
                 seating.clusters[group].area.has(seat.place),
@@ -512,7 +516,7 @@ mod tests {
     fn groups_with_names_are_labelled_with_them() {
         let seating = groups(&[0, 1, 2], &["Osaka", "Madrid"], (400.0, 200.0));
         let labels: Vec<&str> = seating.clusters.iter().map(|c| &*c.label).collect();
-        assert_eq!(labels, ["Osaka", "Madrid", "C"]);
+        assert_eq!(labels, ["Osaka", "Madrid", "Group 3"]);
     }
 
     #[test]

@@ -162,12 +162,17 @@ pub fn runs(history: &History) -> Vec<(RunId, String)> {
     runs.collect()
 }
 
-/// Returns the commands, given or planned, that only one of two runs has, each in these `words` and with its time.
-pub(crate) fn own_commands(a: &Run, b: &Run, words: fn(&Command) -> String) -> [Vec<String>; 2] {
+/// Returns the commands, given or planned, that only one of two runs has, each in these `words` and with its time. Those without
+/// words are left out.
+pub(crate) fn own_commands(
+    a: &Run,
+    b: &Run,
+    words: fn(&Command) -> Option<String>,
+) -> [Vec<String>; 2] {
     let timetable = |run: &Run| {
         let commands = run.recording().commands.into_iter();
         let mut all: Vec<(SimTime, String)> = commands
-            .map(|given| (given.moment.at, words(&given.command)))
+            .filter_map(|given| Some((given.moment.at, words(&given.command)?)))
             .collect();
         sort::sort_by(&mut all, Ord::cmp);
         all
@@ -200,7 +205,11 @@ pub(crate) fn own_commands(a: &Run, b: &Run, words: fn(&Command) -> String) -> [
 
 /// Says what the user did in only one of two runs.
 pub(crate) fn what_differs(names: [&str; 2], a: &Run, b: &Run) -> String {
-    describe_differences(names, &own_commands(a, b, Command::past_tense), "you")
+    describe_differences(
+        names,
+        &own_commands(a, b, |command| Some(command.past_tense())),
+        "you",
+    )
 }
 
 /// Describes what is only in one of two runs, each list after the words `lead`.

@@ -5,7 +5,7 @@ use crate::display::snapshot::{NodeView, Snapshot, Status};
 /// A room in several groups with no link between them.
 pub(crate) struct Joining<'a> {
     /// The member of the largest group through which others join.
-    introducer: &'a NodeView,
+    pub introducer: &'a NodeView,
     /// The nodes that know nobody, and that nobody knows.
     pub newcomers: Vec<&'a NodeView>,
 }

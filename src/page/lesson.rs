@@ -576,6 +576,14 @@ impl OpenLesson {
         lines.join("; ")
     }
 
+    /// Returns the commands with which the other run begins, if the picture is a race.
+    pub(crate) fn rival(&self) -> Option<&str> {
+        self.presentation
+            .rival
+            .as_deref()
+            .filter(|_| self.lesson.about.is_some())
+    }
+
     /// Returns the choices for the picture: those of the stop that playback leads to.
     pub(crate) fn show(&self) -> PictureOptions {
         let presentation = &self.presentation;

@@ -7,7 +7,7 @@ use crate::page::action::Action;
 use crate::page::joining::Joining;
 use crate::protocol::ProtocolConfig;
 
-pub use crate::compat::notices::{notice, stuck};
+pub use crate::compat::notices::{notice, side_letter, stuck};
 
 /// A text on the page, and the buttons below it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -121,16 +121,6 @@ pub fn switched(from: &ProtocolConfig, to: &ProtocolConfig) -> Vec<String> {
     other
         .map(|(_, to)| format!("Now {}: {}", to.name, to.is))
         .collect()
-}
-
-/// Returns the letter of a side of a partition: `A` for the first one.
-#[must_use]
-pub fn side_letter(side: u32) -> String {
-    let letter = char::from(b'A' + u8::try_from(side % 26).unwrap_or_default());
-    match side / 26 {
-        0 => letter.to_string(),
-        more => format!("{letter}{more}"),
-    }
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::message::NodeId;
+use crate::page::race::Race;
 use crate::page::room::following::{Choice, Followed};
 use crate::page::room::membership::Standing;
 use crate::page::room::seat_plan::SeatPlan;
@@ -36,6 +37,8 @@ pub(crate) struct RoomContext {
     pub follow_choice: Choice,
     /// The news that is followed, and who has heard it.
     pub followed_news: Option<Rc<Followed>>,
+    /// The race in Compare, if a book is followed.
+    pub race: Option<Rc<Race>>,
     /// The seats of a small room.
     pub seats: Option<Rc<SeatPlan>>,
     /// The exchange that is followed.

@@ -35,6 +35,7 @@ mod offers;
 pub(crate) mod path;
 pub(crate) mod rehearsal;
 mod showcase;
+mod switch;
 mod teller;
 mod trouble;
 
@@ -140,6 +141,8 @@ pub(crate) struct Situation<'a> {
     pub snapshot: &'a Snapshot,
     /// The number of commands that are not told: they have set the room up.
     pub opening: usize,
+    /// A new favourite among them is told too.
+    pub tells_opening_news: bool,
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,
@@ -155,7 +158,10 @@ pub(crate) struct Situation<'a> {
 
 /// Returns the story of the room.
 fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
-    trouble::add(situation, of_question(situation, followed))
+    trouble::add(
+        situation,
+        switch::add(situation, of_question(situation, followed)),
+    )
 }
 
 /// Returns the story of the room's question.
@@ -256,7 +262,10 @@ impl<'a> Situation<'a> {
             Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
             Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
             Command::Partition(_) => "split the room".to_owned(),
-            Command::Protocol(_) => "changed the protocol".to_owned(),
+            Command::Protocol(_) => format!(
+                "switched to {}",
+                switch::name(self, self.run.commands().len() - 1)
+            ),
             Command::Send { .. } => "sent a message by hand".to_owned(),
             Command::Message { .. } | Command::Intercept { .. } => {
                 "intercepted a message".to_owned()

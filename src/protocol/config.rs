@@ -371,6 +371,53 @@ impl ProtocolConfig {
         format!(" over {}{options}", self.about_membership().name)
     }
 
+    /// Returns its name with the options that matter, like `anti-entropy push`. The membership protocol is named if `before` has another.
+    pub(crate) fn name_after(&self, before: &Self) -> String {
+        let name = |layer| {
+            let about = self.about_layer(layer);
+            let is_same = about.name == before.about_layer(layer).name;
+            let mut name = about.name.to_owned();
+            for (place, option) in about.options.iter().enumerate() {
+                let chosen = self.option(layer, place);
+                let is_style = place == 0 && option.label.is_empty() && option.words.len() > 1;
+                if is_style
+                    || chosen != self.default_value(layer, place)
+                    || is_same && chosen != before.option(layer, place)
+                {
+                    name += &format!(" {}", option.write(chosen));
+                }
+            }
+            name
+        };
+
+        let news = name(Layer::Dissemination) + &self.custom_name();
+        if self.layer_difference(before, Layer::Membership).is_empty() {
+            return news;
+        }
+        format!("{news} over {}", name(Layer::Membership))
+    }
+
+    /// Returns what it has that another lacks: the names of its protocols, or of their options.
+    pub(crate) fn difference(&self, other: &Self) -> Vec<String> {
+        [Layer::Dissemination, Layer::Membership]
+            .map(|layer| self.layer_difference(other, layer))
+            .concat()
+    }
+
+    fn layer_difference(&self, other: &Self, layer: Layer) -> Vec<String> {
+        let about = self.about_layer(layer);
+        if about.name != other.about_layer(layer).name {
+            return vec![about.spelled().to_owned()];
+        }
+
+        let options = about.options.iter().enumerate();
+        let different =
+            options.filter(|(place, _)| self.option(layer, *place) != other.option(layer, *place));
+        different
+            .map(|(place, option)| option.write(self.option(layer, place)))
+            .collect()
+    }
+
     /// Returns the profile of a layer's protocol, if it has any.
     fn profile(&self, layer: Layer) -> Option<&'static Profile> {
         let about = self.about_layer(layer);

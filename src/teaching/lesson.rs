@@ -142,7 +142,7 @@ pub fn is_lesson(text: &str) -> bool {
 }
 
 /// The words that begin a line of a lesson.
-const KEYS: [&str; 25] = [
+const KEYS: [&str; 26] = [
     "question",
     "guesses",
     "about",
@@ -160,6 +160,7 @@ const KEYS: [&str; 25] = [
     "reported for",
     "source",
     "show",
+    "race",
     "used in",
     "puzzle",
     "goal",

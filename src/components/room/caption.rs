@@ -45,9 +45,14 @@ pub fn caption(
 /// The [`caption`] with a story's aside and its one thing to try.
 pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story: &Story) -> Html {
     let puzzles = Action::Lesson(LessonAction::Puzzle(0));
+    let class = if story.is_trouble {
+        "task primary"
+    } else {
+        "task inline"
+    };
     let next_steps = html! {
         <>
-            { for story.offer.iter().map(|offer| offer_button(dispatch, "task inline", offer)) }
+            { for story.offer.iter().map(|offer| offer_button(dispatch, class, offer)) }
             if story.leads_to_puzzles { { button(dispatch, "task inline", "Try the puzzles", puzzles) } }
         </>
     };

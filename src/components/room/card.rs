@@ -25,7 +25,6 @@ use crate::display::snapshot::cards::CardView;
 use crate::display::snapshot::{BookRow, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt};
-use crate::page::notices::side_letter;
 use crate::page::room::shade::Shade;
 use crate::page::things::person::status_actions;
 use crate::page::things::{Effect, Icon};
@@ -228,9 +227,7 @@ fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
     let city = node
         .city
         .map_or(String::new(), |city| format!(" in {city},"));
-    let side = side.map_or(String::new(), |side| {
-        format!(" on side {},", side_letter(side))
-    });
+    let side = side.map_or(String::new(), |side| format!(" on side {},", side + 1));
     format!(
         "{} :{},{city}{status}{faults}{side} knows {} of {}",
         node.name, node.port, node.knows, node.of
@@ -247,8 +244,8 @@ pub fn side_class(side: u32) -> String {
 /// The content of the button that selects the node: as much of its name and state as the size allows.
 fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> Html {
     let side_tag = side.map(|side| {
-        let letter = side_letter(side);
-        html! { <span class="side-tag" title={format!("on side {letter} of the partition")}>{ letter }</span> }
+        let number = side + 1;
+        html! { <span class="side-tag" title={format!("on side {number} of the partition")}>{ number }</span> }
     });
     match density {
         Density::Cell => html! {

@@ -3,6 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::base::text::is_blank;
 use crate::components::widgets::handlers::{consume_event, field_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::display::snapshot::Status;
@@ -51,7 +52,7 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
         let input = input.clone();
         move || {
             Some(field_value(&input).trim().to_owned())
-                .filter(|text| !text.is_empty() && *text != first_title.trim())
+                .filter(|text| !text.chars().all(is_blank) && *text != first_title.trim())
         }
     };
     let onsubmit = {

@@ -17,7 +17,7 @@ use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, Side};
-use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room::following::{Choice, UNFOLLOWED_MAX};
 
 use crate::page::room_context::RoomContext;
 use board::InteractivePicture;
@@ -65,6 +65,8 @@ pub struct PictureProps {
 
 /// The height of the legend's row, in CSS pixels at the default text size.
 const LEGEND_ROW_PX: f64 = 16.0;
+/// The smallest picture whose legend needs only one row, in CSS pixels at the default text size.
+const WIDTH_FOR_ONE_ROW_PX: f64 = 320.0;
 /// The height of the row above the picture if it has the tools too.
 const TOOLS_ROW_PX: f64 = 32.0;
 /// The same with the menu of what is followed, whose border must not touch a name.
@@ -89,14 +91,14 @@ pub(crate) fn PlaygroundPicture(props: &PictureProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct PictureFrameProps {
-    picture_props: PictureProps,
-    room_context: RoomContext,
+pub(crate) struct PictureFrameProps {
+    pub picture_props: PictureProps,
+    pub room_context: RoomContext,
 }
 
 /// Divides the available space between the board and the rows above and below it.
 #[component]
-fn PictureFrame(
+pub(crate) fn PictureFrame(
     PictureFrameProps {
         picture_props: props,
         room_context,
@@ -107,20 +109,28 @@ fn PictureFrame(
     let is_only_picture = props.side.is_none();
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
     let followed_news = room_context.followed_news.as_ref();
-    let follows_by_default = props.snapshot.nodes.len() > UNFOLLOWED_MAX && room_context.has_books;
+    let has_choice = props.snapshot.nodes.len() > UNFOLLOWED_MAX
+        || room_context.follow_choice == Choice::Everything;
     let exchange = room_context.exchange.as_deref();
     let has_follow_menu = has_tools
         && room_context.is_interactive
-        && (followed_news.is_some() || follows_by_default || exchange.is_some());
+        && (followed_news.is_some() || has_choice && room_context.has_books || exchange.is_some());
+    let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_ROW_PX * props.text;
+    let legend_px = LEGEND_ROW_PX
+        * if is_narrow && followed_news.is_some() {
+            2.0
+        } else {
+            1.0
+        };
     let top_row_px = match (has_tools, has_follow_menu) {
-        (false, _) => LEGEND_ROW_PX,
+        (false, _) => legend_px,
         (true, false) => TOOLS_ROW_PX,
         (true, true) => MENU_ROW_PX,
     };
     let top_row_px = (top_row_px * props.text).ceil();
     // The menu takes the legend's place, so the legend moves below the picture.
     let bottom_row_px = if has_follow_menu {
-        (LEGEND_ROW_PX * props.text).ceil()
+        (legend_px * props.text).ceil()
     } else {
         0.0
     };

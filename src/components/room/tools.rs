@@ -30,6 +30,7 @@ pub(crate) struct ToolbarSummary {
     pub(crate) has_nodes: bool,
     pub(crate) has_running_nodes: bool,
     pub(crate) has_frozen_nodes: bool,
+    pub(crate) has_dead_nodes: bool,
     pub(crate) is_partitioned: bool,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
     pub(crate) protocol_config: ProtocolConfig,
@@ -65,6 +66,7 @@ impl ToolbarSummary {
             has_nodes: !snapshot.nodes.is_empty(),
             has_running_nodes: has_status(Status::Up),
             has_frozen_nodes: has_status(Status::Frozen),
+            has_dead_nodes: has_status(Status::Dead),
             is_partitioned,
             settings: Rc::clone(&snapshot.settings),
             protocol_config: config,
@@ -98,9 +100,6 @@ pub(crate) struct RoomToolbarProps {
     pub(crate) last_room_view: View,
     /// There is a second run, or Compare is open.
     pub(crate) can_compare: bool,
-    /// It has the buttons that add, freeze and split. On the stage of *Present* they are at the bottom.
-    #[prop_or(true)]
-    pub(crate) has_room_buttons: bool,
     /// Whether the inspector is open; `None` if something else has its place.
     pub(crate) is_inspector_open: Option<bool>,
 }
@@ -229,7 +228,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 </Popover>
             </Toolbar>
             <Toolbar class="room-actions" label="Everyone">
-                if props.has_room_buttons { { room_buttons(dispatch, summary, "") } }
+                { room_buttons(dispatch, summary, "") }
                 { overflow_menu(props) }
             </Toolbar>
             { view_toolbar(props) }
@@ -274,7 +273,8 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
     html! {
         <section class="stage-tools" aria-label="The stage">
             <Toolbar class="room-actions" label="Stage">
-                { room_buttons(dispatch, &props.summary, "upward") }
+                // With the other controls they are back in the toolbar.
+                if !props.shows_more { { room_buttons(dispatch, &props.summary, "upward") } }
                 <button
                     type="button"
                     class="quiet"
@@ -355,10 +355,15 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             }
             if summary.has_nodes {
                 { button(dispatch, "narrow-only", split_or_heal.accessible_name, split_or_heal.action) }
+            }
+            if summary.has_dead_nodes { { button(dispatch, "", "Restart all", command("restart all")) } }
+            if summary.has_running_nodes || summary.has_frozen_nodes {
                 { button(dispatch, "danger", "Stop all", command("stop")) }
             }
             { paragraph("group", "Show") }
-            <div class="view-rows">
+            <div
+                class="view-rows"
+            >
                 { for View::ROOM.map(|view| view_item("", view)) }
                 { for other_views }
                 if props.is_inspector_open.is_some() { { button(dispatch, "", "Inspector", Action::Inspector) } }

@@ -31,6 +31,7 @@ const LESSON_SUBTITLES: [&str; LESSONS.len()] = [
     "What if tellers lose interest?",
     "What happens in a partition?",
     "Slow, or gone for good?",
+    "Is it faster to tell, or to ask?",
 ];
 
 #[derive(PartialEq, Properties)]

@@ -5,11 +5,12 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::race::{self, RaceChart};
 use crate::analysis::measures::Values;
 use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
-use crate::components::room::picture::Picture;
+use crate::components::room::picture::{Picture, PictureProps};
 use crate::components::widgets::controls::{button, labelled_select, paragraph};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::shapes::shape_elements;
@@ -24,6 +25,8 @@ use crate::history::comparison::Comparison;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction, Side, TimeAction};
+use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room_context::RoomContext;
 
 /// Properties of [`CompareView`].
 #[derive(PartialEq, Properties)]
@@ -57,20 +60,28 @@ pub struct CompareViewProps {
 pub fn CompareView(props: &CompareViewProps) -> Html {
     let (dispatch, comparison, error) = (&props.dispatch, &props.comparison, &props.refused);
     let (current_index, other_index) = comparison.places;
+    let playground = use_context::<RoomContext>().unwrap_or_default();
+    let race = playground.race.as_ref().filter(|_| props.other.is_some());
     let picture = |(snapshot, animation): &(Rc<Snapshot>, Animation), side: Side| {
-        html! {
-            <Picture
-                {dispatch}
-                {snapshot}
-                moving={animation.clone()}
-                selected={props.selected}
-                lit={&props.lit}
-                layout={props.layout}
-                text={props.text}
-                is_still={props.is_still}
-                is_dark={props.is_dark}
-                {side}
-            />
+        let picture_props = PictureProps {
+            dispatch: dispatch.clone(),
+            snapshot: Rc::clone(snapshot),
+            moving: animation.clone(),
+            selected: props.selected,
+            lit: Rc::clone(&props.lit),
+            layout: props.layout,
+            text: props.text,
+            is_still: props.is_still,
+            is_dark: props.is_dark,
+            side: Some(side),
+        };
+        match race {
+            Some(race) => race::room(
+                &race.sides[usize::from(side == Side::Other)],
+                picture_props,
+                &playground,
+            ),
+            None => html! { <Picture ..picture_props /> },
         }
     };
     // The current run has the first curve, and the other run the second.
@@ -86,9 +97,12 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
         .iter()
         .map(|line| format!("Run {}", line.name))
         .collect();
+    let is_crowded = props.current.0.nodes.len() > UNFOLLOWED_MAX;
     let measures_table = measure_table(&names, measures);
     html! {
-        <div class="compare-room">
+        <div
+            class={classes!("compare-room", race.map(|_| "race"), is_crowded.then_some("crowded"), props.other.as_ref().map(|_| "paired"))}
+        >
             if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
             <div class="compare-sides">
                 { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
@@ -108,24 +122,23 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
                 } else {
                     { suggestions(dispatch) }
                 }
+                if let Some(race) = race { <RaceChart {race} text_scale={props.text} /> }
             </div>
             if props.other.is_some() {
                 <div class="compare-below">
-                    if has_detector {
+                    if let Some(race) = race {
+                        { race::verdict(race) }
+                    } else if has_detector {
                         { measures_table.clone() }
                     } else {
                         <AgreementChart {dispatch} {comparison} text_scale={props.text} />
                     }
-                    <div
-                        class="compare-words"
-                        role="group"
-                        aria-label="What differs"
-                    >
+                    <div class="compare-words" role="group" aria-label="What differs">
                         { for sentences }
                         if let Some(time) = comparison.parted_at {
                             { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
                         }
-                        if !has_detector {
+                        if !has_detector || race.is_some() {
                             <details class="chart-more">
                                 <summary>{ "All measures" }</summary>
                                 { measures_table }

@@ -75,7 +75,7 @@ impl Captioner<'_> {
 }
 
 /// Returns the name of a setting as a sentence has it.
-fn in_prose(name: &str) -> &str {
+pub(crate) fn in_prose(name: &str) -> &str {
     match name {
         "ttl" => "TTL",
         "duplicate" => "duplication",

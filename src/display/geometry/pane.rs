@@ -12,6 +12,8 @@ pub(crate) struct Sizes {
     pub card_scale: f64,
     /// The width of the narrowest full card, which a room takes only to show more whole tables at once.
     narrow_card: f64,
+    /// The same where cards give up rows of their tables, so that all are in sight; `None` if they scroll instead.
+    tight_card: Option<f64>,
     /// The height of a full card above tiles.
     card_height: f64,
     /// The height of a full card's name, line of peers, borders and margins.
@@ -22,7 +24,8 @@ pub(crate) struct Sizes {
     line: f64,
     /// The mean width of a letter in such a line.
     letter: f64,
-    has_headings: bool,
+    /// The width of the narrowest card with column headings.
+    headed_card: f64,
     tile_width: f64,
     pub tile_height: f64,
 }
@@ -34,6 +37,10 @@ const LOG_LINES_MIN: usize = 3;
 pub(crate) const SHARED_ROW_COUNT: usize = 3;
 /// The most lines of a table in a small room, which strangers and nodes that have left make longer.
 const TABLE_LINES_MAX: usize = WHOLE_TABLES_MAX + 4;
+/// The fewest lines of a table: a node's own row, and that of the caption's news.
+pub(crate) const TABLE_LINES_MIN: usize = 2;
+/// Rounding must take no line away.
+const TOLERANCE: f64 = 0.1;
 /// The height of the line that counts the cards out of sight.
 const FOOTER: f64 = 18.0;
 /// The padding of a card's lines, on both sides together.
@@ -102,25 +109,27 @@ impl Sizes {
     pub(crate) const DESK: Self = Self {
         card_scale: 1.0,
         narrow_card: 212.0,
+        tight_card: None,
         card_height: 272.0 + GAP,
         card_frame: 55.0,
         table_row: 19.0,
         line: 17.0,
         letter: 6.8,
-        has_headings: true,
+        headed_card: 0.0,
         tile_width: 92.0,
         tile_height: 28.0,
     };
-    /// Cards have no headings, and tiles are flat: nobody scrolls there.
+    /// Cards are tight, and tiles are flat: nobody scrolls there.
     pub(crate) const PROJECTOR: Self = Self {
         card_scale: 0.8,
         narrow_card: 204.0,
+        tight_card: Some(164.0),
         card_height: 186.0 + GAP,
         card_frame: 43.0,
         table_row: 15.5,
         line: 15.5,
         letter: 7.7,
-        has_headings: false,
+        headed_card: 225.0,
         tile_width: 86.0,
         tile_height: 22.0,
     };
@@ -134,12 +143,11 @@ impl Sizes {
 
     /// Returns the height of a card that lacks nothing.
     fn usual_height(self, needs: CardNeeds) -> f64 {
-        self.height_with(LOG_LINES_USUAL, needs)
-            + f64::from(u8::from(self.has_headings)) * self.table_row
+        self.height_with(LOG_LINES_USUAL, needs) + self.table_row
     }
 
     /// Arranges `count` full cards in a pane. To keep whole tables in sight it adds columns, then shortens the log, and then scrolls.
-    /// `gap` is the space between the cards.
+    /// On a projector a small room rather shortens its tables. `gap` is the space between the cards.
     pub(crate) fn grid(
         self,
         count: usize,
@@ -172,6 +180,25 @@ impl Sizes {
             }
         }
 
+        if let Some(tight_card) = self.tight_card.filter(|_| needs.is_whole && fewest > 1) {
+            let most = ((width + gap) / (tight_card + gap)) as usize;
+            let grids = (fewest..=most).map(|columns| Grid {
+                columns,
+                scrolls: false,
+                height: share(height, count.div_ceil(columns)),
+            });
+            // The widest cards with whole tables, or else the widest with the fewest rows.
+            let with_rows = |rows| {
+                grids
+                    .clone()
+                    .find(|grid| self.table_lines(grid.height, needs) >= rows)
+            };
+            if let Some(grid) = with_rows(needs.table_lines).or_else(|| with_rows(TABLE_LINES_MIN))
+            {
+                return grid;
+            }
+        }
+
         // Whole rows fill the pane. A single one leaves its spare height to the tables of the next.
         let rows = ((height - FOOTER + gap) / (least + gap)) as usize;
         Grid {
@@ -188,17 +215,34 @@ impl Sizes {
     /// Divides a card of this size. The headings go before the log has fewer than its least lines, and the table keeps its rows as long as
     /// the log has one.
     pub(crate) fn lines(self, width: f64, height: f64, needs: CardNeeds) -> CardLines {
-        /// Rounding must take no line away.
-        const TOLERANCE: f64 = 0.1;
-        let spare = height + TOLERANCE - self.height_with(0, needs);
-        let lacking = ((self.line - spare) / self.table_row).ceil() as usize;
+        let table = self.table_lines(height, needs);
+        let spare = height + TOLERANCE
+            - self.height_with(
+                0,
+                CardNeeds {
+                    table_lines: table,
+                    ..needs
+                },
+            );
 
         CardLines {
-            table: needs.table_lines.saturating_sub(lacking),
-            has_headings: self.has_headings
+            table,
+            has_headings: width >= self.headed_card
                 && spare >= self.table_row + LOG_LINES_MIN as f64 * self.line,
             log: ((spare / self.line) as usize + needs.extra_lines).max(LOG_LINES_USUAL),
             letters: ((width - CARD_EDGES) / self.letter) as usize,
+        }
+    }
+
+    /// Returns the lines of table that fit above one line of log. A table that is not whole has no use for more than its excerpt.
+    fn table_lines(self, height: f64, needs: CardNeeds) -> usize {
+        let spare = height + TOLERANCE - self.height_with(1, needs);
+        match (-spare / self.table_row).ceil() as usize {
+            0 => needs.table_lines,
+            lacking => needs
+                .table_lines
+                .saturating_sub(lacking)
+                .min(SHARED_ROW_COUNT + 2),
         }
     }
 
@@ -345,27 +389,48 @@ mod tests {
     }
 
     #[test]
-    fn up_to_twelve_nodes_every_table_is_whole_in_every_pane() {
-        for sizes in [Sizes::DESK, Sizes::PROJECTOR] {
+    fn on_a_desk_every_table_of_up_to_twelve_nodes_is_whole_in_every_pane() {
+        let sizes = Sizes::DESK;
+        for nodes in 1..=WHOLE_TABLES_MAX {
+            for pane in [
+                (366.0, 0.0),
+                (500.0, 300.0),
+                (850.0, 525.0),
+                (1_290.0, 890.0),
+            ] {
+                let needs = CardNeeds::of(nodes, nodes, nodes % 3);
+                let height = sizes.grid(nodes, pane, GAP, needs).height;
+                assert_eq!(
+                    sizes.lines(280.0, height, needs).table,
+                    nodes,
+                    "{nodes} in {pane:?}"
+                );
+                assert!(
+                    height >= sizes.height_with(LOG_LINES_MIN, needs),
+                    "{nodes} in {pane:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn on_a_projector_all_cards_of_up_to_twelve_nodes_are_in_sight() {
+        // The panes at 1024 x 768, 1280 x 720 and 1920 x 1080.
+        for (pane, most_whole) in [
+            ((545.0, 460.0), 6),
+            ((680.0, 420.0), 6),
+            ((1_030.0, 690.0), 9),
+        ] {
             for nodes in 1..=WHOLE_TABLES_MAX {
-                for pane in [
-                    (366.0, 0.0),
-                    (500.0, 300.0),
-                    (850.0, 525.0),
-                    (1_290.0, 890.0),
-                ] {
-                    let needs = CardNeeds::of(nodes, nodes, nodes % 3);
-                    let height = sizes.grid(nodes, pane, GAP, needs).height;
-                    assert_eq!(
-                        sizes.lines(280.0, height, needs).table,
-                        nodes,
-                        "{nodes} in {pane:?}"
-                    );
-                    assert!(
-                        height >= sizes.height_with(LOG_LINES_MIN, needs),
-                        "{nodes} in {pane:?}"
-                    );
-                }
+                let needs = CardNeeds::of(nodes, nodes, 1);
+                let grid = Sizes::PROJECTOR.grid(nodes, pane, GAP / 1.3, needs);
+                let rows = Sizes::PROJECTOR.lines(200.0, grid.height, needs).table;
+
+                assert!(!grid.scrolls, "{nodes} in {pane:?}");
+                assert!(
+                    rows == nodes || nodes > most_whole && rows >= TABLE_LINES_MIN,
+                    "{rows} of {nodes} in {pane:?}"
+                );
             }
         }
     }

@@ -79,7 +79,7 @@ fn divided(
             (whole.has_rays, whole.has_level_names) = (ring.has_rays, ring.has_level_names);
         }
         whole.clusters.push(Cluster {
-            label: super::letters(*side as usize),
+            label: format!("Side {}", side + 1),
             count: members.len(),
             area,
         });

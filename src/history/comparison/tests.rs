@@ -249,7 +249,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
     );
     let (a, b) = (&history.runs()[0], history.run(plain).expect("it is there"));
     assert_eq!(
-        own_commands(a, b, Command::to_string),
+        own_commands(a, b, |command| Some(command.to_string())),
         [vec![], vec!["loss 20%".to_owned()]]
     );
     // All of it can be run and sought.

@@ -59,7 +59,8 @@ mod tests {
             let stored = storage.set("watercooler.lessons", &names[..finished].join(" "));
             assert_eq!(stored, Ok(()));
             let next = next_lesson(&super::finished(&storage)).map(|at| LESSONS[at].slug);
-            assert_eq!(next.as_ref(), names.get(finished));
+            // Those who had finished all are offered the lesson that came later.
+            assert_eq!(next, Some(names.get(finished).copied().unwrap_or("race")));
         }
     }
 }

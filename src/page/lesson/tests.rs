@@ -293,11 +293,11 @@ fn page_up_shows_every_screen_again() {
 
 #[test]
 fn the_last_lesson_ends_with_the_ideas_of_all() {
-    let mut class = class("detector");
+    let mut class = class("race");
     let last = class.page_down().pop().expect("a screen");
     assert_eq!((last.place, &*last.view.next), (Stop::Recap, EXPLORE));
     let recap = class.open.step_context().recap;
-    assert_eq!((recap.len(), &*recap[4].1), (8, "flooding, tree"));
+    assert_eq!((recap.len(), &*recap[4].1), (9, "flooding, tree"));
 }
 
 #[test]
@@ -472,7 +472,8 @@ fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_step
             "a-tree-from-a-flood",
             "until-it-is-old",
             scuttlebutt,
-            "a-false-alarm"
+            "a-false-alarm",
+            scuttlebutt
         ]
     );
     assert_eq!(

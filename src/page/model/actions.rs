@@ -38,6 +38,8 @@ impl Model {
                 self.mode.is_presenting = !self.mode.is_presenting;
                 if self.mode.is_presenting {
                     (self.inspector.is_open, self.bar.is_open) = (false, false);
+                    // Space pauses there, and would press any button.
+                    self.effects.push(Effect::Focus("stage".to_owned()));
                 }
                 self.stage.shows_more = false;
                 self.story.teller.interrupt();

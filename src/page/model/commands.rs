@@ -16,6 +16,8 @@ use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
+use crate::page::env::Effect;
+use crate::page::joining::{called, introducer};
 use crate::page::keys::TimeWord;
 use crate::page::room_context::NamedCard;
 use crate::page::story::rehearsal::ttl_after_growing;
@@ -35,8 +37,19 @@ impl Model {
         let state = |model: &Self| (model.revision(), model.session.run().now());
         let before = state(self);
         self.apply_all(&line);
-        if self.bar.echo.refused().is_some() && state(self) == before {
+        let is_refused = self.bar.echo.refused().is_some();
+        if is_refused && state(self) == before {
             self.bar.text = line;
+        }
+
+        // The room needs the space, and the presenter the keys.
+        if !is_refused
+            && self.is_on_stage()
+            && !self.stage.shows_more
+            && self.overlays.dialog.is_none()
+        {
+            self.bar.is_open = false;
+            self.effects.push(Effect::Focus("stage".to_owned()));
         }
     }
 
@@ -234,6 +247,8 @@ impl Model {
     }
 
     pub(super) fn typed(&mut self, text: String) {
+        // This key opens the bar, and is pressed from habit when that is open already.
+        let text = text.trim_start_matches('/').to_owned();
         self.bar.completions = complete(&text, &self.snapshot.vocabulary());
         self.bar.echo = self.preview_line(&text);
         self.bar.text = text;
@@ -291,6 +306,12 @@ impl Model {
                     (statement, None) => format!("this {}", statement.meaning()),
                 };
                 words.insert(0, meaning);
+                if let Statement::Do(Command::New { join: None, .. }) = parsed.line.statement
+                    && !self.snapshot.choice.knows_everybody()
+                    && let Some(introducer) = introducer(&self.snapshot)
+                {
+                    words.push(format!("add join {} to give it a peer", called(introducer)));
+                }
                 Echo::Meaning(words.join("; ").into())
             }
         }

@@ -12,6 +12,7 @@ use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::display::animation::Animation;
 use crate::display::band::CoverageCurve;
+use crate::display::news::News;
 use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal};
 use crate::history::comparison::{
     Comparison, Follower, current_difference, first_difference, runs, what_differs,
@@ -20,6 +21,10 @@ use crate::history::runs::{Difference, DifferenceSearch, History, RunId};
 use crate::page::action::{Side, View};
 use crate::page::env::Stopwatch;
 use crate::page::lesson::OpenLesson;
+use crate::page::race::{self, Race, Runner};
+use crate::page::room::following::Choice;
+use crate::page::room::prospect::Prospects;
+use crate::teaching::lesson::find_node;
 
 /// The time per frame for advancing or comparing the other run while playback is paused, in milliseconds.
 pub(super) const PAUSED_BUDGET_MS: f64 = 24.0;
@@ -48,6 +53,10 @@ struct Other {
     absences: [Absences; 2],
     /// The commands in which they differ, as a sentence, with the number of commands each had then, planned ones included.
     setting: Option<([usize; 2], String)>,
+    /// The same for the titles of a race.
+    deeds: Option<([usize; 2], [Vec<String>; 2])>,
+    /// Why news stops in it.
+    prospects: Prospects,
     /// The first difference, with the number of steps each had when it was searched for.
     difference: Option<([u64; 2], Difference)>,
     /// The search for the first difference, with the same numbers.
@@ -66,6 +75,8 @@ impl Other {
             animation: Animation::default(),
             absences: Default::default(),
             setting: None,
+            deeds: None,
+            prospects: Prospects::default(),
             difference: None,
             search: None,
         })
@@ -117,6 +128,31 @@ impl Other {
             Values::of(run, absences, None)
         });
         measures.collect()
+    }
+
+    /// Returns the race of one piece of news in both runs.
+    fn race(
+        &mut self,
+        current: &Snapshot,
+        history: &History,
+        news: News,
+        prospects: &Prospects,
+    ) -> Option<Race> {
+        let (a, b) = (history.current(), self.follower.run());
+        let lengths = [a, b].map(|run| run.live().commands().len() + run.left());
+        self.deeds.take_if(|(then, _)| *then != lengths);
+        let (_, deeds) = self
+            .deeds
+            .get_or_insert_with(|| (lengths, race::own_deeds(a, b)));
+
+        let [ours, theirs] = race::titles([&a.name, &b.name], [current, &self.snapshot], deeds);
+        Some(Race {
+            sides: [
+                Runner::of(&ours, history.simulation(), news, prospects)?,
+                Runner::of(&theirs, self.follower.simulation(), news, &self.prospects)?,
+            ],
+            now: current.now,
+        })
     }
 
     /// Returns the differences, a sentence each.
@@ -216,12 +252,14 @@ impl Model {
 
     /// Updates the comparison if it is visible.
     pub(super) fn refresh_comparison(&mut self) {
+        let shown_race = self.story.room.race.take();
         if self.stage.view != View::Compare {
             return;
         }
         self.comparison.choose(&self.session.history);
         let is_moving = self.session.is_moving();
         self.advance_other_run(if is_moving { 0.0 } else { PAUSED_BUDGET_MS });
+        let news = self.raced_news();
         let history = &self.session.history;
         let current = history.current();
         let runs = runs(history);
@@ -241,6 +279,7 @@ impl Model {
             let follower = &other.follower;
             if follower.simulation().now() < other.snapshot.now {
                 other.snapshotter.forget();
+                other.prospects = Prospects::default();
             }
             other.snapshot = other.snapshotter.snapshot(follower.simulation(), 0);
             let line = CoverageCurve::of(&follower.run().name, follower.run().live());
@@ -259,6 +298,14 @@ impl Model {
                 let compared = lesson.comparison_sentence([ours, theirs]);
                 comparison.sentences.splice(0..0, compared);
             }
+            let race = news.and_then(|news| {
+                other.race(&self.snapshot, history, news, self.story.teller.prospects())
+            });
+            self.story.room.race = race.map(|race| {
+                shown_race
+                    .filter(|shown| **shown == race)
+                    .unwrap_or_else(|| Rc::new(race))
+            });
             comparison.measures = other.measures(history);
             if let Some((_, Difference::At { at, .. })) = other.difference {
                 comparison.parted_at = Some(at);
@@ -266,6 +313,22 @@ impl Model {
         }
         keep_if_equal(&mut self.comparison.shown, comparison);
         self.refresh_other_frame();
+    }
+
+    /// Returns the news that both runs follow: that of a lesson, or that of the picture. Failure detectors have their table instead, until
+    /// there is something new.
+    fn raced_news(&self) -> Option<News> {
+        let run = self.session.run();
+        if let Some(open) = &self.screens.lesson.open {
+            return News::newest(run, find_node(run, open.lesson().about.as_deref())?);
+        }
+
+        let (teller, has_detector) = (
+            &self.story.teller,
+            run.choice().about_membership().keeps_watch,
+        );
+        let news = teller.pictured()?.audience.news;
+        (!has_detector || news.version > 1 || teller.choice() != Choice::Automatic).then_some(news)
     }
 
     pub(super) fn refresh_other_frame(&self) {

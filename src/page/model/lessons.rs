@@ -11,7 +11,7 @@ use crate::display::snapshot::keep_if_equal;
 use crate::display::snapshot::titles::{Titles, titles, ttl_titles};
 use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
-use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
+use crate::page::action::{Action, HomeworkAction, LessonAction, Place, Side, View};
 use crate::page::announcements::Announcer;
 use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
 use crate::page::lesson::{Cue, OpenLesson};
@@ -115,7 +115,7 @@ impl Model {
                         return;
                     };
                     let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
-                    let has_puzzle = is_puzzle(text);
+                    let (has_puzzle, rival) = (is_puzzle(text), lesson.rival().map(str::to_owned));
                     match Session::of_text(text) {
                         Ok(session) => {
                             self.bar.queue.clear();
@@ -130,6 +130,8 @@ impl Model {
                             );
                             if has_puzzle {
                                 self.open_puzzle();
+                            } else if let Some(rival) = rival {
+                                self.begin_race(&rival);
                             }
                         }
                         Err(why) => self.refuse(why),
@@ -180,7 +182,18 @@ impl Model {
             self.screens.lesson.left = lesson;
             self.session.stop_at = None;
             self.session.playback.speed = REAL_TIME;
-            self.show_view(View::Both);
+            if self.stage.view != View::Compare {
+                self.show_view(View::Both);
+            }
+        }
+    }
+
+    /// Puts a second run beside the lesson's, which begins with these commands.
+    fn begin_race(&mut self, rival: &str) {
+        self.selection.node = None;
+        self.vary(Side::Other, rival);
+        if !self.comparison.refused.is_empty() {
+            self.refuse(self.comparison.refused.to_string());
         }
     }
 
@@ -222,7 +235,7 @@ impl Model {
 
     fn figure(&self) -> Option<Rc<Figure>> {
         let (open, run) = (self.screens.lesson.open.as_ref()?, self.session.run());
-        if run.members().len() > PEOPLE_MAX {
+        if run.members().len() > PEOPLE_MAX || self.stage.view == View::Compare {
             return None;
         }
         let subject = Subject {
@@ -300,6 +313,10 @@ impl Model {
     pub(super) fn heard_in_lesson(&self) -> Highlights {
         if let Some(puzzle) = &self.screens.lesson.puzzle {
             return puzzle.highlights(self.session.run());
+        }
+        // Each side of a race has its own.
+        if self.stage.view == View::Compare {
+            return Highlights::default();
         }
 
         let lesson = self.screens.lesson.open.as_ref().map(OpenLesson::lesson);

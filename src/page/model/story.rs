@@ -226,6 +226,7 @@ impl Model {
             showcase: self.showcase(),
             path: self.story.path.as_ref().filter(|_| has_path),
             tried: None,
+            tells_opening_news: false,
             prospects: None,
         };
         read(&mut self.story.teller, situation, history)
@@ -248,7 +249,9 @@ impl Model {
         let is_playing = self.session.playback.is_playing;
         let has_new_step = self.with_teller(|teller, situation, history| {
             teller.look(situation, is_playing);
-            teller.track(history, situation)
+            let has_new_step = teller.track(history, situation);
+            teller.match_picture(situation);
+            has_new_step
         });
         if has_new_step && is_playing {
             let headlines = self.current_story().headlines();
@@ -259,7 +262,7 @@ impl Model {
         let (teller, room) = (&self.story.teller, &mut self.story.room);
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
-        room.followed_news = teller.followed().filter(|_| room.is_interactive).cloned();
+        room.followed_news = teller.pictured().cloned();
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
         let lines = room.is_interactive.then(|| suspicions(self.session.run()));
@@ -358,6 +361,11 @@ impl Model {
             .copied()
             .filter(|id| members.get(*id).is_some());
         let mut shared_rows = open_cards(&state.room.shared_rows, topics.clone(), SHARED_ROW_COUNT);
+        // A card on a projector may have room for only one of them.
+        let first = shared_rows.iter().position(|id| Some(*id) == origin);
+        if let Some(first) = first.filter(|_| self.mode.is_presenting) {
+            shared_rows.swap(0, first);
+        }
         // The cards of those nodes have a row to spare.
         let spare = topics.clone().find(|id| !shared_rows.contains(id));
         shared_rows.extend(spare);
@@ -401,11 +409,14 @@ impl Model {
 
     /// Returns the news whose messages stand out in the picture. In a puzzle all messages matter.
     pub(super) fn followed_news(&self) -> Option<News> {
-        self.story
-            .room
-            .followed_news
-            .as_ref()
-            .filter(|_| self.screens.lesson.puzzle.is_none())
-            .map(|it| it.audience.news)
+        let room = &self.story.room;
+        let followed = match &room.race {
+            Some(race) => Some(&race.sides[0].followed),
+            None if self.stage.view == View::Compare || self.screens.lesson.puzzle.is_some() => {
+                None
+            }
+            None => room.followed_news.as_ref(),
+        };
+        followed.map(|it| it.audience.news)
     }
 }

@@ -10,7 +10,9 @@ pub(crate) mod browser;
 mod first_minute;
 mod navigation;
 mod offers;
+mod race;
 mod runs;
+mod stage;
 mod visitor;
 mod walk;
 

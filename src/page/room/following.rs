@@ -26,7 +26,7 @@ const CANDIDATES_MAX: usize = 64;
 /// What the user has chosen to follow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub(crate) enum Choice {
-    /// Nothing in a small room, the latest change in a large one.
+    /// In a small room the news that the caption is about, in a large one the latest change.
     #[default]
     Automatic,
     News(News),
@@ -43,6 +43,23 @@ pub(crate) struct Followed {
     pub rings: Option<Rc<Rings>>,
     /// Why it goes no further, once that is so.
     pub stop: Option<Rc<Stop>>,
+}
+
+impl Followed {
+    /// Returns it for a room whose nodes stay where they are.
+    pub(crate) fn of(run: &Simulation, audience: Audience, prospects: &Prospects) -> Self {
+        let ports = run
+            .members()
+            .ids()
+            .iter()
+            .map(|id| id.port().unwrap_or_default());
+        Self {
+            colour: colours(ports.take(audience.origin + 1))[audience.origin],
+            rings: None,
+            stop: prospects.stop(run, &audience),
+            audience,
+        }
+    }
 }
 
 /// What has happened since the last update.
@@ -62,6 +79,8 @@ pub(crate) struct Follower {
     pub choice: Choice,
     pub prospects: Prospects,
     followed: Option<Rc<Followed>>,
+    /// The news of the caption, while a small room follows nothing else.
+    captioned: Option<Rc<Followed>>,
     /// The links for which the rings were made.
     links: Rc<Vec<(usize, usize, bool)>>,
 }
@@ -69,6 +88,25 @@ pub(crate) struct Follower {
 impl Follower {
     pub(crate) fn followed(&self) -> Option<&Rc<Followed>> {
         self.followed.as_ref()
+    }
+
+    /// Returns the news that the picture shows.
+    pub(crate) fn pictured(&self) -> Option<&Rc<Followed>> {
+        self.followed.as_ref().or(self.captioned.as_ref())
+    }
+
+    /// Returns whether the picture goes by the caption, and not the caption by what is followed.
+    pub(crate) fn goes_by_caption(&self) -> bool {
+        self.choice == Choice::Automatic && self.followed.is_none()
+    }
+
+    /// Lets the picture show the news that the caption is about.
+    pub(crate) fn set_captioned(&mut self, run: &Simulation, news: Option<News>) {
+        let audience = news.and_then(|news| Audience::of(run, news));
+        let captioned = audience.map(|audience| Followed::of(run, audience, &self.prospects));
+        if self.captioned.as_deref() != captioned.as_ref() {
+            self.captioned = captioned.map(Rc::new);
+        }
     }
 
     /// Forgets what was followed automatically, because the run has jumped in time.
@@ -115,14 +153,8 @@ impl Follower {
             self.followed = None;
             return;
         };
-        let ports = snapshot.nodes.iter().map(|node| node.port);
-        let stop = self.prospects.stop(run, &audience);
-        let followed = Followed {
-            colour: colours(ports.take(audience.origin + 1))[audience.origin],
-            rings: self.rings(&audience, snapshot, cue, stop.as_ref()),
-            stop,
-            audience,
-        };
+        let mut followed = Followed::of(run, audience, &self.prospects);
+        followed.rings = self.rings(&followed.audience, snapshot, cue, followed.stop.as_ref());
         if self.followed.as_deref() != Some(&followed) {
             self.followed = Some(Rc::new(followed));
         }

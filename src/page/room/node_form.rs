@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::english::capital;
-use crate::base::text::{composed, is_name, quoted};
+use crate::base::text::{composed, is_blank, is_name, quoted};
 use crate::command::{Command, NodeRef, parse};
 use crate::display::snapshot::{Snapshot, Status};
 use crate::page::joining::introducer;
@@ -86,7 +86,8 @@ impl NodeDraft {
             both => both,
         };
 
-        let name = composed(name).into_owned();
+        // The command below the form shows what becomes of a name with spaces.
+        let name = Vec::from_iter(composed(name).split_whitespace()).join("-");
         if !is_name(&name) {
             return Err(format!(
                 "{} is not a name; use a letter, then letters, digits, - or _",
@@ -104,7 +105,7 @@ impl NodeDraft {
         let command = Command::New {
             name,
             port: number,
-            book: Some(self.book.trim().to_owned()).filter(|title| !title.is_empty()),
+            book: Some(self.book.trim().to_owned()).filter(|title| !title.chars().all(is_blank)),
             join: introducer.map(|name| NodeRef::Name(name.to_owned())),
         };
         parse(&command.to_string()).map_err(|error| error.sentence)?;
@@ -178,7 +179,7 @@ mod tests {
     fn a_wrong_field_gets_one_sentence() {
         for (fields, beginning) in [
             (["12", "", ""], "\"12\" is not a name"),
-            (["Mary Ann", "", ""], "\"Mary Ann\" is not a name"),
+            (["Mary Ann?", "", ""], "\"Mary-Ann?\" is not a name"),
             (["all", "", ""], "All means every node"),
             (["ada", "", ""], "The name ada is taken"),
             (["", "70000", ""], "\"70000\" is not a port"),

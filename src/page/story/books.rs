@@ -44,7 +44,12 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> St
 /// Returns the audience of the latest changed favourite, unless everyone had heard before the last command.
 fn latest_change(situation: Situation<'_>) -> Option<Audience> {
     let run = situation.run;
-    let mut told = run.commands().get(situation.opening..)?.iter().rev();
+    let first = if situation.tells_opening_news {
+        0
+    } else {
+        situation.opening
+    };
+    let mut told = run.commands().get(first..)?.iter().rev();
     let news = told.find_map(|given| News::changed_by(run, &given.command))?;
     let audience = Audience::of(run, news)?;
     let last = run.commands().last()?;

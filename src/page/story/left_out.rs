@@ -76,6 +76,7 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
     let who = |node: Option<NodeId>| node.map_or("everyone".to_owned(), |id| situation.name(id));
     let label = match remedy {
         Remedy::Thaw(node) => format!("Thaw {}", who(node)),
+        Remedy::Restart(None) => "Restart all".to_owned(),
         Remedy::Restart(node) => format!("Restart {}", who(node)),
         Remedy::Remove(Barrier::Cut) => "Heal the network".to_owned(),
         Remedy::Remove(Barrier::Hold(..) | Barrier::HeldMessage(_)) => {

@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 use super::books::{count, of_news};
 use super::dare::Dare;
 use super::rehearsal::Rehearsal;
-use super::{Offer, Situation, Story, favourite};
-use crate::base::english::grouped;
+use super::{Offer, Situation, Story, favourite, trouble};
+use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
+use crate::command::Command;
 use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, PathAction, RoomAction};
@@ -89,6 +90,9 @@ pub(crate) struct Path {
     title: Option<String>,
     /// What was done to get the room ready.
     preparation: String,
+    /// The number of people before the room grew, and the hops to the farthest.
+    #[serde(default)]
+    small_room: Option<(usize, u32)>,
 }
 
 impl Path {
@@ -114,30 +118,31 @@ impl Path {
 
     /// Goes on, and returns the commands to give.
     pub(crate) fn act(&mut self, action: &PathAction, run: &Simulation) -> Vec<String> {
-        if let (Step::Spread, Some(news)) = (self.step, self.news(run))
-            && news.book != BookId::GONE
-        {
-            self.title = Some(run.directory().title(news.book).to_string());
-        }
+        let news = self
+            .news(run)
+            .filter(|news| self.step == Step::Spread && news.book != BookId::GONE);
+        let title_of = |news: News| run.directory().title(news.book).to_string();
+        self.title = news.map(title_of).or(self.title.take());
 
         let mut rehearsal = Rehearsal::of(run);
         match action {
             PathAction::Tell(title) => {
                 let typed = Some(title.trim().to_owned()).filter(|title| !title.is_empty());
+                self.title = typed;
                 self.step = Step::Spread;
                 self.preparation.clear();
                 if first_running(run).is_none() {
                     self.prepare(&mut rehearsal);
                 }
-                self.tell(
-                    &mut rehearsal,
-                    Some(typed.unwrap_or(EXAMPLE_TITLE.to_owned())),
-                );
+                self.tell(&mut rehearsal, None);
             }
             PathAction::Again if self.step == Step::Block => self.dare_again(&mut rehearsal),
             PathAction::Again => {
                 self.prepare(&mut rehearsal);
-                self.tell(&mut rehearsal, None);
+                self.tell(
+                    &mut rehearsal,
+                    news.map(|news| (news.origin, title_of(news))),
+                );
             }
             PathAction::Step(index) => self.begin(Step::ALL.get(*index).copied(), &mut rehearsal),
             PathAction::Open | PathAction::Close | PathAction::Type(_) => {}
@@ -188,6 +193,13 @@ impl Path {
         rehearsal.set(RULES);
         let repairs = rehearsal.lines.join("; ");
 
+        if is_growing && rehearsal.run.members().len() < MANY {
+            let hops = first_running(&rehearsal.run)
+                .and_then(|origin| rehearsal.hops_from(origin).into_iter().max()?);
+            self.small_room = hops
+                .filter(|hops| *hops > 1)
+                .map(|hops| (rehearsal.run.members().len(), hops));
+        }
         rehearsal.set(if is_growing {
             PACE_OF_MANY
         } else {
@@ -204,6 +216,12 @@ impl Path {
             rehearsal.give(&format!("set ttl {ttl}"));
         }
 
+        (self.preparation, self.since) = (String::new(), rehearsal.run.commands().len());
+        // The grown room is a new one to the visitor, and has a lesson of its own.
+        if is_growing {
+            return;
+        }
+
         let mut sentences = Vec::new();
         if !repairs.is_empty() {
             sentences.push(format!("Your changes were undone first, by “{repairs}”."));
@@ -214,16 +232,17 @@ impl Path {
                 "So that it reaches everyone, news may now take {ttl} hops: that is its TTL."
             ));
         }
-        (self.preparation, self.since) = (sentences.join(" "), rehearsal.run.commands().len());
+        self.preparation = sentences.join(" ");
     }
 
-    /// Gives the first running node a title, or else the visitor's favourite again.
-    fn tell(&mut self, rehearsal: &mut Rehearsal, title: Option<String>) {
+    /// Gives a node a title, or else the first running node the visitor's favourite.
+    fn tell(&mut self, rehearsal: &mut Rehearsal, book: Option<(NodeId, String)>) {
         self.since = rehearsal.run.commands().len();
 
-        let title = title.unwrap_or_else(|| self.title().to_owned());
-        let line = first_running(&rehearsal.run)
-            .and_then(|origin| favourite::typed_command(&rehearsal.snapshot(), origin, title));
+        let book = book.or_else(|| Some((first_running(&rehearsal.run)?, self.title().to_owned())));
+        let line = book.and_then(|(origin, title)| {
+            favourite::typed_command(&rehearsal.snapshot(), origin, title)
+        });
         // If it is refused, the command bar says why.
         rehearsal.lines.extend(line);
     }
@@ -242,6 +261,16 @@ impl Path {
             task: None,
             ..situation
         };
+
+        // To take a node's peers away is a way to block news.
+        let has_added = situation
+            .last_command()
+            .is_some_and(|given| matches!(given.command, Command::New { .. }));
+        let loners =
+            || trouble::loners(situation).filter(|_| has_added || self.step != Step::Block);
+        if let Some(trouble) = trouble::standstill(situation).or_else(loners) {
+            return trouble;
+        }
 
         let attempt = match self.step {
             Step::Block => self.of_dare(situation),
@@ -294,6 +323,9 @@ impl Path {
                 count(&audience, "has", "have"),
                 audience.title
             );
+            if let Some(small_room) = self.small_room.filter(|_| audience.is_complete()) {
+                tell_growth(&mut story, &audience, small_room);
+            }
         }
         Some(story)
     }
@@ -365,6 +397,32 @@ impl Path {
             action: Step::Block.action(),
         }
     }
+}
+
+/// Ends the story of the grown room with its lesson: many more people need only a few more hops.
+fn tell_growth(story: &mut Story, audience: &Audience, (few, hops_of_few): (usize, u32)) {
+    let hops = audience
+        .hearers()
+        .map(|(_, hearing)| hearing.hops)
+        .max()
+        .unwrap_or(0);
+    let (times, more) = (audience.alive / few, hops.saturating_sub(hops_of_few));
+    if times < 2 || more == 0 {
+        return;
+    }
+
+    let about = if audience.alive.is_multiple_of(few) {
+        ""
+    } else {
+        "Over "
+    };
+    story.lead = format!(
+        "{about}{times} times the people, and only {}.",
+        counted(more.into(), "more hop")
+    );
+    story.outcome = Some(format!(
+        "Everyone has heard after {hops} hops. Among {few} people, {hops_of_few} were enough."
+    ));
 }
 
 fn again(label: &str) -> Offer {

@@ -69,7 +69,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
         let leaves_at = visit.run().now() + news.wait(visit.run()).expect("a round");
         let grown = visit.wait(28);
         assert!(
-            grown.starts_with("Now there are 60 people") && grown.ends_with("[Next: a crowd]"),
+            grown.starts_with("12 times the people") && grown.ends_with("[Next: a crowd]"),
             "{grown}"
         );
 
@@ -85,12 +85,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
             "{took}"
         );
 
-        let aside = &visit.teller().shown().expect("a story").aside;
-        assert!(
-            aside.starts_with("Your changes were undone first, by “")
-                && aside.contains("12 hops: that is its TTL"),
-            "{aside}"
-        );
+        assert_eq!(visit.teller().shown().expect("a story").aside, "");
     }
 }
 

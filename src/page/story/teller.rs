@@ -6,11 +6,14 @@ use super::dare::Dare;
 use super::exchange::Tracker;
 use super::showcase::Progress;
 use super::{Figures, Situation, Story, story};
+use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::display::news::News;
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::room::following::{Choice, Cue, Followed, Follower};
+use crate::page::room::prospect::Prospects;
+use crate::recording::TimedCommand;
 use crate::simulation::Simulation;
 
 /// The least time for which a sentence stays, in real milliseconds.
@@ -40,6 +43,22 @@ pub(crate) struct Storyteller {
 impl Storyteller {
     pub(crate) fn followed(&self) -> Option<&Rc<Followed>> {
         self.follower.followed()
+    }
+
+    /// Returns the news that the picture shows.
+    pub(crate) fn pictured(&self) -> Option<&Rc<Followed>> {
+        self.follower.pictured()
+    }
+
+    /// Lets the picture of a small room show what the caption counts, unless the user has chosen otherwise.
+    pub(crate) fn match_picture(&mut self, situation: Situation<'_>) {
+        let is_free = self.follower.goes_by_caption() && self.tracker.exchange().is_none();
+        let topic = is_free.then(|| self.story(situation).topic).flatten();
+        self.follower.set_captioned(situation.run, topic);
+    }
+
+    pub(crate) fn prospects(&self) -> &Prospects {
+        &self.follower.prospects
     }
 
     pub(crate) fn choice(&self) -> Choice {
@@ -112,10 +131,8 @@ impl Storyteller {
     pub(crate) fn look(&mut self, situation: Situation<'_>, is_playing: bool) {
         let run = situation.run;
         let commands = run.commands().len();
-        let is_new = self
-            .commands
-            .replace(commands)
-            .is_some_and(|before| before != commands);
+        let seen = self.commands.replace(commands).unwrap_or(commands);
+        let is_new = seen != commands;
         let command = situation
             .last_command()
             .filter(|_| is_new && (situation.giver)(commands - 1) == YOU);
@@ -144,7 +161,20 @@ impl Storyteller {
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);
         self.follower.update(run, situation.snapshot, cue);
-        if cue == Cue::Settled && before != topic(self) {
+
+        // What a scenario or a plan does must not wait for the last sentence to end.
+        let is_urgent = |given: &TimedCommand| match given.command {
+            Command::Protocol(_) => true,
+            Command::Book { .. } => self.follower.goes_by_caption(),
+            _ => false,
+        };
+        let has_urgent = run
+            .commands()
+            .get(seen..)
+            .unwrap_or_default()
+            .iter()
+            .any(is_urgent);
+        if has_urgent || cue == Cue::Settled && before != topic(self) {
             self.interrupt();
         }
     }
@@ -154,6 +184,9 @@ impl Storyteller {
         let progress = Progress::of(situation).filter(|_| self.dare.is_none());
         let situation = Situation {
             opening: situation.opening.max(self.chosen_after),
+            tells_opening_news: self.choice() == Choice::Automatic
+                && situation.path.is_none()
+                && situation.showcase.is_none(),
             tried: progress.and_then(Progress::tried),
             prospects: Some(&self.follower.prospects),
             ..situation

@@ -112,7 +112,7 @@ fn it_tells_who_is_left_out_and_why_and_offers_the_remedy() {
         (
             "kill grace\nkill leslie",
             "Solaris has stopped at 1 of 3. Grace and Leslie are dead. Edsger and Barbara are waiting behind Grace and Leslie. \
-            [Restart everyone]",
+            [Restart all]",
         ),
         (
             "partition ada,grace | edsger,barbara,leslie",
@@ -277,12 +277,9 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
     for (lines, says) in [
         (
             "new jimmy:81",
-            "You added Jimmy. Jimmy knows nobody yet. [link jimmy ada]",
+            "You added Jimmy. Jimmy knows nobody yet. [Introduce Jimmy to Ada]",
         ),
-        (
-            "kill all",
-            "Gossip needs at least two running nodes. [Restart everyone]",
-        ),
+        ("kill all", "No node is running. [Restart all]"),
         (
             "protocol flooding over swim; set gossip 1s",
             "[Make the rounds longer]",

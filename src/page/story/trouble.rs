@@ -1,8 +1,10 @@
-//! What is wrong with a room whatever it is doing: newcomers without peers, and rounds that are too short.
+//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, and rounds that are too short.
 
-use super::{Offer, Situation, Story};
+use super::{Offer, Situation, Story, left_out};
+use crate::analysis::diagnosis::Remedy;
 use crate::base::english::whole;
 use crate::page::action::Action;
+use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
 
 /// Adds such a trouble to a story, and makes its remedy the next step.
@@ -13,15 +15,8 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         return story;
     }
 
-    if let Some(words) = newcomers(snapshot) {
-        let remedy = words.buttons.into_iter().next();
-        return Story {
-            lead: situation.deed().unwrap_or_default(),
-            left_out: words.text,
-            offer: remedy.map(|(label, action)| Offer { label, action }),
-            is_trouble: true,
-            ..Story::default()
-        };
+    if let Some(trouble) = standstill(situation).or_else(|| loners(situation)) {
+        return trouble;
     }
 
     if let Some(latency) = snapshot.outlasts {
@@ -37,4 +32,41 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         }
     }
     story
+}
+
+/// Returns the story of a room in which every node is dead.
+pub(super) fn standstill(situation: Situation<'_>) -> Option<Story> {
+    let summary = &situation.snapshot.summary;
+    (summary.nodes > 0 && summary.up == 0).then(|| Story {
+        lead: situation.deed().unwrap_or_default(),
+        left_out: "No node is running.".to_owned(),
+        offer: Some(left_out::offer(situation, Remedy::Restart(None))),
+        is_trouble: true,
+        ..Story::default()
+    })
+}
+
+/// Returns the story of nodes that know nobody. It offers to introduce the first.
+pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
+    let joining = Joining::of(situation.snapshot)?;
+    let mut commands = joining
+        .newcomers
+        .iter()
+        .filter_map(|node| Some((node.id, joining.command(node)?)));
+    let (newcomer, line) = commands.next()?;
+
+    Some(Story {
+        lead: situation.deed().unwrap_or_default(),
+        left_out: newcomers(situation.snapshot)?.text,
+        offer: Some(Offer {
+            label: format!(
+                "Introduce {} to {}",
+                situation.name(newcomer),
+                situation.name(joining.introducer.id)
+            ),
+            action: Action::Command(line),
+        }),
+        is_trouble: true,
+        ..Story::default()
+    })
 }

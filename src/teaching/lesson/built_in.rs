@@ -72,8 +72,7 @@ macro_rules! lessons {
 }
 
 /// The lessons for newcomers, in order.
-pub const LESSONS: &[BuiltInLesson] =
-    lessons!("lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector");
+pub const LESSONS: &[BuiltInLesson] = lessons!("lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector" "race");
 
 /// Real failures of gossip systems, in order. Each is a scenario that fails in the same way, with a command that fixes it.
 pub const FAILURE_LESSONS: &[BuiltInLesson] = lessons!(
@@ -151,5 +150,7 @@ fn begins_like(run: &Simulation, scenario: &ScenarioFile) -> bool {
     scenario.seed == Some(run.seed()) && setup.all(|command| commands.next() == Some(command))
 }
 
+#[cfg(test)]
+mod race_tests;
 #[cfg(test)]
 mod tests;

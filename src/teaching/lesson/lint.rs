@@ -224,6 +224,8 @@ fn describe_value_problems(key: &str, value: &str, has_about: bool) -> Vec<Strin
             vec![needs_about_sentence(value)]
         }
         "beside" if !has_about => vec![needs_about_sentence(value)],
+        "race" if !has_about => vec![needs_about_sentence("a race")],
+        "race" => Vec::from_iter(super::presentation::read_rival(value).err()),
         "guesses" if value.matches('*').count() > 2 => {
             vec!["only the first guess with stars counts as right".to_owned()]
         }

@@ -1,9 +1,9 @@
-//! Reads the lines of a lesson that are only for its presentation: the options of its picture (`# show:`), and a real system that uses its
-//! idea (`# used in:`).
+//! Reads the lines of a lesson that are only for its presentation: the options of its picture (`# show:`, `# race:`), and a real system
+//! that uses its idea (`# used in:`).
 //!
 //! Files may have such lines as mere comments, so a mistake in one is a warning and never an error.
 
-use super::{KeyedLine, Lesson};
+use super::{KeyedLine, Lesson, split_off_button};
 use crate::base::text::{nearest, printable};
 use crate::teaching::arrow::split_at_arrow;
 
@@ -81,6 +81,16 @@ impl PictureOptions {
     }
 }
 
+/// Returns the commands of a `# race:` line, or what is wrong with them.
+pub(super) fn read_rival(commands: &str) -> Result<String, String> {
+    let (_, button) = split_off_button(&format!("Race -> {commands}"))?;
+    let commands = button
+        .map(|button| button.commands)
+        .filter(|commands| !commands.is_empty());
+    commands
+        .ok_or_else(|| "a race needs a command for the other run, like # race: loss 30%".to_owned())
+}
+
 /// A real system that uses the idea of a lesson, from a `# used in:` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct UsedIn {
@@ -98,6 +108,8 @@ pub(crate) struct LessonPresentation {
     pub caption_pictures: Vec<PictureOptions>,
     /// The picture of the result of each thing to try.
     pub result_pictures: Vec<PictureOptions>,
+    /// The commands with which a second run begins, if the picture is a race against that.
+    pub rival: Option<String>,
     pub used_in: Option<UsedIn>,
 }
 
@@ -119,6 +131,7 @@ impl LessonPresentation {
                         result.clone_from(&options);
                     }
                 }
+                "race" => presentation.rival = read_rival(value).ok(),
                 "used in" => {
                     let (text, commands) = split_at_arrow(value).unwrap_or((value, ""));
                     presentation.used_in = Some(UsedIn {

@@ -10,6 +10,7 @@ use super::{RoomCardProps, name_with_left_mark};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::handlers::store_on_click;
+use crate::display::geometry::pane::TABLE_LINES_MIN;
 use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{
@@ -18,9 +19,6 @@ use crate::display::snapshot::cards::{
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::room::excerpt::{Excerpt, named_peer_count};
-
-/// The fewest lines of a table: one row, and the button that shows the others.
-const TABLE_LINES_MIN: usize = 2;
 
 /// The parts of a full card. `status_line` takes the place of the table's headings, so that the log keeps its lines.
 pub(super) fn full_body(
@@ -124,9 +122,12 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     let is_expanded = use_state_eq(|| false);
     let lines_max = props.lines_max.max(TABLE_LINES_MIN);
     let overflows = props.rows.len() > lines_max;
+    // The button takes the last line, unless the caption's row needs it.
+    let has_toggle =
+        overflows && (lines_max > TABLE_LINES_MIN || props.holder_status.is_none() || *is_expanded);
     let (rows, toggle_label): (Vec<TableRow>, _) = if overflows && !*is_expanded {
-        // The button takes the last line.
-        let excerpt = Excerpt::of(&props.rows, props.holder, &props.shared_rows, lines_max - 1);
+        let count = lines_max - usize::from(has_toggle);
+        let excerpt = Excerpt::of(&props.rows, props.holder, &props.shared_rows, count);
         (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
     } else {
         (
@@ -145,7 +146,7 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     html! {
         <>
             <div
-                class={classes!("card-table", "scrolls", overflows.then_some(if *is_expanded { "long expanded" } else { "long" }))}
+                class={classes!("card-table", "scrolls", has_toggle.then_some(if *is_expanded { "long expanded" } else { "long" }))}
                 role="group"
                 aria-label={format!("Table of {}", props.holder_name)}
                 tabindex={tab_index(props.has_tab_stops && can_scroll)}
@@ -162,7 +163,7 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
                 />
                 if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
             </div>
-            if overflows {
+            if has_toggle {
                 <button
                     type="button"
                     class="other-rows inline"

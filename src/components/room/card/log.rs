@@ -73,6 +73,10 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     };
 
     let shown = shown.borrow();
+    // The latest time is the widest.
+    let digits = shown.first().map_or(0, |line| {
+        (line.at.as_micros() / 1_000_000).max(10).ilog10() + 1
+    });
     let is_behind = shown.first() != props.lines.first();
     let items = shown.iter().take(drawn_count).map(|line| {
         let is_open = props
@@ -85,6 +89,7 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
             <ol
                 ref={list}
                 class="card-log scrolls"
+                style={format!("--digits: {digits}")}
                 aria-label={format!("Log of {}, latest first", props.holder_name)}
                 tabindex={tab_index(props.is_tab_stop)}
                 {onkeydown}
@@ -92,7 +97,9 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
                 {onfocusout}
                 // A click gives no line the focus, which would keep the log still after the pointer has left.
                 onmousedown={|event: MouseEvent| if is_within(&event, ".card-log li") { event.prevent_default() }}
-                onpointerenter={state_setter(&is_pointed_at).reform(|_| true)}
+                // Not on entering: a new card can appear under a pointer that rests.
+                onpointermove={state_setter(&is_pointed_at).reform(|_| true)}
+                onpointerdown={state_setter(&is_pointed_at).reform(|_| true)}
                 onpointerleave={state_setter(&is_pointed_at).reform(|_| false)}
                 onscroll={state_setter(&is_scrolled).reform(|event: Event| event.target_unchecked_into::<Element>().scroll_top() > 0)}
             >

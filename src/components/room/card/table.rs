@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::name_with_left_mark;
+use crate::base::text::is_blank;
 use crate::components::question::opinion_cell;
 use crate::components::room::favourite_field::FavouriteField;
 use crate::components::widgets::controls::{send_on_click, tab_index, table_head};
@@ -49,10 +50,15 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
         vec!["Node", "Port", "Favourite book", "Version"]
     };
     headings.extend(props.has_why_buttons.then_some("Why"));
+    let has_long_port = props.rows.iter().any(|row| row.person.port > Some(9_999));
+    let class = classes!(
+        "books",
+        has_long_port.then_some("long-ports"),
+        props.has_why_buttons.then_some("node-books"),
+        props.has_failure_detector.then_some("watching"),
+    );
     html! {
-        <table
-            class={classes!("books", props.has_why_buttons.then_some("node-books"), props.has_failure_detector.then_some("watching"))}
-        >
+        <table {class}>
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { table_head("", &headings) }
             <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>
@@ -70,6 +76,11 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         RowState::Current => ("", ""),
     };
     let (title, version) = match &row.book {
+        // The node has dropped the row, and only knows that it had one.
+        Some((_, 0)) => ("forgotten".to_owned(), String::new()),
+        Some((title, version)) if title.chars().all(is_blank) => {
+            ("(blank)".to_owned(), format!("v{version}"))
+        }
         Some((title, version)) => (title.to_string(), format!("v{version}")),
         None => ("not heard yet".to_owned(), String::new()),
     };
@@ -112,7 +123,9 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
                 { opinion_cell(row.seems.as_ref()) }
             } else {
                 <td class="version">
-                    if !version_prefix.is_empty() { <span class="state">{ version_prefix }</span> }
+                    if !version_prefix.is_empty() && !version.is_empty() {
+                        <span class="state">{ version_prefix }</span>
+                    }
                     { version }
                 </td>
             }

@@ -15,7 +15,7 @@ use crate::display::geometry::{
 use crate::display::people::shortened;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
-use crate::page::room::following::{Choice, Followed, UNFOLLOWED_MAX};
+use crate::page::room::following::{Choice, Followed};
 use crate::page::room::prospect::Stop;
 
 /// The most favourites in the menu; a click on any book follows it too.
@@ -55,19 +55,10 @@ pub(super) fn follow_menu(
         let is_current = matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
         menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
     });
-    let follows_by_default = snapshot.nodes.len() > UNFOLLOWED_MAX;
-    // A small room follows nothing by itself, so its automatic choice is everything.
-    let follow_everything = if follows_by_default {
-        RoomAction::FollowAll
-    } else {
-        RoomAction::FollowLatest
-    };
     html! {
         <Popover class="following" title="Choose the news to follow" face={button_content}>
-            { menu_item("Everything at once".to_owned(), followed.is_none(), follow_everything) }
-            if follows_by_default {
-                { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
-            }
+            { menu_item("Everything at once".to_owned(), choice == Choice::Everything, RoomAction::FollowAll) }
+            { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
             { paragraph("group", "Or click any book") }
             { for favourites }
             { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }

@@ -239,8 +239,8 @@ impl Legend<'_> {
         entries
     }
 
-    /// Returns the entries for the links' roles and faults. Cut links that cross a wall need none.
-    fn link_entries(&self) -> [Entry; 5] {
+    /// Returns the entries for the links' roles and faults.
+    fn link_entries(&self) -> [Entry; 7] {
         let (snapshot, marks) = (self.snapshot, &self.snapshot.marks);
         let is_cut_within_side = |mark: &LinkMark| {
             let side = |node: usize| snapshot.sides.get(node).filter(|_| self.has_walls);
@@ -265,7 +265,28 @@ impl Legend<'_> {
                 role
             }
         };
+        let is_across = |&(a, b, _): &(usize, usize, bool)| {
+            self.has_walls && snapshot.sides.get(a) != snapshot.sides.get(b)
+        };
+        let is_one_way = |link @ &(a, _, is_mutual): &(usize, usize, bool)| {
+            !is_mutual
+                && !is_across(link)
+                && snapshot
+                    .nodes
+                    .get(a)
+                    .is_some_and(|node| node.status != Status::Dead)
+        };
+        // Behind followed news these lines are faint, and the legend is full.
+        let shows_dashes = !self.has_nodes_on_canvas && !self.is_following();
         [
+            (
+                "key-spare",
+                (shows_dashes && snapshot.links.iter().any(is_across)).then_some("cut off"),
+            ),
+            (
+                "key-one-way",
+                (shows_dashes && snapshot.links.iter().any(is_one_way)).then_some("one way"),
+            ),
             (
                 "key-of-use",
                 role_name(LinkMark::is_of_use).map(|role| plain(role, "carries books")),

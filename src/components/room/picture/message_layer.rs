@@ -114,7 +114,8 @@ struct PlacedMessage<'a> {
 }
 
 impl<'a> PlacedMessage<'a> {
-    /// Returns `None` if a message with this radius is outside the picture. The news of `selected_index`, a node's index, is larger.
+    /// Returns `None` if a message with this radius is outside the picture, or would cover a count. The news of `selected_index`, a
+    /// node's index, is larger.
     fn new(
         dot: &'a Dot,
         scene: &PictureScene,
@@ -129,8 +130,16 @@ impl<'a> PlacedMessage<'a> {
             .get(&dot.number)
             .copied()
             .unwrap_or_else(|| journey.position());
-        let (width, height) = scene.size;
-        if x < -radius || y < -radius || x > width + radius || y > height + radius {
+        let ((width, height), (right, down)) = (scene.size, journey.direction());
+        // The badge that counts waiting messages is at the upper right of a disc.
+        let waits = dot.progress >= 1.0
+            && scene
+                .snapshot
+                .nodes
+                .get(dot.to)
+                .is_some_and(|node| node.waiting > 0);
+        let covers_badge = waits && right < 0.0 && down > 0.0 && !scene.has_turns;
+        if covers_badge || x < -radius || y < -radius || x > width + radius || y > height + radius {
             return None;
         }
         let (colour_index, scale) = match scene.followed_colour_index() {

@@ -181,6 +181,11 @@ impl NodeLayout {
         } else {
             Layout::automatic(node_count)
         });
+        // In Compare the rows keep their length when the picture changes its size.
+        let square = picture
+            .side
+            .map(|_| node_count.saturating_sub(1).isqrt() + 1);
+        let grid_columns = grid_columns.or(square);
         let groups = match layout {
             Layout::Groups => groups_of(snapshot),
             _ if has_walls => Groups::lettered(snapshot.sides.to_vec()),

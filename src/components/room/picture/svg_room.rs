@@ -21,14 +21,13 @@ use crate::display::question::Verdict;
 use crate::display::snapshot::{Knowledge, LinkMark, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
-use crate::page::notices::side_letter;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::shade::Shade;
 use crate::page::room::suspicions::Suspicion;
 use crate::page::room_context::RoomContext;
 
-/// The smallest disc that shows the letter of its side: its radius in CSS pixels.
+/// The smallest disc that shows the number of its side: its radius in CSS pixels.
 const SIDE_BADGE_RADIUS_MIN_PX: f64 = 9.0;
 /// The smallest disc without a ring that shows the number of waiting messages: its radius in CSS pixels.
 const WAITING_BADGE_RADIUS_MIN_PX: f64 = 12.0;
@@ -186,17 +185,17 @@ pub(super) fn suspicion_line(suspicion: &Suspicion, seating: &Seating) -> Option
     Some([from, from.towards(to, 0.4), to])
 }
 
-/// The walls of a partition, and the letter of each side.
-fn walls_and_side_letters(seating: &Seating) -> Html {
+/// The walls of a partition, and the name of each side.
+fn walls_and_side_names(seating: &Seating) -> Html {
     let walls = seating.walls().into_iter().map(|(from, to)| {
         let (from, to) = between_discs(from, to, 6.0);
         html! { <line class="wall" x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     });
-    let letters = seating.clusters.iter().map(|cluster| {
+    let names = seating.clusters.iter().map(|cluster| {
         let Area { left, top, .. } = cluster.area;
         html! { <text class="side-name" x={px(left + 10.0)} y={px(top + 6.0)} dy="1em">{ &cluster.label }</text> }
     });
-    html! { <g class="walls">{ for walls }{ for letters }</g> }
+    html! { <g class="walls">{ for walls }{ for names }</g> }
 }
 
 /// The walls between groups of nodes or the frames around them, with their labels.
@@ -204,7 +203,7 @@ pub(super) fn group_borders(seating: &Seating) -> Html {
     /// The most groups with a box around them.
     const GROUP_BOXES_MAX: usize = 60;
     if seating.has_walls() {
-        return walls_and_side_letters(seating);
+        return walls_and_side_names(seating);
     }
     let boxes = seating.clusters.iter().take(GROUP_BOXES_MAX).map(|cluster| {
         let area = cluster.area;
@@ -426,7 +425,7 @@ fn SvgNode(props: &SvgNodeProps) -> Html {
                     transform={format!("translate({} {})", px(-badge_offset), px(badge_offset.min(radius * RIM - BADGE_RADIUS_PX)))}
                 >
                     <circle r="8" />
-                    <text dy="0.35em">{ side_letter(side) }</text>
+                    <text dy="0.35em">{ side + 1 }</text>
                 </g>
             }
             if !node.health.signs.is_empty() {
@@ -436,12 +435,20 @@ fn SvgNode(props: &SvgNodeProps) -> Html {
                 </g>
             }
             if node.waiting > 0 && (has_knowledge_ring || radius >= WAITING_BADGE_RADIUS_MIN_PX) {
-                <g class="waiting" transform={format!("translate({} {})", px(badge_offset), px(-badge_offset))}>
-                    <circle r="9" />
-                    <text dy="0.35em">{ node.waiting }</text>
-                </g>
+                { waiting_badge(node.waiting, Spot::at(badge_offset, -badge_offset)) }
             }
             { name_text(node, props.note.as_deref(), props.name_placement, seat.outward, radius) }
+        </g>
+    }
+}
+
+/// The number of messages that wait for a node. The badge grows with its digits, away from the disc.
+fn waiting_badge(count: usize, Spot { x, y }: Spot) -> Html {
+    let width = 0.9 + 0.6 * f64::from(count.ilog10() + 1);
+    html! {
+        <g class="waiting" transform={format!("translate({} {})", px(x - BADGE_RADIUS_PX / 2.0), px(y))}>
+            <rect y="-0.75em" width={format!("{width:.1}em")} height="1.5em" rx="0.75em" />
+            <text x={format!("{:.2}em", width / 2.0)} dy="0.35em">{ count }</text>
         </g>
     }
 }

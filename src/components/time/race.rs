@@ -1,0 +1,93 @@
+//! The two rooms of a race, and the chart of who has heard.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::english::counted;
+use crate::components::room::picture::{PictureFrame, PictureProps};
+use crate::components::widgets::shapes::shape_elements;
+use crate::components::widgets::size::use_size;
+use crate::display::chart;
+use crate::display::geometry::px;
+use crate::display::layout::{Layout, PLANNED_MAX};
+use crate::page::race::{Race, Runner};
+use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room_context::RoomContext;
+
+/// One room, below its title and its figures. Both rooms have the same seats, whatever their links.
+pub(super) fn room(
+    runner: &Runner,
+    mut picture_props: PictureProps,
+    playground: &RoomContext,
+) -> Html {
+    let (snapshot, messages) = (&picture_props.snapshot, counted(runner.messages, "message"));
+    let count = snapshot.nodes.len();
+    // Rows leave the discs larger than a ring.
+    if count > PLANNED_MAX || count > UNFOLLOWED_MAX && snapshot.choice.knows_everybody() {
+        picture_props.layout.get_or_insert(Layout::Grid);
+    }
+
+    let room_context = RoomContext {
+        followed_news: Some(Rc::clone(&runner.followed)),
+        seats: playground.seats.clone(),
+        has_books: true,
+        ..RoomContext::default()
+    };
+    html! {
+        <>
+            <p class="runner">
+                <strong class="runner-title" title={runner.title.clone()}>{ &runner.title }</strong>
+                <strong class="runner-count">{ runner.count() }</strong>
+                <span class="runner-messages">{ messages }</span>
+            </p>
+            <PictureFrame {picture_props} {room_context} />
+        </>
+    }
+}
+
+/// Who is ahead, and what it has cost.
+pub(super) fn verdict(race: &Race) -> Html {
+    let [standing, cost] = race.verdict();
+    html! { <p class="race-verdict"><strong>{ standing }</strong>{ " " }{ cost }</p> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RaceChartProps {
+    pub race: Rc<Race>,
+    pub text_scale: f64,
+}
+
+/// The number who have heard in both runs, over time.
+#[component]
+pub(super) fn RaceChart(RaceChartProps { race, text_scale }: &RaceChartProps) -> Html {
+    let container = use_node_ref();
+    let size @ (width, height) = use_size(&container);
+    let audiences = race
+        .sides
+        .each_ref()
+        .map(|runner| &runner.followed.audience);
+    let counts = race
+        .sides
+        .each_ref()
+        .map(|runner| format!("{}: {}", runner.title, runner.count()));
+
+    html! {
+        <div class="race-chart">
+            <p>{ "Have heard of " }<span translate="no">{ race.book() }</span></p>
+            <div class="compare-chart" ref={container}>
+                if width > 0.0 && height > 0.0 {
+                    <svg
+                        class="chart-drawing"
+                        width={px(width)}
+                        height={px(height)}
+                        role="img"
+                        aria-label={counts.join(". ")}
+                    >
+                        { shape_elements(&chart::race::shapes(audiences, race.now, size, *text_scale)) }
+                    </svg>
+                }
+            </div>
+        </div>
+    }
+}

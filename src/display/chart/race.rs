@@ -1,0 +1,53 @@
+//! The chart of a race: how many have heard one piece of news, in two runs.
+
+use super::{BELOW_PX, Plot};
+use crate::base::english::grouped;
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::display::curves::nice;
+use crate::display::news::Audience;
+use crate::display::svg::Shape;
+
+/// The shortest time axis.
+const SPAN_MIN: Span = Span::from_secs(2);
+
+/// Returns a curve for each audience, from the first hearing up to `now`. `text` is the text size; 1 is the default.
+pub(crate) fn shapes(
+    audiences: [&Audience; 2],
+    now: SimTime,
+    size: (f64, f64),
+    text: f64,
+) -> Vec<Shape> {
+    let times = audiences.map(|audience| {
+        let mut times: Vec<SimTime> = audience.hearers().map(|(_, hearing)| hearing.at).collect();
+        sort::sort(&mut times);
+        times
+    });
+    let from = times.iter().flatten().copied().min().unwrap_or(now);
+    let last = times.iter().flatten().copied().max().unwrap_or(now);
+    // The axis grows in steps, and only with the curves, so that they do not shrink while nothing happens.
+    let span = nice((last.since(from).as_micros() * 6 / 5).max(SPAN_MIN.as_micros()));
+    let until = from + Span::from_micros(span);
+
+    let mut plot = Plot::new(size, 0.0, from, until);
+    plot.height = (plot.height - BELOW_PX * (text.max(1.0) - 1.0)).max(1.0);
+    let everyone = audiences
+        .iter()
+        .map(|audience| audience.hearings.len())
+        .max()
+        .unwrap_or(0)
+        .max(1);
+    let share = |count: usize| count as f64 / everyone as f64;
+
+    let mut shapes = Vec::new();
+    for count in [0, everyone / 2, everyone] {
+        plot.row(share(count), grouped(count as u64), &mut shapes);
+    }
+    for (times, class) in times.iter().zip(["share", "share other"]) {
+        let counts = times.iter().zip(1..).map(|(at, count)| (*at, share(count)));
+        let points: Vec<(SimTime, f64)> = [(from, 0.0)].into_iter().chain(counts).collect();
+        shapes.push(Shape::path(class, plot.steps(&points, now)));
+    }
+    plot.times(&mut shapes);
+    shapes
+}

@@ -1,0 +1,112 @@
+//! Tests of Compare as a race, in the playground and in a lesson.
+
+use super::browser::Tab;
+use super::open;
+use crate::page::action::{Action, LessonAction, Place, RoomAction, RunAction, Side, View};
+use crate::page::race::{Race, Runner};
+
+const THIRTY: &str = "?present=1#set gossip 1s; protocol anti-entropy push over everyone; new 30; at 15s book 8001 Ulysses";
+
+fn compare(tab: &mut Tab, line: &str) {
+    tab.act(Action::Runs(RunAction::Vary(Side::Other, line.to_owned())));
+    tab.wait(2_000);
+}
+
+#[track_caller]
+fn race(tab: &Tab) -> &Race {
+    tab.model.story.room.race.as_ref().expect("a race")
+}
+
+fn titles(tab: &Tab) -> [&str; 2] {
+    race(tab).sides.each_ref().map(|runner| &*runner.title)
+}
+
+#[test]
+fn both_rooms_follow_the_same_book_and_count_for_themselves() {
+    let mut tab = open(THIRTY);
+    tab.give("run to 18s");
+    compare(&mut tab, "protocol anti-entropy pull over everyone");
+
+    assert_eq!(
+        (titles(&tab), &*race(&tab).book()),
+        (["Push", "Pull"], "Ulysses")
+    );
+    assert_eq!(
+        race(&tab).sides.each_ref().map(Runner::count),
+        ["8 of 30", "3 of 30"]
+    );
+    assert_eq!(
+        race(&tab).verdict(),
+        ["Push is ahead.", "Pull has sent twice as many messages."]
+    );
+
+    tab.give("run to 40s");
+    tab.wait(2_000);
+    assert!(
+        race(&tab).verdict()[0].contains(" was first: at "),
+        "{:?}",
+        race(&tab).verdict()
+    );
+}
+
+#[test]
+fn a_title_says_how_its_run_differs() {
+    for (line, expected) in [
+        ("set ttl 1", ["TTL 4", "TTL 1"]),
+        ("loss 30%", ["Loss 0%", "Loss 30%"]),
+        ("at 2s kill grace", ["Unchanged", "Kill grace at 2 s"]),
+        ("set ttl 4", ["Run A", "Run B"]),
+    ] {
+        let mut tab = open("?explore");
+        tab.give("run 3s; book ada Kim; run 1s");
+        compare(&mut tab, line);
+        assert_eq!(titles(&tab), expected);
+    }
+}
+
+#[test]
+fn without_a_followed_book_there_is_no_race() {
+    let mut tab = open("?explore");
+    tab.give("run 3s");
+    compare(&mut tab, "loss 30%");
+    assert_eq!(tab.model.story.room.race, None);
+
+    let mut tab = open(THIRTY);
+    tab.give("run to 18s");
+    compare(&mut tab, "loss 30%");
+    tab.act(Action::Room(RoomAction::FollowAll));
+    assert_eq!(tab.model.story.room.race, None);
+}
+
+#[test]
+fn the_lesson_races_at_every_stop_and_takes_its_race_to_the_playground() {
+    let mut tab = open("?lesson=race");
+    assert_eq!(titles(&tab), ["Push", "Pull"]);
+
+    // Each stop takes one press to play on, and one to skip ahead.
+    for _ in 0..8 {
+        tab.act(Action::Lesson(LessonAction::Next));
+    }
+    tab.wait(2_000);
+    assert!(
+        race(&tab).verdict()[0].starts_with("Pull "),
+        "{:?}",
+        race(&tab).verdict()
+    );
+
+    tab.act(Action::Lesson(LessonAction::Try(0)));
+    tab.act(Action::Lesson(LessonAction::Next));
+    tab.wait(2_000);
+    assert!(
+        race(&tab).verdict()[0].starts_with("Push-pull was first"),
+        "{:?}",
+        race(&tab).verdict()
+    );
+
+    tab.act(Action::Lesson(LessonAction::Leave));
+    assert_eq!(
+        (tab.model.place(), tab.model.stage.view),
+        (Place::Playground, View::Compare)
+    );
+    assert_eq!(titles(&tab), ["Push-pull", "Pull"]);
+}

@@ -1,0 +1,212 @@
+//! Tests of what a class sees on the stage, and of the owner's exercise.
+
+use super::browser::Tab;
+use super::{caption, open};
+use crate::page::action::{Action, BarAction, PathAction, RoomAction, TimeAction};
+use crate::page::env::Effect;
+use crate::page::model::Event;
+use crate::page::story::path;
+
+/// Returns the book that the picture follows, and the number of filled discs.
+fn pictured(tab: &Tab) -> Option<(&str, usize)> {
+    let audience = &tab.model.story.room.followed_news.as_ref()?.audience;
+    Some((&audience.title, audience.heard))
+}
+
+fn offer(tab: &Tab) -> (String, Action) {
+    let story = tab.model.story.teller.shown().expect("a story");
+    let offer = story.offer.clone().expect("an offer");
+    (offer.label, offer.action)
+}
+
+fn enter(tab: &mut Tab, line: &str) {
+    tab.act(Action::Bar(BarAction::Type(line.to_owned())));
+    tab.act(Action::Bar(BarAction::Submit));
+}
+
+fn favourite(tab: &Tab, name: &str) -> String {
+    let mut nodes = tab.model.snapshot.nodes.iter();
+    nodes
+        .find(|node| &*node.name == name)
+        .expect(name)
+        .favourite
+        .to_string()
+}
+
+#[test]
+fn the_picture_of_a_small_room_shows_what_the_caption_counts() {
+    let mut tab = open("?scenario=to-tell-or-to-ask&present=1");
+    assert_eq!(pictured(&tab), None);
+
+    tab.give("run to 25s");
+    assert!(
+        caption(&tab).contains("4 of 12 have heard"),
+        "{}",
+        caption(&tab)
+    );
+    assert_eq!(pictured(&tab), Some(("Emma", 4)));
+}
+
+#[test]
+fn the_picture_follows_a_new_favourite_until_the_caption_moves_on() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; book grace Kim");
+    assert_eq!(pictured(&tab), Some(("Kim", 1)));
+
+    tab.give("run 20s");
+    assert_eq!(pictured(&tab), Some(("Kim", 5)));
+
+    tab.give("freeze ada");
+    assert_eq!(pictured(&tab), None);
+}
+
+#[test]
+fn a_favourite_that_a_link_gives_at_the_start_is_followed_too() {
+    let mut tab = open("#set topology line; set peers 0; new 7; freeze 8004; book 8002 Kim");
+    tab.give("run 9s");
+    assert_eq!(pictured(&tab), Some(("Kim", 3)));
+    assert!(caption(&tab).contains("Kim"), "{}", caption(&tab));
+}
+
+#[test]
+fn the_users_choice_of_news_wins_over_the_caption() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; book grace Kim");
+
+    tab.act(Action::Room(RoomAction::FollowAll));
+    tab.give("book ada Emma");
+    assert_eq!(pictured(&tab), None);
+
+    tab.act(Action::Room(RoomAction::FollowLatest));
+    assert_eq!(pictured(&tab), Some(("Emma", 1)));
+}
+
+#[test]
+fn a_large_room_turns_to_a_planned_favourite() {
+    let mut tab = open(
+        "#set gossip 1s; protocol anti-entropy push over everyone; new 30; at 15s book 8007 Kim",
+    );
+    tab.give("run to 16s");
+    assert_eq!(pictured(&tab).map(|(title, _)| title), Some("Kim"));
+}
+
+#[test]
+fn the_caption_names_a_switch_of_protocol_when_it_happens() {
+    const SWITCH: &str = "Now the protocol is anti-entropy push. ";
+    let mut tab = open("?scenario=to-tell-or-to-ask&present=1");
+    tab.give("run to 14.5s");
+    tab.act(Action::Time(TimeAction::Play));
+    assert!(!caption(&tab).contains("protocol"), "{}", caption(&tab));
+
+    tab.wait(1_000);
+    assert!(caption(&tab).starts_with(SWITCH), "{}", caption(&tab));
+    tab.give("run to 25s");
+    assert!(caption(&tab).starts_with(SWITCH), "{}", caption(&tab));
+
+    tab.give("book 8002 Kim; run 1s");
+    assert!(!caption(&tab).contains("protocol"), "{}", caption(&tab));
+}
+
+#[test]
+fn present_gives_the_keys_to_the_stage() {
+    let mut model = open("?explore").model;
+    model.update(Event::Act(Action::Present));
+    assert!(
+        model
+            .take_effects()
+            .contains(&Effect::Focus("stage".to_owned()))
+    );
+}
+
+#[test]
+fn on_the_stage_the_command_bar_closes_after_a_command_that_worked() {
+    let mut tab = open("?present=1");
+    tab.act(Action::Focus("command-input"));
+    enter(&mut tab, "frieze ada");
+    assert!(tab.model.bar.is_open);
+
+    enter(&mut tab, "freeze ada");
+    assert!(!tab.model.bar.is_open);
+}
+
+#[test]
+fn the_key_that_opens_the_command_bar_does_no_harm_in_it() {
+    let mut tab = open("?explore");
+    enter(&mut tab, "/book ada Kim");
+    assert_eq!(favourite(&tab, "ada"), "Kim");
+}
+
+#[test]
+fn a_node_without_peers_is_announced_and_then_introduced() {
+    for address in ["", "?explore"] {
+        let mut tab = open(address);
+        tab.act(Action::Bar(BarAction::Type(
+            "watercooler new jimmy:81".to_owned(),
+        )));
+        assert!(
+            tab.model.bar.echo.text().contains("join ada"),
+            "{}",
+            tab.model.bar.echo.text()
+        );
+
+        tab.act(Action::Bar(BarAction::Submit));
+        let (label, action) = offer(&tab);
+        assert_eq!(label, "Introduce Jimmy to Ada", "at {address:?}");
+        tab.act(action);
+        assert_eq!(tab.model.snapshot.nodes[5].peer_count(), 1);
+    }
+}
+
+#[test]
+fn after_stop_all_the_caption_offers_to_restart_all() {
+    for address in ["", "?explore", "?scenario=fifty-people"] {
+        let mut tab = open(address);
+        tab.give("new jimmy:81 join 8001; book jimmy Kim; stop");
+
+        let (label, action) = offer(&tab);
+        assert_eq!(label, "Restart all", "at {address:?}");
+        tab.act(action);
+        let summary = &tab.model.snapshot.summary;
+        assert_eq!(summary.up as usize, summary.nodes);
+    }
+}
+
+#[test]
+fn a_repair_gives_nobody_the_book_of_another() {
+    let mut tab = open("");
+    tab.give("new jimmy:81 join ada; book jimmy Kim; kill jimmy");
+
+    tab.act(path::action(PathAction::Again));
+    assert_eq!(
+        [favourite(&tab, "ada"), favourite(&tab, "jimmy")],
+        ["Dune", "Kim"]
+    );
+}
+
+#[test]
+fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
+    let mut tab = open("");
+    tab.act(path::Step::Block.action());
+    tab.give("freeze grace");
+    tab.act(path::Step::Grow.action());
+    tab.wait(16_000);
+
+    let story = tab.model.story.teller.shown().expect("a story");
+    assert!(
+        story.text().starts_with("12 times the people, and only "),
+        "{}",
+        story.text()
+    );
+    assert_eq!(story.aside, "");
+}
+
+#[test]
+fn a_ttl_of_one_is_one_link() {
+    let mut tab = open("?explore");
+    tab.give("set ttl 1");
+    assert!(
+        caption(&tab).contains("1 link") && !caption(&tab).contains("1 links"),
+        "{}",
+        caption(&tab)
+    );
+}

@@ -1,0 +1,52 @@
+//! A switch of protocol, which the caption names while it matters.
+
+use super::{Situation, Story};
+use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::display::news::News;
+
+/// The time for which any story names a switch.
+const RECENT: Span = Span::from_secs(6);
+
+/// Begins a story with the last switch, if that is recent, or if the story is about the first news since.
+pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
+    let (run, commands) = (situation.run, situation.run.commands());
+    let switch = commands
+        .iter()
+        .rposition(|given| matches!(given.command, Command::Protocol(_)));
+    let Some(index) =
+        switch.filter(|index| *index >= situation.opening && situation.tried.is_none())
+    else {
+        return story;
+    };
+
+    let at = commands[index].moment.at;
+    let mut later = commands[index..]
+        .iter()
+        .filter_map(|given| News::changed_by(run, &given.command));
+    let is_first_news =
+        story.topic.is_some() && later.next() == story.topic && later.next().is_none();
+    let is_told = index + 1 == commands.len() && situation.deed().as_ref() == Some(&story.lead);
+    if at > SimTime::ZERO && !is_told && (is_first_news || run.now().since(at) <= RECENT) {
+        let sentence = format!(
+            "Now the protocol is {}. {}",
+            name(situation, index),
+            story.lead
+        );
+        sentence.trim_end().clone_into(&mut story.lead);
+    }
+    story
+}
+
+/// Returns the name of the present protocol, to which the command with this index has switched.
+pub(super) fn name(situation: Situation<'_>, index: usize) -> String {
+    let mut earlier = situation.run.commands()[..index].iter().rev();
+    let before = earlier.find_map(|given| match given.command {
+        Command::Protocol(config) => Some(config),
+        _ => None,
+    });
+    situation
+        .run
+        .choice()
+        .name_after(&before.unwrap_or_default())
+}
