@@ -128,21 +128,40 @@ impl Race {
     }
 }
 
-/// Returns the commands that only one of two runs has, except those that show in its protocol and settings.
-pub(crate) fn own_deeds(a: &Run, b: &Run) -> [Vec<String>; 2] {
-    own_commands(a, b, |command| match command {
-        Command::Protocol(_) | Command::Set(_) | Command::Links(_, Scope::Everywhere) => None,
-        _ => Some(command.to_string()),
-    })
+/// The commands that only one of two runs has, for each of them.
+pub(crate) struct OwnCommands {
+    all: [Vec<String>; 2],
+    /// Those that do not show in a run's protocol and settings.
+    deeds: [Vec<String>; 2],
+    /// The first run was given a favourite that the second was not.
+    pub has_own_book: bool,
 }
 
-/// Returns a short title for each of two runs, from their present protocols and settings and from their own `deeds`.
+impl OwnCommands {
+    pub(crate) fn of(a: &Run, b: &Run) -> Self {
+        let [books, _] = own_commands(a, b, |command| {
+            matches!(command, Command::Book { .. }).then(|| command.to_string())
+        });
+        Self {
+            all: own_commands(a, b, |command| Some(command.to_string())),
+            deeds: own_commands(a, b, |command| match command {
+                Command::Protocol(_) | Command::Set(_) | Command::Links(_, Scope::Everywhere) => {
+                    None
+                }
+                _ => Some(command.to_string()),
+            }),
+            has_own_book: !books.is_empty(),
+        }
+    }
+}
+
+/// Returns a short title for each of two runs, from their present protocols and settings, and from their own commands.
 pub(crate) fn titles(
     names: [&str; 2],
     snapshots: [&Snapshot; 2],
-    deeds: &[Vec<String>; 2],
+    commands: &OwnCommands,
 ) -> [String; 2] {
-    let differences = [0, 1].map(|side| {
+    let mut differences = [0, 1].map(|side| {
         let (ours, theirs) = (snapshots[side], snapshots[1 - side]);
         let settings = ours
             .settings
@@ -151,9 +170,17 @@ pub(crate) fn titles(
 
         let mut all = ours.choice.difference(&theirs.choice);
         all.extend(settings.map(|(name, value)| format!("{} {value}", in_prose(name))));
-        all.extend_from_slice(&deeds[side]);
         all
     });
+    // A setting that is the same by now may have made a difference before.
+    let is_alike = differences.iter().all(Vec::is_empty);
+    for (all, more) in differences.iter_mut().zip(if is_alike {
+        &commands.all
+    } else {
+        &commands.deeds
+    }) {
+        all.extend_from_slice(more);
+    }
 
     [0, 1].map(|side| match differences[side].len() {
         0 if differences[1 - side].is_empty() => format!("run {}", names[side]),

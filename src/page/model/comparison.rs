@@ -21,7 +21,7 @@ use crate::history::runs::{Difference, DifferenceSearch, History, RunId};
 use crate::page::action::{Side, View};
 use crate::page::env::Stopwatch;
 use crate::page::lesson::OpenLesson;
-use crate::page::race::{self, Race, Runner};
+use crate::page::race::{self, OwnCommands, Race, Runner};
 use crate::page::room::following::Choice;
 use crate::page::room::prospect::Prospects;
 use crate::teaching::lesson::find_node;
@@ -54,7 +54,7 @@ struct Other {
     /// The commands in which they differ, as a sentence, with the number of commands each had then, planned ones included.
     setting: Option<([usize; 2], String)>,
     /// The same for the titles of a race.
-    deeds: Option<([usize; 2], [Vec<String>; 2])>,
+    own_commands: Option<([usize; 2], OwnCommands)>,
     /// Why news stops in it.
     prospects: Prospects,
     /// The first difference, with the number of steps each had when it was searched for.
@@ -75,7 +75,7 @@ impl Other {
             animation: Animation::default(),
             absences: Default::default(),
             setting: None,
-            deeds: None,
+            own_commands: None,
             prospects: Prospects::default(),
             difference: None,
             search: None,
@@ -130,29 +130,38 @@ impl Other {
         measures.collect()
     }
 
-    /// Returns the race of one piece of news in both runs.
+    /// Returns the race of one piece of news in both runs, or the reason why it would be unfair.
     fn race(
         &mut self,
         current: &Snapshot,
         history: &History,
         news: News,
         prospects: &Prospects,
-    ) -> Option<Race> {
+    ) -> Option<Result<Race, String>> {
         let (a, b) = (history.current(), self.follower.run());
         let lengths = [a, b].map(|run| run.live().commands().len() + run.left());
-        self.deeds.take_if(|(then, _)| *then != lengths);
-        let (_, deeds) = self
-            .deeds
-            .get_or_insert_with(|| (lengths, race::own_deeds(a, b)));
+        self.own_commands.take_if(|(then, _)| *then != lengths);
+        let (_, commands) = self
+            .own_commands
+            .get_or_insert_with(|| (lengths, OwnCommands::of(a, b)));
 
-        let [ours, theirs] = race::titles([&a.name, &b.name], [current, &self.snapshot], deeds);
-        Some(Race {
+        let [ours, theirs] = race::titles([&a.name, &b.name], [current, &self.snapshot], commands);
+        let race = Race {
             sides: [
                 Runner::of(&ours, history.simulation(), news, prospects)?,
                 Runner::of(&theirs, self.follower.simulation(), news, &self.prospects)?,
             ],
             now: current.now,
-        })
+        };
+
+        if commands.has_own_book && race.sides[1].followed.audience.heard == 0 {
+            return Some(Err(format!(
+                "Only {} was given {}: a command acts on one run. For a race, enter the other run's setting again.",
+                a.name,
+                race.book()
+            )));
+        }
+        Some(Ok(race))
     }
 
     /// Returns the differences, a sentence each.
@@ -301,11 +310,14 @@ impl Model {
             let race = news.and_then(|news| {
                 other.race(&self.snapshot, history, news, self.story.teller.prospects())
             });
-            self.story.room.race = race.map(|race| {
-                shown_race
-                    .filter(|shown| **shown == race)
-                    .unwrap_or_else(|| Rc::new(race))
-            });
+            match race {
+                Some(Ok(race)) => {
+                    let unchanged = shown_race.filter(|shown| **shown == race);
+                    self.story.room.race = Some(unchanged.unwrap_or_else(|| Rc::new(race)));
+                }
+                Some(Err(why)) => comparison.sentences.insert(0, why),
+                None => {}
+            }
             comparison.measures = other.measures(history);
             if let Some((_, Difference::At { at, .. })) = other.difference {
                 comparison.parted_at = Some(at);

@@ -55,13 +55,30 @@ fn a_title_says_how_its_run_differs() {
         ("set ttl 1", ["TTL 4", "TTL 1"]),
         ("loss 30%", ["Loss 0%", "Loss 30%"]),
         ("at 2s kill grace", ["Unchanged", "Kill grace at 2 s"]),
-        ("set ttl 4", ["Run A", "Run B"]),
+        ("set ttl 4", ["Unchanged", "Set ttl 4"]),
     ] {
         let mut tab = open("?explore");
         tab.give("run 3s; book ada Kim; run 1s");
         compare(&mut tab, line);
         assert_eq!(titles(&tab), expected);
     }
+}
+
+#[test]
+fn a_book_that_only_one_run_was_given_is_no_race() {
+    const PULL: &str = "protocol anti-entropy pull over everyone";
+    let mut tab = open(THIRTY);
+    compare(&mut tab, PULL);
+    tab.give("book 8002 Kim; run 4s");
+    tab.wait(2_000);
+    assert_eq!(tab.model.story.room.race, None);
+    assert!(tab.model.comparison.shown.sentences[0].starts_with("Only A was given Kim"));
+
+    compare(&mut tab, PULL);
+    assert_eq!(
+        (titles(&tab), &*race(&tab).book()),
+        (["Push", "Pull"], "Kim")
+    );
 }
 
 #[test]
