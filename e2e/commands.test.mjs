@@ -78,7 +78,7 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   const page = await open(newPage);
   const bar = page.locator("#command-input");
   await bar.fill("watercooler new jimmy:81");
-  await becomes(() => echo(page), "This creates node jimmy on port 81.");
+  await becomes(() => echo(page), "This creates node jimmy on port 81; add join ada to give it a peer.");
   await bar.fill("frezee ada");
   const mark = page.locator("#echo mark");
   await becomes(() => mark.innerText(), "frezee");

@@ -75,7 +75,7 @@ function looker(page, faults, mayScroll) {
 }
 
 for (const [kind, first, total, play] of [
-  ["lessons", "gossip", 8, playLesson],
+  ["lessons", "gossip", 9, playLesson],
   ["real failures", "the-slow-accuser", count("scenarios/incidents"), playLesson],
   ["puzzles", "bridge", count("lessons/puzzles"), playPuzzle],
 ]) {

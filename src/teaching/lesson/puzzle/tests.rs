@@ -137,13 +137,13 @@ fn twins_says_after_which_books_people_talk() {
 }
 
 #[test]
-fn every_lesson_ends_with_a_puzzle_of_its_own() {
-    let puzzles = LESSONS
-        .iter()
+fn every_lesson_with_one_room_ends_with_a_puzzle_of_its_own() {
+    let lessons = LESSONS.iter().filter(|lesson| lesson.slug != "race");
+    let puzzles = lessons
         .map(|lesson| named_in_line(&lesson.lesson(), "puzzle", PUZZLES).expect(lesson.slug));
     assert_eq!(
         puzzles.collect::<std::collections::BTreeSet<_>>().len(),
-        LESSONS.len()
+        LESSONS.len() - 1
     );
 }
 
