@@ -32,7 +32,7 @@ const SLOW = Number(process.env.SLOW || 1);
 /** The longest random delay of a response, in milliseconds. It shows tests that rely on the order in which files arrive. */
 const LAG = Number(process.env.LAG || 0);
 /** A timeout for failures. Tests wait for changes of the page, never for a fixed time. */
-const TEST_TIMEOUT = 180_000 * SLOW;
+export const TEST_TIMEOUT = 180_000 * SLOW;
 export const WAIT_TIMEOUT = 60_000 * SLOW;
 /** The number of parallel tests. More tests than cores would slow each other down. */
 const AT_ONCE = Math.min(2, availableParallelism());

@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { drawn, WAIT_TIMEOUT } from "./harness.mjs";
+import { drawn, TEST_TIMEOUT, WAIT_TIMEOUT } from "./harness.mjs";
 
 const ASK_AGAIN = 40;
 
@@ -39,9 +39,9 @@ export async function open(newPage, options) {
   return page;
 }
 
-/** Waits until all background work of the page has ended. */
+/** Waits until all background work of the page has ended. On a busy machine that can take most of a test's time. */
 export async function rest(page) {
-  await page.locator("html:not([data-busy])").waitFor({ state: "attached" });
+  await page.locator("html:not([data-busy])").waitFor({ state: "attached", timeout: TEST_TIMEOUT });
   await drawn(page);
 }
 
