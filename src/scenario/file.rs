@@ -3,6 +3,9 @@
 //! A file has one command per line. A line without a time takes effect at the time the file has reached; a line that begins with `at
 //! 2.5s` waits for a `run` to reach that time. The comment at the top is the title and the story.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use crate::base::comment::values;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::SimTime;
@@ -160,34 +163,39 @@ impl Scenario {
         sum.to_string()[..8].to_owned()
     }
 
-    /// Returns the commands that it gives before time passes, as a run records them. They are parsed one by one, because comparisons
-    /// seldom need all of them.
+    /// Returns the commands that it gives before time passes, as a run records them.
     ///
     /// # Panics
     /// Never: a test parses every built-in scenario.
     pub fn set_up(&self) -> impl Iterator<Item = TimedCommand> {
-        let text = self.text.to_owned();
-        let mut reading = ScenarioParser::new(text).expect("a test reads every built-in scenario");
-        let steps = std::iter::from_fn(move || {
-            loop {
-                let before = reading.script.steps.len();
-                let is_over = reading.advance(1).expect("a test reads every one");
-                if reading.script.steps.len() > before {
-                    return reading.script.steps.last().cloned();
-                }
-                if is_over {
-                    return None;
-                }
-            }
+        thread_local! {
+            /// The set-ups by their texts. Each new link is compared with all of them.
+            static PARSED: RefCell<BTreeMap<&'static str, Vec<TimedCommand>>> = RefCell::default();
+        }
+
+        let commands = PARSED.with_borrow_mut(|parsed| {
+            parsed
+                .entry(self.text)
+                .or_insert_with(|| self.parse_set_up())
+                .clone()
         });
-        let commands = steps.map_while(|step| match step.action {
-            ScenarioAction::Do(command) => Some((step.at, command)),
-            ScenarioAction::Run(_) => None,
-        });
+        commands.into_iter()
+    }
+
+    fn parse_set_up(&self) -> Vec<TimedCommand> {
+        let commands = self
+            .script()
+            .steps
+            .into_iter()
+            .map_while(|step| match step.action {
+                ScenarioAction::Do(command) => Some((step.at, command)),
+                ScenarioAction::Run(_) => None,
+            });
         let moment = Moment::end_of(SimTime::ZERO);
         commands
             .filter(|(at, _)| at.is_none())
-            .map(move |(_, command)| TimedCommand { moment, command })
+            .map(|(_, command)| TimedCommand { moment, command })
+            .collect()
     }
 
     /// Returns the scenario's script.
