@@ -155,6 +155,7 @@ mod tests {
                 "new jimmy join bob",
             ),
             ("", ["jimmy", ":81", ""], None, "new jimmy:81"),
+            ("", ["Mei  Ling", "", "\u{200b}"], None, "new Mei-Ling"),
         ] {
             assert_eq!(
                 form(room, fields, introducer).command.as_deref(),

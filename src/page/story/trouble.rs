@@ -1,11 +1,20 @@
-//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, and rounds that are too short.
+//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, forgotten IDs, and rounds that are too short.
+
+use std::collections::BTreeSet;
 
 use super::{Offer, Situation, Story, left_out};
 use crate::analysis::diagnosis::Remedy;
 use crate::base::english::whole;
+use crate::journal::EventKind;
 use crate::page::action::Action;
 use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
+use crate::protocol::Forwarding;
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+
+/// The latest entries of the log in which a message that went round is looked for.
+const RECENT_ENTRIES: usize = 500;
 
 /// Adds such a trouble to a story, and makes its remedy the next step.
 pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
@@ -19,19 +28,49 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         return trouble;
     }
 
-    if let Some(latency) = snapshot.outlasts {
+    let (aside, label, line) = if let Some(latency) = snapshot.outlasts {
         let (consequence, line) = of_late_answers(latency, &snapshot.choice);
-        story.aside = whole(&consequence);
+        (whole(&consequence), "Make the rounds longer", line)
+    } else if let Some(line) = remedy_of_forgetting(situation.run) {
+        let aside = "People forget which messages they have seen, and pass the same ones on again.";
+        (aside.to_owned(), "Let them remember", line)
+    } else {
+        return story;
+    };
 
-        let has_remedy = story.offer.is_some() && !story.left_out.is_empty();
-        if !has_remedy {
-            story.offer = Some(Offer {
-                label: "Make the rounds longer".to_owned(),
-                action: Action::Command(line),
-            });
-        }
+    story.aside = aside;
+    let has_remedy = story.offer.is_some() && !story.left_out.is_empty();
+    if !has_remedy {
+        story.offer = Some(Offer {
+            label: label.to_owned(),
+            action: Action::Command(line),
+        });
     }
     story
+}
+
+/// Returns the command that lets nodes remember IDs, if one has lately passed the same message on twice.
+fn remedy_of_forgetting(run: &Simulation) -> Option<String> {
+    let usual_cache = Settings::default().cache();
+    let line = if run.settings().forget().is_some() {
+        "set forget off".to_owned()
+    } else if run.settings().cache() < usual_cache {
+        format!("set cache {usual_cache}")
+    } else {
+        return None;
+    };
+
+    let mut passed_on = BTreeSet::new();
+    let mut recent = run.journal().latest_first().take(RECENT_ENTRIES);
+    let has_repeat = recent.any(|(_, entry)| match &entry.what {
+        EventKind::Heard {
+            message,
+            onward: Forwarding::Forwarded(_),
+            ..
+        } => !passed_on.insert((entry.node, message.uuid)),
+        _ => false,
+    });
+    has_repeat.then_some(line)
 }
 
 /// Returns the story of a room in which every node is dead.

@@ -113,7 +113,8 @@ pub(super) fn stop_key(stop: &Stop) -> (&'static str, &'static str) {
     }
 }
 
-/// The links on which news has ended, each drawn part of the way: up to a cross where a copy was lost, or else up to a bar.
+/// The links on which news has ended, each drawn part of the way: up to a cross where a copy was lost, or else up to a bar. Neither
+/// lies under a name, if the link has room.
 pub(super) fn stop_marks(stop: &Stop, seating: &Seating, size: Size, names: &[Area]) -> Html {
     /// Half the size of a mark, in CSS pixels.
     const ARM_PX: f64 = 5.0;
@@ -125,7 +126,16 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Seating, size: Size, names: &[Ar
         .filter_map(|&(from, to)| seating.seats.get(from).zip(seating.seats.get(to)))
     {
         let (from, to) = between_discs(from.place, to.place, seating.disc() * RIM);
-        let (end, length) = (from.towards(to, 0.7), distance(from, to).max(1e-9));
+        let spots = [0.7, 0.5, 0.3, 0.1].map(|share| from.towards(to, share));
+        let is_free = |spot: &Spot| {
+            !names
+                .iter()
+                .any(|name| name.overlaps(Area::around(*spot, (2.0 * ARM_PX, 2.0 * ARM_PX))))
+        };
+        let (end, length) = (
+            spots.into_iter().find(is_free).unwrap_or(spots[0]),
+            distance(from, to).max(1e-9),
+        );
         let (x, y) = (
             (to.x - from.x) / length * ARM_PX,
             (to.y - from.y) / length * ARM_PX,

@@ -108,6 +108,40 @@ fn the_caption_names_a_switch_of_protocol_when_it_happens() {
 }
 
 #[test]
+fn the_caption_says_when_forgotten_ids_cost_messages() {
+    let aside = |tab: &Tab| {
+        tab.model
+            .story
+            .teller
+            .shown()
+            .expect("a story")
+            .aside
+            .clone()
+    };
+
+    for (line, is_costly) in [
+        ("set forget 1ms", true),
+        ("set cache 1", true),
+        ("set forget 60s", false),
+        ("set cache 500", false),
+    ] {
+        let mut tab = open("#latency 400ms; set topology complete; new 5");
+        tab.give(&format!("{line}; run 8s"));
+        assert_eq!(
+            aside(&tab).starts_with("People forget which messages"),
+            is_costly,
+            "{line}"
+        );
+
+        if is_costly {
+            tab.act(offer(&tab).1);
+            tab.give("run 1s");
+            assert_eq!(aside(&tab), "", "{line}");
+        }
+    }
+}
+
+#[test]
 fn present_gives_the_keys_to_the_stage() {
     let mut model = open("?explore").model;
     model.update(Event::Act(Action::Present));
