@@ -273,7 +273,15 @@ impl Run {
         let plan = self.plans.iter().rev().find(stays);
         plan.cloned().or_else(|| {
             let refused = self.live.refused().last().map(|last| last.given.clone());
-            let last = self.live.planned_by_hand().next_back().or(refused)?;
+            // The user gave these at their time, and has gone back to before them.
+            let was_given =
+                |plan: &TimedCommand| self.is_own && Some(plan.moment.at) <= self.recorded_end();
+            let last = self
+                .live
+                .planned_by_hand()
+                .next_back()
+                .filter(|plan| !was_given(plan))
+                .or(refused)?;
             Some((0, last))
         })
     }

@@ -196,6 +196,7 @@ impl Model {
             &self.route,
             self.mode.is_embedded,
         );
+        let mut renews_link = false;
         for request in requests {
             match request {
                 NavigationRequest::ReturnToRoom {
@@ -209,14 +210,17 @@ impl Model {
                     self.address_link = link;
                 }
                 NavigationRequest::OpenRoute(address) => self.open_route(*address),
-                NavigationRequest::RenewLink => {
-                    self.settle();
-                    self.effects
-                        .push(Effect::ReplaceLink(self.link_in_address()));
-                }
+                NavigationRequest::RenewLink => renews_link = true,
             }
         }
         self.note_entry(self.env.location().query);
+
+        // Only now, because settling may correct the query of the current entry.
+        if renews_link {
+            self.settle();
+            self.effects
+                .push(Effect::ReplaceLink(self.link_in_address()));
+        }
     }
 
     /// Swaps the room for that of another entry. If that is no longer in memory, its scenario stands in, and its run waits to be opened:

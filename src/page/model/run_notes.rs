@@ -146,6 +146,7 @@ impl Model {
         if let Some(note) =
             note.filter(|note| note.link.is_empty() || note.link == self.address_link)
         {
+            self.set_stored_at(note.stored_at.clone());
             self.recall_run(note);
         }
     }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
 use crate::display::news::News;
@@ -195,10 +196,14 @@ impl Model {
         Showcase::at(self.session.scenario?)
     }
 
-    /// Returns the scenario's task, until the user has given a command of that kind.
+    /// Returns the scenario's task, until the user has given a command of that kind, and unless the room would refuse it.
     pub(super) fn open_task(&self) -> Option<(&'static str, &'static str)> {
         let scenario = SCENARIOS.get(self.session.scenario?)?;
-        scenario.task().filter(|_| !self.texts.is_task_done)
+        let (label, line) = scenario.task().filter(|_| !self.texts.is_task_done)?;
+
+        let first = parse(statements(line).next()?.text).ok()??;
+        let is_refused = matches!(&first.line.statement, Statement::Do(command) if self.session.run().why_not(command).is_some());
+        (!is_refused).then_some((label, line))
     }
 
     /// Returns the scenario's task as something to try.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::browser::{Browser, Tab};
 use super::offers::{buttons, typings};
 use crate::base::rng::Stream;
+use crate::command::Moment;
 use crate::page::action::{
     Action, BarAction, DraftAction, FormAction, PathAction, Place, RoomAction, View, WriteAction,
 };
@@ -13,7 +14,7 @@ use crate::page::room_context::TypedTitles;
 use crate::page::route::Route;
 use crate::page::story::path;
 use crate::page::wins::is_of_win;
-use crate::scenario::link::Extent;
+use crate::scenario::link::{Extent, Link};
 use crate::scenario::storage::backend::{Refusal, Storage as _};
 
 const ADDRESSES: [&str; 9] = [
@@ -74,6 +75,8 @@ pub(super) struct Visitor {
     tabs: Vec<Tab>,
     /// The index of the tab in front.
     at: usize,
+    /// The indices of the tabs in which code was typed.
+    editors: BTreeSet<usize>,
 }
 
 impl Visitor {
@@ -119,9 +122,15 @@ impl Visitor {
                 .refusal
                 .set(is_full.then_some(Refusal::Full)),
             _ => {
-                let is_storage_full = self.browser.storage.refusal.get().is_some();
+                if matches!(step, Step::Type(Action::Write(_))) {
+                    self.editors.insert(self.at);
+                }
+                let shared = Shared {
+                    is_full: self.browser.storage.refusal.get().is_some(),
+                    has_foreign_edits: self.editors.iter().any(|tab| *tab != self.at),
+                };
                 if let Some(tab) = self.tabs.get_mut(self.at) {
-                    take_in_tab(tab, step, is_storage_full)?;
+                    take_in_tab(tab, step, shared)?;
                 }
             }
         }
@@ -134,7 +143,15 @@ impl Visitor {
     }
 }
 
-fn take_in_tab(tab: &mut Tab, step: &Step, is_storage_full: bool) -> Result<(), Fault> {
+/// The state of the shared storage, for one tab.
+#[derive(Clone, Copy)]
+struct Shared {
+    is_full: bool,
+    /// Another tab has changed a draft.
+    has_foreign_edits: bool,
+}
+
+fn take_in_tab(tab: &mut Tab, step: &Step, shared: Shared) -> Result<(), Fault> {
     let (route, typed) = (tab.model.route.clone(), Typed::of(&tab.model));
     let is_offered = |groups: Vec<Vec<Action>>, action| groups.concat().contains(action);
 
@@ -142,7 +159,7 @@ fn take_in_tab(tab: &mut Tab, step: &Step, is_storage_full: bool) -> Result<(), 
         Step::Press(action) if is_offered(buttons(&tab.model), action) => press(tab, action)?,
         Step::Type(action) if is_offered(typings(&tab.model), action) => tab.act(action.clone()),
         Step::Wait(ms) => tab.wait(*ms),
-        Step::Reload => return reload(tab, is_storage_full),
+        Step::Reload => return reload(tab, shared),
         Step::Back => drop(tab.back()),
         Step::Forward => drop(tab.forward()),
         Step::BackAndForward => back_and_forward(tab)?,
@@ -160,21 +177,25 @@ fn take_in_tab(tab: &mut Tab, step: &Step, is_storage_full: bool) -> Result<(), 
 }
 
 fn press(tab: &mut Tab, action: &Action) -> Result<(), Fault> {
-    let before = tab.model.bar.echo.clone();
+    let failed_plans = |model: &Model| model.session.history.current().refused().len();
+    let (before, failed_before) = (tab.model.bar.echo.clone(), failed_plans(&tab.model));
     tab.act(action.clone());
 
-    // Leaving Write warns of a draft that is not stored.
+    // Leaving Write warns of a draft that is not stored, and time stops at a planned command that fails.
     let echo = &tab.model.bar.echo;
-    if *echo == before || tab.model.has_something_to_lose() {
+    if *echo == before
+        || tab.model.has_something_to_lose()
+        || failed_plans(&tab.model) > failed_before
+    {
         return Ok(());
     }
     same("an offered button is not refused", None, echo.refused())
 }
 
-fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
+fn reload(tab: &mut Tab, shared: Shared) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
     // docs/page.md has these exceptions.
-    let has_unstored_runs = is_storage_full || tab.model.stored_runs.is_refused();
+    let has_unstored_runs = shared.is_full || tab.model.stored_runs.is_refused();
     let run = tab.model.session.history.current();
     let is_by_scenario = |index| run.command_source(index) == "The scenario";
     let mut later =
@@ -193,15 +214,17 @@ fn reload(tab: &mut Tab, is_storage_full: bool) -> Result<(), Fault> {
         &before.student,
         &after.student,
     )?;
-    same(
-        "a reload keeps the moves of a puzzle",
-        &before.moves,
-        &after.moves,
-    )?;
+    if before.moves.is_some() {
+        same(
+            "a reload keeps the moves of a puzzle",
+            &before.moves,
+            &after.moves,
+        )?;
+    }
     if !has_unstored_runs && !has_timetable {
         same("a reload keeps what Undo does", &before.undo, &after.undo)?;
     }
-    if !has_unstored_draft && before.code.is_some() {
+    if !has_unstored_draft && !shared.has_foreign_edits && before.code.is_some() {
         same("a reload keeps the draft", &before.code, &after.code)?;
     }
     Ok(())
@@ -283,7 +306,7 @@ struct Sight {
     /// The view of the playground.
     view: Option<View>,
     student: Option<String>,
-    /// The moves in a puzzle that is not solved yet.
+    /// The moves in a puzzle that is not solved yet, unless they are being replayed.
     moves: Option<String>,
     undo: Option<String>,
     /// The code in the editor, unless that is an example that was never edited.
@@ -311,7 +334,7 @@ impl Sight {
                 Route::PlanEnd(_) => "learn".to_owned(),
                 route => route.options(),
             },
-            run: (!begins_again).then(|| model.session.link(Extent::Moment, None)),
+            run: (!begins_again).then(|| link_of(model)),
             step: model
                 .story
                 .path
@@ -323,9 +346,7 @@ impl Sight {
                 .route
                 .homework()
                 .map(|_| model.screens.homework.typed_name.clone()),
-            moves: puzzle
-                .and_then(|puzzle| puzzle.play_so_far())
-                .filter(|moves| !moves.is_empty()),
+            moves: puzzle.and_then(|puzzle| puzzle.play_so_far()),
             undo: undo.filter(|_| !model.route.is_guided()),
             code: model
                 .screens
@@ -336,6 +357,13 @@ impl Sight {
                 .filter(|_| model.screens.write.drafts.view().is_stored),
         }
     }
+}
+
+/// Returns the link to the run and its moment. Opening it may simulate the rest of the run's last instant, which nobody can see.
+fn link_of(model: &Model) -> String {
+    let mut link = Link::decode(&model.session.link(Extent::Moment, None)).expect("its own link");
+    link.end = link.end.map(|end| Moment::end_of(end.at));
+    link.encode()
 }
 
 /// The texts in the fields of the playground.

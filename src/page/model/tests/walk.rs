@@ -6,8 +6,11 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use rayon::prelude::*;
 
 use super::visitor::{Fault, Step, Visitor};
+use super::{UNDO, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::sort;
+use crate::base::time::SimTime;
+use crate::page::action::{Action, LessonAction, Place, RoomAction, TimeAction};
 use crate::test_support::cases;
 
 const STEPS_PER_VISIT: u64 = 40;
@@ -80,4 +83,48 @@ fn random_visits_keep_every_promise() {
     });
     let reports: String = reports.collect();
     assert!(count == 0, "{count} visits failed: {shown:?}\n{reports}");
+}
+
+#[test]
+fn visits_that_once_failed_keep_every_promise() {
+    use Step::{BackAndForward, Open, Press, Reload};
+
+    let command = |line: &str| Press(Action::Command(line.to_owned()));
+    let go = |place| Press(Action::Go(place));
+    let to_start = || Press(Action::Time(TimeAction::Seek(SimTime::ZERO)));
+    let try_line = |line: &str| Press(Action::Room(RoomAction::Try(line.to_owned())));
+    let visits = [
+        vec![Open("?explore"), command("freeze ada"), to_start(), Reload],
+        vec![
+            Open("?check"),
+            go(Place::Playground),
+            command("gossip leslie"),
+            BackAndForward,
+            Press(UNDO),
+            Reload,
+        ],
+        vec![
+            Open("?check"),
+            go(Place::Playground),
+            command("freeze ada"),
+            go(Place::Learn),
+            Open("?explore"),
+            Press(Action::OpenKept),
+            try_line("book ada \"Persuasion\""),
+        ],
+        vec![
+            Open(""),
+            Press(scenario("empty-room")),
+            try_line("new 12"),
+            go(Place::Learn),
+            Press(Action::Lesson(LessonAction::Open(0))),
+            Reload,
+            go(Place::Write),
+            to_start(),
+            BackAndForward,
+        ],
+    ];
+
+    let faults: Vec<_> = visits.iter().filter_map(|steps| replay(steps)).collect();
+    assert!(faults.is_empty(), "{faults:?}");
 }
