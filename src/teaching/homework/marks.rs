@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::files::{GivenFile, is_system_file};
+use super::files::{GivenFile, is_system_file, receipt_stem};
 use super::hand_in::{HandIn, has_heading};
 use super::{Homework, Student, title_of};
 use crate::base::english::counted;
@@ -318,17 +318,6 @@ fn text_of(bytes: &[u8]) -> Result<String, String> {
 /// Returns a path up to its last slash.
 fn folder_of(path: &str) -> &str {
     path.trim_end_matches(|it| it != '/')
-}
-
-/// Returns the name of a receipt without its ending: `Title_user_attempt_2026-12-20-10-15-00`.
-fn receipt_stem(name: &str) -> Option<&str> {
-    let stem = name.strip_suffix(".txt")?;
-    let (_, time) = stem.rsplit_once('_')?;
-    let is_time = time
-        .split('-')
-        .map(|part| part.parse::<u16>().is_ok())
-        .eq([true; 6]);
-    is_time.then_some(stem)
 }
 
 /// Returns a student's best file with the wins of the others, which may be from another device. Nothing shows which is the student's own.

@@ -2,6 +2,7 @@
 
 use std::io::Write as _;
 
+use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
 use super::files::unpacked;
@@ -400,4 +401,62 @@ fn names_that_differ_only_in_accents_or_punctuation_point_to_each_other() {
             "Zoë O'Neil may be the same student as Zoe ONeil, who has another row."
         ]
     );
+}
+
+#[test]
+fn the_way_in_which_a_file_was_packed_loses_no_student() {
+    let picture =
+        Vec::from_iter((0..30_000).flat_map(|it| crate::base::rng::mix(it).to_le_bytes()));
+    let own = zipped(&[("work.txt", b"mine"), ("picture.png", &picture)]);
+    let all = zipped(&[
+        (". Suharto/work.txt", b"mine"),
+        ("Bob/own.zip", &own),
+        (".git/config", b""),
+    ]);
+
+    let files = unpacked("all.zip", Some(all));
+    let readable = files.iter().filter(|file| file.content.is_ok());
+    assert_eq!(
+        Vec::from_iter(readable.map(|file| file.name.as_str())),
+        ["all.zip/. Suharto/work.txt", "all.zip/Bob/own.zip/work.txt"]
+    );
+}
+
+#[test]
+fn a_name_that_is_not_in_utf_8_comes_from_its_unicode_field_or_is_in_code_page_437() {
+    let name_with = |field: Option<&str>| {
+        let mut archive = ZipArchiveWriter::new(Vec::new());
+        let mut file = archive.new_file("Zo~.txt");
+        if let Some(name) = field {
+            let field = [
+                &[1][..],
+                &rawzip::crc32(b"Zo\x89.txt").to_le_bytes(),
+                name.as_bytes(),
+            ]
+            .concat();
+            file = file
+                .extra_field(
+                    ExtraFieldId::INFO_ZIP_UNICODE_PATH,
+                    &field,
+                    rawzip::Header::default(),
+                )
+                .unwrap();
+        }
+        let (entry, config) = file.start().unwrap();
+        entry
+            .finish(config.wrap(std::io::sink()).finish().unwrap().1)
+            .unwrap();
+
+        // The writer takes only UTF-8.
+        let mut bytes = archive.finish().unwrap();
+        for at in 0..bytes.len() {
+            if bytes[at..].starts_with(b"Zo~") {
+                bytes[at + 2] = 0x89;
+            }
+        }
+        unpacked("all.zip", Some(bytes)).remove(0).name
+    };
+
+    assert_eq!(name_with(None), "all.zip/Zoë.txt");
+    assert_eq!(name_with(Some("Zoė.txt")), "all.zip/Zoė.txt");
 }

@@ -2,15 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::Read as _;
 use std::path::PathBuf;
 
 use unicode_width::UnicodeWidthStr as _;
 
-use super::submissions::{Entry, entries};
+use super::submissions::{Entry, bytes_of, entries};
 use super::{check_output, csv_file};
 use crate::teaching::homework::Homework;
-use crate::teaching::homework::files::{bytes_to_read, is_system_file, unpacked};
+use crate::teaching::homework::files::{is_system_folder, unpacked};
 use crate::teaching::homework::marks::Marks;
 use crate::terminal::arguments::GradeArguments;
 use crate::terminal::output::print;
@@ -44,7 +43,7 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
 
     let mut marks = Marks::new(homework);
     for file in &files {
-        for given in unpacked(&file.name, read(file)) {
+        for given in unpacked(&file.name, bytes_of(file)) {
             marks.add(given);
         }
     }
@@ -73,7 +72,7 @@ fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>
     }
 
     if let Ok(inner) = entries(&entry.path) {
-        let is_wanted = |it: &Entry| !is_system_file(&it.name) || it.path.is_file();
+        let is_wanted = |it: &Entry| !is_system_folder(&it.name) || it.path.is_file();
         for Entry { name, path } in inner.into_iter().filter(is_wanted) {
             collect(
                 Entry {
@@ -87,21 +86,6 @@ fn collect(entry: Entry, files: &mut Vec<Entry>, visited: &mut BTreeSet<PathBuf>
     } else {
         files.push(entry);
     }
-}
-
-fn read(Entry { name, path }: &Entry) -> Option<Vec<u8>> {
-    // Reading a pipe would wait for ever.
-    if !path.is_file() {
-        return None;
-    }
-
-    let mut bytes = Vec::new();
-    fs::File::open(path)
-        .ok()?
-        .take(bytes_to_read(name) as u64)
-        .read_to_end(&mut bytes)
-        .ok()?;
-    Some(bytes)
 }
 
 /// Returns the table, with the notes below it.

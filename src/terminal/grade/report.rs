@@ -18,7 +18,7 @@ use crate::teaching::homework::marks::{self, COLUMNS_OF_SCRIPTS as FIRST_COLUMNS
 use crate::terminal::knowledge_table::wrapped;
 use crate::terminal::rows;
 
-/// The width of the column of names beyond which a name moves the rest of its row.
+/// The width of the column of names beyond which a name gets a line of its own in a terminal.
 const NAME_WIDTH_MAX: usize = 40;
 /// The least width of the column of hints.
 const HINT_WIDTH_MIN: usize = 30;
@@ -281,8 +281,9 @@ impl<'a> Sheet<'a> {
 
     /// Returns the table for submissions with these names.
     pub(super) fn table<'b>(&'a self, names: impl Iterator<Item = &'b str>) -> Table<'a> {
-        let widths = names.map(|name| printable(name).width().min(NAME_WIDTH_MAX));
         let size = terminal_size::terminal_size().filter(|_| std::io::stdout().is_terminal());
+        let widths = names.map(|name| printable(name).width());
+        let widths = widths.filter(|width| size.is_none() || *width <= NAME_WIDTH_MAX);
         Table {
             sheet: self,
             name_width: widths.fold("submission".len(), usize::max),
@@ -328,7 +329,9 @@ impl Table<'_> {
 
     fn line(&self, name: &str, part: impl Fn(usize) -> String, sum: &str, hint: &str) -> String {
         let name = printable(name);
-        let gap = self.name_width.saturating_sub(name.width());
+        let Some(gap) = self.name_width.checked_sub(name.width()) else {
+            return format!("{name}\n{}", self.line("", part, sum, hint));
+        };
         let mut line = format!("{name}{:gap$}", "");
         for number in 0..self.sheet.parts.len() {
             let _ = write!(line, " {:>2}", part(number));

@@ -1,6 +1,6 @@
-//! Finds and reads the submissions in a teacher's folders.
+//! Finds and reads the submissions in a teacher's folders and zip archives.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
@@ -10,21 +10,23 @@ use crate::base::encoding;
 use crate::base::english::{counted, listed};
 use crate::scenario::loader::{is_script, is_script_name};
 use crate::teaching::exercise::is_exercise;
-use crate::teaching::homework::files::is_system_file;
+use crate::teaching::homework::files::{
+    bytes_to_read, is_archive, is_system_file, is_system_folder, receipt_stem, unpacked_with,
+};
 
 /// The endings of files that a teacher or a learning platform keeps beside the submissions.
 const BOOKKEEPING: [&str; 8] = ["csv", "tsv", "xlsx", "ods", "json", "log", "ini", "db"];
 /// The most bytes that are read. A script is far shorter.
 const FILE_BYTES_MAX: u64 = 1_000_000;
+const TOO_LARGE: &str = "is too large for a script, which has a few kB";
 /// The most files that are named in the note about those left out.
 const NAMED_MAX: usize = 5;
 
 /// A row of the grades.
 pub(super) struct Submission {
-    /// Its path; within the folder, if only one was given.
+    /// Its path; within the folder or the archive, if only one was given.
     pub(super) name: String,
-    /// Its file, or why it has none.
-    file: Result<PathBuf, String>,
+    source: Source,
 }
 
 /// What was found in the folders.
@@ -40,7 +42,7 @@ pub(super) struct Found {
     above: BTreeSet<PathBuf>,
 }
 
-/// Finds the protocols in folders and their subfolders. A path that is a file is a protocol, whatever its name.
+/// Finds the protocols in folders and archives, at any depth. A path that is another file is a protocol, whatever its name.
 ///
 /// # Errors
 /// One sentence if a path cannot be read, or a folder has no protocol.
@@ -49,23 +51,30 @@ pub(super) fn find(paths: &[PathBuf]) -> Result<Found, String> {
     for path in paths {
         let name = path.to_string_lossy();
         let cannot = |e| format!("{name} cannot be read: {e}; check its name");
-        if !fs::metadata(path).map_err(cannot)?.is_dir() {
-            found.add(&name, Ok(path.clone()));
-            found.paths.push(path.clone());
+        let is_folder = fs::metadata(path).map_err(cannot)?.is_dir();
+        let source = found.source_of(Entry {
+            name: name.to_string(),
+            path: path.clone(),
+        });
+        if !is_folder && !is_archive(&name) {
+            found.add(&name, source);
             continue;
         }
+
         let prefix = match paths.len() {
             1 => String::new(),
             _ => format!("{}/", name.trim_end_matches('/')),
         };
         let before = found.submissions.len();
-        found.search(path, &prefix).map_err(cannot)?;
+        found
+            .search(source, &prefix, true)
+            .map_err(|why| format!("{name}: {why}"))?;
         if found.submissions[before..]
             .iter()
-            .all(|submission| submission.file.is_err())
+            .all(|submission| matches!(submission.source, Source::Missing(_)))
         {
             return Err(format!(
-                "{name} has no .rhai file; unpack archives first, or name the files to grade"
+                "{name} has no .rhai file; unpack archives other than .zip first, or name the files to grade"
             ));
         }
     }
@@ -78,12 +87,28 @@ pub(super) struct Entry {
     pub(super) path: PathBuf,
 }
 
+/// Where the content of a file or a folder is.
+enum Source {
+    Disk(PathBuf),
+    /// A file from an archive.
+    Bytes(Vec<u8>),
+    /// An archive, or a folder in one.
+    Unpacked(BTreeMap<String, Self>),
+    /// There is none, for this reason.
+    Missing(String),
+}
+
 /// What a file in a teacher's folder is.
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
+    Folder,
+    Archive,
     /// Its name says that it is a script.
     Script,
     /// Only its text says so.
     MisnamedScript,
+    /// What Blackboard adds to each student's files.
+    Receipt,
     /// The exercise, a list of students, earlier grades, or the like.
     Teachers,
     /// Perhaps a submission in a form that cannot be graded.
@@ -106,84 +131,225 @@ pub(super) fn entries(folder: &Path) -> std::io::Result<Vec<Entry>> {
     Ok(entries)
 }
 
-impl Entry {
-    /// Returns its name up to `.rhai`, or else without its ending.
-    fn stem(&self) -> &str {
-        let end = self.name.to_ascii_lowercase().find(".rhai");
-        &self.name[..end
-            .or_else(|| self.name.rfind('.'))
-            .unwrap_or(self.name.len())]
+/// Returns as much of a file as marking needs.
+pub(super) fn bytes_of(Entry { name, path }: &Entry) -> Option<Vec<u8>> {
+    // Reading a pipe would wait for ever.
+    if !path.is_file() {
+        return None;
     }
 
-    fn kind(&self) -> Kind {
-        if is_script_name(&self.name) {
-            return Kind::Script;
+    let mut bytes = Vec::new();
+    fs::File::open(path)
+        .ok()?
+        .take(bytes_to_read(name) as u64)
+        .read_to_end(&mut bytes)
+        .ok()?;
+    Some(bytes)
+}
+
+/// Returns the part of a name that one student's files share: the stem of one of the `receipts`, or else the name without its ending.
+fn author<'a>(name: &'a str, receipts: &[&str]) -> &'a str {
+    let receipt = receipts
+        .iter()
+        .find(|stem| name.starts_with(**stem))
+        .map(|stem| stem.len());
+    let end = receipt
+        .or(name.to_ascii_lowercase().find(".rhai"))
+        .or(name.rfind('.'));
+    &name[..end.unwrap_or(name.len())]
+}
+
+impl Source {
+    /// Unpacks an archive.
+    fn of_archive(entry: &Entry) -> Self {
+        let mut archive = Self::Unpacked(BTreeMap::new());
+        for file in unpacked_with(&entry.name, bytes_of(entry), TOO_LARGE) {
+            let source = file
+                .content
+                .map_or_else(|why| Self::Missing(format!("this file {why}")), Self::Bytes);
+            let names = file.name[entry.name.len()..]
+                .split('/')
+                .filter(|name| !["", "."].contains(name));
+            archive.insert(names, source);
         }
-        let ending = self.path.extension().unwrap_or_default();
+        archive
+    }
+
+    /// Puts a file at the path of some names below this folder. Of two with one path, the later gets a number.
+    fn insert<'a>(&mut self, names: impl Iterator<Item = &'a str>, file: Self) {
+        let (mut place, mut names) = (self, names.peekable());
+        while let Some(name) = names.next() {
+            let Self::Unpacked(folder) = place else {
+                return;
+            };
+            let is_free = |name: &String| match folder.get(name) {
+                Some(Self::Unpacked(_)) => names.peek().is_some(),
+                other => other.is_none(),
+            };
+            let mut spellings = std::iter::once(name.to_owned())
+                .chain((2..).map(|number| format!("({number}) {name}")));
+            let name = spellings.find(is_free).unwrap_or_default();
+            place = folder
+                .entry(name)
+                .or_insert(Self::Unpacked(BTreeMap::new()));
+        }
+        *place = file;
+    }
+
+    fn text(&self) -> Result<String, String> {
+        match self {
+            Self::Disk(path) => read(path),
+            Self::Bytes(bytes) => Ok(encoding::text(bytes)?.text),
+            Self::Unpacked(_) => Err("this is a folder".to_owned()),
+            Self::Missing(why) => Err(why.clone()),
+        }
+    }
+
+    /// Returns whether it is a pipe or the like. Reading that would wait for ever.
+    fn is_special(&self) -> bool {
+        matches!(self, Self::Disk(path) if !path.is_file())
+    }
+
+    fn kind(&self, name: &str) -> Kind {
+        let ending = Path::new(name).extension().unwrap_or_default();
         let is_bookkeeping = BOOKKEEPING
             .iter()
-            .any(|known| ending.eq_ignore_ascii_case(known));
-        // Reading a pipe would wait for ever.
-        if is_bookkeeping || self.stem().eq_ignore_ascii_case("readme") || !self.path.is_file() {
-            return Kind::Teachers;
-        }
-        match read(&self.path) {
-            Ok(text) if is_exercise(&text) || is_grades(&text) => Kind::Teachers,
-            Ok(text) if is_script(&self.name, &text) => Kind::MisnamedScript,
-            _ => Kind::Unknown,
+            .any(|known| ending.eq_ignore_ascii_case(known))
+            || author(name, &[]).eq_ignore_ascii_case("readme")
+            || name == "index.html";
+
+        match self {
+            Self::Disk(path) if path.is_dir() => Kind::Folder,
+            _ if is_archive(name) => Kind::Archive,
+            Self::Unpacked(_) => Kind::Folder,
+            _ if is_script_name(name) => Kind::Script,
+            _ if receipt_stem(name).is_some() => Kind::Receipt,
+            _ if is_bookkeeping || self.is_special() => Kind::Teachers,
+            _ => match self.text() {
+                Ok(text) if is_exercise(&text) || is_grades(&text) => Kind::Teachers,
+                Ok(text) if is_script(name, &text) => Kind::MisnamedScript,
+                _ => Kind::Unknown,
+            },
         }
     }
 }
 
 impl Found {
-    fn add(&mut self, name: &str, file: Result<PathBuf, String>) {
+    fn add(&mut self, name: &str, source: Source) {
         let name = name.to_owned();
-        self.submissions.push(Submission { name, file });
+        self.submissions.push(Submission { name, source });
     }
 
-    /// Adds the files in a folder, with `prefix` before their names.
-    fn search(&mut self, folder: &Path, prefix: &str) -> std::io::Result<()> {
-        let mut entries = entries(folder)?;
-        entries.retain(|entry| !is_system_file(&entry.name));
-        let real = fs::canonicalize(folder)?;
-        let is_top = self.above.is_empty();
-        if !self.above.insert(real.clone()) {
-            return Ok(());
+    fn add_missing(&mut self, name: &str, why: &str) {
+        self.add(name, Source::Missing(why.to_owned()));
+    }
+
+    fn source_of(&mut self, entry: Entry) -> Source {
+        if entry.path.is_dir() {
+            return Source::Disk(entry.path);
         }
-        let scripts = entries.iter().filter(|entry| is_script_name(&entry.name));
-        let authors: BTreeSet<&str> = scripts.map(Entry::stem).collect();
-        for entry in &entries {
-            let (name, path) = (format!("{prefix}{}", entry.name), entry.path.clone());
-            if path.is_dir() {
-                self.search_subfolder(&path, &(name + "/"), is_top);
-                continue;
-            }
-            self.paths.push(path.clone());
-            // In the top folder each name is a student's. A subfolder belongs to one student.
-            let is_beside_script = authors.contains(entry.stem()) || !is_top && !authors.is_empty();
-            match entry.kind() {
-                Kind::Script if path.is_file() => self.add(&name, Ok(path)),
-                Kind::Script => self.add(&name, Err("this is no ordinary file".to_owned())),
-                Kind::MisnamedScript if !is_beside_script => self.add(&name, Ok(path)),
-                Kind::Unknown if is_top && !is_beside_script => {
-                    self.add(&name, Err("this is no .rhai file".to_owned()));
+
+        self.paths.push(entry.path.clone());
+        if is_archive(&entry.name) {
+            Source::of_archive(&entry)
+        } else {
+            Source::Disk(entry.path)
+        }
+    }
+
+    /// Adds the files in a folder or an archive, with `prefix` before their names. In that of a whole class, each name is a student's.
+    fn search(&mut self, folder: Source, prefix: &str, is_of_class: bool) -> Result<(), String> {
+        let cannot = |e| format!("this folder cannot be read: {e}");
+        match folder {
+            Source::Disk(path) => {
+                let (entries, real) = (
+                    entries(&path).map_err(cannot)?,
+                    fs::canonicalize(&path).map_err(cannot)?,
+                );
+                if self.above.insert(real.clone()) {
+                    let items = entries
+                        .into_iter()
+                        .map(|entry| (entry.name.clone(), self.source_of(entry)))
+                        .collect();
+                    self.add_all(items, prefix, is_of_class);
+                    self.above.remove(&real);
                 }
-                Kind::MisnamedScript | Kind::Unknown | Kind::Teachers => self.others.push(name),
             }
+            Source::Unpacked(items) => {
+                let mut items = Vec::from_iter(items);
+                items.sort_by_cached_key(|(name, _)| name.to_ascii_lowercase());
+                self.add_all(items, prefix, is_of_class);
+            }
+            Source::Bytes(_) => {
+                return Err("this archive lies in too many others; unpack it first".to_owned());
+            }
+            Source::Missing(why) => return Err(why),
         }
-        self.above.remove(&real);
         Ok(())
     }
 
-    /// Adds the files in a subfolder. One that `needs_row` is probably a student's, and gets a row even without a submission.
-    fn search_subfolder(&mut self, folder: &Path, name: &str, needs_row: bool) {
-        let before = self.submissions.len();
-        match self.search(folder, name) {
-            Err(e) => self.add(name, Err(format!("this folder cannot be read: {e}"))),
-            Ok(()) if needs_row && self.submissions.len() == before => {
-                self.add(name, Err("this folder has no .rhai file".to_owned()));
+    fn add_all(&mut self, items: Vec<(String, Source)>, prefix: &str, is_of_class: bool) {
+        let (mut files, mut sources) = (Vec::new(), Vec::new());
+        for (name, source) in items {
+            let kind = source.kind(&name);
+            let is_of_system = if kind == Kind::Folder {
+                is_system_folder(&name)
+            } else {
+                is_system_file(&name)
+            };
+            if !is_of_system {
+                files.push((name, kind));
+                sources.push(source);
             }
-            Ok(()) => {}
+        }
+
+        let receipts = Vec::from_iter(files.iter().filter_map(|(name, _)| receipt_stem(name)));
+        let authors_of = |is_wanted: fn(Kind) -> bool| {
+            let wanted = files.iter().filter(|(_, kind)| is_wanted(*kind));
+            BTreeSet::from_iter(wanted.map(|(name, _)| author(name, &receipts)))
+        };
+        let (authors, with_files) = (
+            authors_of(|kind| kind == Kind::Script),
+            authors_of(|kind| kind != Kind::Receipt),
+        );
+        let is_only_one = files
+            .iter()
+            .filter(|(_, kind)| *kind != Kind::Teachers)
+            .count()
+            == 1;
+
+        for ((file, kind), source) in files.iter().zip(sources) {
+            let (name, author) = (format!("{prefix}{file}"), author(file, &receipts));
+            let is_beside_script = authors.contains(author) || !is_of_class && !authors.is_empty();
+            // The archive of a class may be alone in a folder, and may have everything in one folder of its own.
+            let wraps_class = is_of_class && is_only_one && matches!(source, Source::Unpacked(_));
+            match kind {
+                Kind::Archive if is_beside_script => self.others.push(name),
+                Kind::Archive if let Source::Missing(_) = source => self.add(&name, source),
+                Kind::Folder | Kind::Archive => {
+                    let (name, before) = (name + "/", self.submissions.len());
+                    match self.search(source, &name, wraps_class) {
+                        Err(why) => self.add_missing(&name, &why),
+                        Ok(()) if is_of_class && self.submissions.len() == before => {
+                            self.add_missing(&name, "this folder has no .rhai file");
+                        }
+                        Ok(()) => {}
+                    }
+                }
+                Kind::Script if source.is_special() => {
+                    self.add_missing(&name, "this is no ordinary file");
+                }
+                Kind::Script => self.add(&name, source),
+                Kind::Receipt if with_files.contains(author) => {}
+                Kind::Receipt => {
+                    self.add_missing(&name, "this receipt has no file beside it; read it");
+                }
+                Kind::MisnamedScript if !is_beside_script => self.add(&name, source),
+                Kind::Unknown if is_of_class && !is_beside_script => {
+                    self.add_missing(&name, "this is no .rhai file");
+                }
+                Kind::MisnamedScript | Kind::Unknown | Kind::Teachers => self.others.push(name),
+            }
         }
     }
 
@@ -202,7 +368,7 @@ impl Found {
 impl Submission {
     /// Returns its code, or why it has none.
     pub(super) fn code(&self) -> Result<String, String> {
-        read(self.file.as_ref()?)
+        self.source.text()
     }
 }
 

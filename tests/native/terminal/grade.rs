@@ -76,7 +76,7 @@ fn a_folder_gives_a_row_for_each_submission() {
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(
         text(&output.stderr),
-        "watercooler: left out 3 files without .rhai: cyd/mine.zip, dee.pdf and students.csv\n"
+        "watercooler: left out 2 files without .rhai: dee.pdf and students.csv\n"
     );
     let table = "Step 1: Answer
 Step 2: Tell
@@ -84,7 +84,7 @@ Step 2: Tell
 submission                     1  2  points  first hint
 =bob, jr.rhai                  1  0       1  NAMES
 Ada Lovelace/week 3/mine.RHAI  1  1       2
-cyd/                           -  -       -  Not graded: this folder has no .rhai file.
+cyd/mine.zip                   -  -       -  Not graded: this file is a damaged archive; download it again.
 dee.rhai                       0  0       0  Say yes. Expected \"yes\", got \"no\".
 eve.rhai                       -  -       -  Not graded: this text contains zero bytes; save it again as UTF-8.
 fay.rhai                       -  -       0  Does not compile: there is no variable Name (line 2, column 1).
@@ -113,7 +113,7 @@ Full points: 3 of 9.
         [
             "submission,points,points_max,step_1,step_2,first_failure,hint,link,status",
             "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,,graded",
-            "cyd/,,2,,,,Not graded: this folder has no .rhai file.,,not graded",
+            "cyd/mine.zip,,2,,,,Not graded: this file is a damaged archive; download it again.,,not graded",
         ]
     );
     assert!(rows[1].starts_with("\"'=bob, jr.rhai\",1,2,1,0,\"Quiet, within 3 s\","));
@@ -132,6 +132,116 @@ Full points: 3 of 9.
         .map(|one| one["points"].as_u64());
     let (zero, one) = (Some(0), Some(1));
     assert!(points.eq([zero, one, None, zero, None, zero, one, None, one]));
+}
+
+/// Returns an archive of these files.
+fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = rawzip::ZipArchiveWriter::new(Vec::new());
+    for (name, bytes) in files {
+        let (mut entry, config) = archive.new_file(*name).start().expect(name);
+        let mut writer = config.wrap(&mut entry);
+        std::io::Write::write_all(&mut writer, bytes).expect(name);
+        let (_, descriptor) = writer.finish().expect(name);
+        entry.finish(descriptor).expect(name);
+    }
+    archive.finish().expect("an archive")
+}
+
+/// Returns the name and the points of each row.
+fn points(path: &str, exercise: &str) -> Vec<(String, Option<u64>)> {
+    let (_, lines) = graded(&format!("grade {path} --exercise {exercise}.txt --json"));
+    let row = |it: serde_json::Value| {
+        (
+            it["file"].as_str().expect("a name").to_owned(),
+            it["points"].as_u64(),
+        )
+    };
+    objects(&lines).into_iter().map(row).collect()
+}
+
+#[test]
+fn each_student_has_one_row_however_the_class_is_packed() {
+    let right = RIGHT.as_bytes();
+    let own_zip = zipped(&[("week 3/mine.rhai", right), ("shot.png", &[7; 150_000])]);
+    let class: [(&str, &[u8]); 11] = [
+        (". Suharto_2_assignsubmission_file/w.rhai", right),
+        (".git/hooks/a.rhai", right),
+        ("ann/notes.pdf", b"%PDF"),
+        ("bob/own.zip", &own_zip),
+        ("index.html", b"<p>"),
+        ("W_cyd_attempt_2026-12-22-10-15-00.txt", b"Name: Cyd"),
+        (
+            "W_cyd_attempt_2026-12-22-10-15-00_my-own-flooding-protocol.rhai",
+            right,
+        ),
+        ("W_cyd_attempt_2026-12-22-10-15-00_notes.pdf", b"%PDF"),
+        (
+            "W_dee_attempt_2026-12-22-10-15-01.txt",
+            b"Submission Field:\nfn answer() { }",
+        ),
+        ("W_eve_attempt_2026-12-22-10-15-02.txt", b"Name: Eve"),
+        ("W_eve_attempt_2026-12-22-10-15-02_own.zip", &own_zip),
+    ];
+    let rows = |prefix: &str| {
+        [
+            (". Suharto_2_assignsubmission_file/w.rhai", Some(2)),
+            ("ann/", None),
+            ("bob/own.zip/week 3/mine.rhai", Some(2)),
+            (
+                "W_cyd_attempt_2026-12-22-10-15-00_my-own-flooding-protocol.rhai",
+                Some(2),
+            ),
+            ("W_dee_attempt_2026-12-22-10-15-01.txt", None),
+            (
+                "W_eve_attempt_2026-12-22-10-15-02_own.zip/week 3/mine.rhai",
+                Some(2),
+            ),
+        ]
+        .map(|(name, points)| (format!("{prefix}{name}"), points))
+    };
+
+    folder("loose", &class);
+    assert_eq!(points("loose", "loose"), rows(""));
+
+    let names = class.map(|(name, _)| format!("All/{name}"));
+    let wrapped = Vec::from_iter(
+        names
+            .iter()
+            .zip(class)
+            .map(|(name, (_, bytes))| (&**name, bytes)),
+    );
+    folder(
+        "packed",
+        &[
+            ("a/site.zip", &zipped(&class)),
+            ("b.zip", &zipped(&wrapped)),
+        ],
+    );
+    assert_eq!(points("packed/a/site.zip", "packed"), rows(""));
+    assert_eq!(points("packed/a", "packed"), rows("site.zip/"));
+    assert_eq!(points("packed/b.zip", "packed"), rows("All/"));
+
+    let (_, table) = graded("grade loose --exercise loose.txt");
+    let columns = Vec::from_iter(table.lines().filter_map(|line| line.find("  1  1       2")));
+    assert_eq!(columns, [63; 4], "{table}");
+}
+
+#[test]
+fn two_files_with_one_path_in_an_archive_get_a_row_each() {
+    folder(
+        "doubles",
+        &[(
+            "all.zip",
+            &zipped(&[("a.rhai", RIGHT.as_bytes()), ("a.rhai", b"")]),
+        )],
+    );
+    assert_eq!(
+        points("doubles/all.zip", "doubles"),
+        [
+            ("(2) a.rhai".to_owned(), Some(0)),
+            ("a.rhai".to_owned(), Some(2))
+        ]
+    );
 }
 
 #[test]
@@ -264,7 +374,7 @@ fn what_cannot_be_graded_is_refused() {
     for (line, why) in [
         (
             "grade odd/none",
-            "odd/none has no .rhai file; unpack archives first, or name the files to grade",
+            "odd/none has no .rhai file; unpack archives other than .zip first, or name the files to grade",
         ),
         (
             "grade odd --output odd/a.rhai",
