@@ -96,6 +96,13 @@ fn visits_that_once_failed_keep_every_promise() {
     let visits = [
         vec![Open("?explore"), command("freeze ada"), to_start(), Reload],
         vec![
+            Open("?scenario=lossy-room"),
+            command("run 2s"),
+            Press(Action::Reset),
+            command("run 2s"),
+            Reload,
+        ],
+        vec![
             Open("?check"),
             go(Place::Playground),
             command("gossip leslie"),
