@@ -441,3 +441,18 @@ test("editor: Apply all follows all safe advice as one undo, also beyond a mista
   await page.keyboard.press("Shift+Alt+Enter");
   await becomes(code, `import random;\n${mended}`);
 });
+
+test("editor: Python is indented as it is typed, and Apply all leaves a note where a line means something else", async ({
+  newPage,
+}) => {
+  const page = await openApp(newPage, { path: "?write", viewport: { width: 1280, height: 720 } });
+  const lines = () => page.locator("code-editor .cm-line").allTextContents();
+  await page.locator("code-editor .cm-content").click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.type("def on_timer(self):\nn = 7\nprint(n / 2)");
+  await becomes(lines, ["def on_timer(self):", "    n = 7", "    print(n / 2)"]);
+
+  await page.getByRole("button", { name: "Apply all", exact: true }).click();
+  await becomes(async () => (await lines())[2], /^ {4}\/\/ Check the next line: /);
+  await becomes(() => page.locator("code-editor .message.warning").innerText(), /7 \/ 2 is 3/);
+});

@@ -8,7 +8,7 @@ import { Decoration, EditorView, WidgetType, keymap } from "@codemirror/view";
 import { element } from "./reference.js";
 
 /** @typedef {import("@codemirror/state").EditorState} State */
-/** @typedef {{from: number, old: string, insert: string}} Change One of a series; it applies to the result of those before it. */
+/** @typedef {{from: number, old: string, insert: string, note: boolean}} Change One of a series; it applies to the result of those before it. */
 /** @typedef {{from: number, to: number, severity: string, message: string, parts: string[], changes: Change[], more: boolean}} Problem */
 
 /** The kinds of marks that have a message, and the class of their word. */
@@ -146,10 +146,9 @@ class Message extends WidgetType {
         " ",
         Object.assign(element("button", label), { type: "button", title: keys, ariaKeyShortcuts: keys, onclick }),
       );
-    if (changes.length > 0) {
-      addButton(changes.length === 1 ? "Apply" : `Apply in ${changes.length} places`, "Alt+Enter", () =>
-        apply(view, changes),
-      );
+    const places = changes.filter(({ note }) => !note).length;
+    if (places > 0) {
+      addButton(places === 1 ? "Apply" : `Apply in ${places} places`, "Alt+Enter", () => apply(view, changes));
     }
     if (more)
       addButton(changes.length > 0 ? "Apply all" : "Apply all other advice", "Shift+Alt+Enter", () => applyAll(view));

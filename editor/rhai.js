@@ -62,7 +62,7 @@ function word(name, state) {
 
 export const rhai = StreamLanguage.define({
   name: "rhai",
-  startState: () => ({ comments: 0, open: undefined, isAfterFn: false }),
+  startState: () => ({ comments: 0, open: undefined, isAfterFn: false, colonIndent: undefined, pythonIn: null }),
   token(stream, state) {
     if (state.comments > 0) return comment(stream, state);
     if (isInString(state)) return string(stream, state);
@@ -75,6 +75,8 @@ export const rhai = StreamLanguage.define({
       state.comments = 1;
       return comment(stream, state);
     }
+    if (state.colonIndent !== undefined) state.pythonIn = state.open;
+    state.colonIndent = stream.match(/^:\s*(\/\/.*)?$/, false) ? stream.indentation() : undefined;
     const name = stream.match(/^[a-z_]\w*/i);
     if (name) return word(name[0], state);
     if (stream.match(/^(0[xob][\da-f_]+|\d[\d_]*(\.\d[\d_]*)?(e[+-]?\d+)?)/i)) return "number";
@@ -84,11 +86,16 @@ export const rhai = StreamLanguage.define({
     else if (next === state.open?.closing) leave(state);
     return isInString(state) ? string(stream, state) : null;
   },
-  /** Returns null, for the indentation of the line before, within comments and strings. */
-  indent({ comments, open }, textAfter, { unit }) {
+  /**
+   * Returns null, for the indentation of the line before, within comments and strings, and in the bracket `pythonIn`,
+   * where a line has ended with a colon.
+   */
+  indent({ comments, open, colonIndent, pythonIn }, textAfter, { unit }) {
     if (comments > 0 || isInString({ open })) return null;
-    if (!open) return 0;
-    return textAfter.startsWith(open.closing) ? open.indent : open.indent + unit;
+    if (open && textAfter.startsWith(open.closing)) return open.indent;
+    if (colonIndent !== undefined) return colonIndent + unit;
+    if (pythonIn === open) return null;
+    return open ? open.indent + unit : 0;
   },
   languageData: {
     commentTokens: { line: "//", block: { open: "/*", close: "*/" } },

@@ -58,6 +58,6 @@ pub(crate) fn all_changes(text: &str) -> String {
 }
 
 fn series(changes: &[Change]) -> Value {
-    let to_json = |it: &Change| json!({ "from": it.utf16_offset, "old": it.old, "insert": it.new });
+    let to_json = |it: &Change| json!({ "from": it.utf16_offset, "old": it.old, "insert": it.new, "note": it.is_note });
     changes.iter().map(to_json).collect()
 }

@@ -272,6 +272,7 @@ impl Program {
         meter
             .built_in_function_names
             .get_or_init(|| functions::function_names(&engine));
+        functions::fractions::replace_operators(&mut engine, &tokens);
         // The optimizer copies constants into each other, without any limit. It also removes code that a trace has to show.
         if recorder.is_some() || may_have_constants(source) {
             engine.set_optimization_level(OptimizationLevel::None);

@@ -14,6 +14,10 @@ pub const HOOKS: [(&str, &[&str]); 6] = [
 ];
 /// The hook that gets a request.
 pub(super) const ON_REQUEST: &str = "on_request";
+/// The functions for fractions. Runs log suggestions for misspelt names, so these, which came later, are never suggested.
+pub(super) const FRACTION_FUNCTIONS: [&str; 7] = [
+    "round", "floor", "ceil", "to_int", "to_float", "float", "sqrt",
+];
 /// The beginning of the names of closures.
 pub(super) const CLOSURE_PREFIX: &str = "anon$";
 

@@ -4,7 +4,7 @@
 use rhai::{Dynamic, Map};
 
 use super::engine::{Program, UncheckedMessage, invalid_receiver_mistake};
-use super::json::AsJson;
+use super::json::{AsJson, Purpose};
 use super::mistake::{Diagnostic, Mistake};
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
@@ -90,8 +90,13 @@ pub(super) fn prepare_message<'a>(
         .chars()
         .take(CustomPacket::LABEL_CHARS_MAX)
         .collect();
-    let packet = CustomPacket::new(&packet_name)
-        .with_data(serde_json::to_vec(&AsJson::new(message)).unwrap_or_default());
+    let data =
+        serde_json::to_vec(&AsJson::for_purpose(message, Purpose::Send)).map_err(|number| {
+            mistake_here(format!(
+                "this message has {number}, which cannot be sent; is something divided by 0?"
+            ))
+        })?;
+    let packet = CustomPacket::new(&packet_name).with_data(data);
     if packet.data.len() > MESSAGE_BYTES_MAX {
         let kilobytes_max = MESSAGE_BYTES_MAX / 1_000;
         return Err(mistake_here(format!(

@@ -79,6 +79,14 @@ impl Diagnostic {
         }
     }
 
+    /// Keeps its sentence out of the log and the fingerprint, which get that of another.
+    pub(super) fn logged_as(self, other: &Self) -> Self {
+        Self {
+            logged_sentence: Some(other.logged_sentence().into()),
+            ..self
+        }
+    }
+
     /// Returns the sentence that a run logs.
     pub(super) fn logged_sentence(&self) -> &str {
         self.logged_sentence.as_deref().unwrap_or(&self.sentence)

@@ -182,6 +182,27 @@ impl<'a> Tokens<'a> {
         self.all.iter().map(|token| token.text.len()).sum()
     }
 
+    /// Returns whether a token is a fraction, like `0.5`, `1e3` or `2.`, or calls a built-in function that can make one of other values.
+    pub(super) fn may_make_fraction(&self, index: usize) -> bool {
+        let (text, next) = (self.text(index), self.text(index + 1));
+        if self.all[index].is_number() {
+            let is_whole = text.replace('_', "").parse::<u64>().is_ok()
+                || matches!(text.get(..2), Some("0x" | "0o" | "0b"));
+            return !is_whole
+                || next == "." && !self.all.get(index + 2).is_some_and(Token::is_name);
+        }
+
+        let makes_one = match text {
+            "random" => self.text(index + 2) == ")",
+            _ => matches!(text, "to_float" | "float" | "sqrt" | "parse_json"),
+        };
+        makes_one
+            && next == "("
+            && self
+                .top_level_names("fn")
+                .all(|function| function.text != text)
+    }
+
     /// Returns the text of a token; empty beyond either end.
     pub(crate) fn text(&self, index: usize) -> &'a str {
         self.all.get(index).map_or("", |token| token.text)

@@ -1,9 +1,11 @@
 //! The values of scripts: ports, numbers and maps, their sizes, and how they are shown.
 
+use std::cmp::Ordering;
+
 use rhai::{Dynamic, FnPtr, Map};
 use serde_json::Value;
 
-use super::json::AsJson;
+use super::json::{AsJson, Purpose};
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
@@ -27,6 +29,36 @@ pub fn port_of(value: &Dynamic) -> Option<u16> {
 /// Returns a number as a value of a script, which is at most `i64::MAX`.
 pub fn integer(value: u64) -> Dynamic {
     i64::try_from(value).unwrap_or(i64::MAX).into()
+}
+
+/// Returns the whole number that a fraction equals, if there is one.
+pub(super) fn exactly_whole(number: f64) -> Option<i64> {
+    let is_in_range = (i64::MIN as f64..i64::MAX as f64).contains(&number);
+    (is_in_range && number.fract() == 0.0).then_some(number as i64)
+}
+
+/// Returns the whole number that a value is, or equals as `2.0` does.
+pub(super) fn whole_number(value: &Dynamic) -> Option<i64> {
+    value
+        .as_int()
+        .ok()
+        .or_else(|| exactly_whole(value.as_float().ok()?))
+}
+
+/// Returns a value as a fraction, if it is any number.
+pub(super) fn any_number(value: &Dynamic) -> Option<f64> {
+    value
+        .as_float()
+        .or_else(|_| value.as_int().map(|number| number as f64))
+        .ok()
+}
+
+/// Returns the order of two numbers of any kind; `None` for other values and NaN.
+pub(super) fn compare_numbers(left: &Dynamic, right: &Dynamic) -> Option<Ordering> {
+    match (whole_number(left), whole_number(right)) {
+        (Some(left), Some(right)) => Some(left.cmp(&right)),
+        _ => any_number(left)?.partial_cmp(&any_number(right)?),
+    }
 }
 
 /// Returns a map with these fields.
@@ -64,6 +96,11 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
 #[must_use]
 pub fn to_json(value: &Dynamic) -> Value {
     serde_json::to_value(AsJson::new(value)).unwrap_or_default()
+}
+
+/// Returns a value as JSON in which `2.0` is `2`, so that equal values have equal JSON.
+pub(super) fn comparable_json(value: &Dynamic) -> Value {
+    serde_json::to_value(AsJson::for_purpose(value, Purpose::Compare)).unwrap_or_default()
 }
 
 /// Returns a value as JSON in one line, or `nothing` for `()`.

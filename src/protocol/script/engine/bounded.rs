@@ -9,6 +9,7 @@ use rhai::{Array, Dynamic, Engine, FnPtr, FuncRegistration, ImmutableString, Nat
 
 use super::meter::{CHAR_BYTES, ITEM_BYTES, Limit, Meter, SEARCH_ITEM_WORK};
 use super::{LIST_ITEMS_MAX, RhaiResult, TEXT_BYTES_MAX};
+use crate::protocol::script::values::{any_number, compare_numbers};
 
 type CallContext<'a> = NativeCallContext<'a>;
 
@@ -177,7 +178,7 @@ fn sort_by_script(
 ) -> RhaiResult<()> {
     try_sort_by(list, &|left, right| {
         let result = call_comparator(meter, context, comparator, [left, right])?;
-        Ok(result.as_int().is_ok_and(|sign| sign < 0) || result.as_bool() == Ok(true))
+        Ok(any_number(&result).is_some_and(|sign| sign < 0.0) || result.as_bool() == Ok(true))
     })
 }
 
@@ -198,6 +199,7 @@ fn sort_by_value(meter: &Meter, list: &mut Array, direction: Direction) -> RhaiR
                 meter.charge_work(left.len() as u64 / COMPARED_BYTES_PER_WORK)?;
                 left.cmp(&right)
             }
+            _ if let Some(order) = compare_numbers(left, right) => order,
             _ if left.type_id() == right.type_id()
                 && (left.is_unit() || as_number(left).is_some()) =>
             {
@@ -292,6 +294,7 @@ fn index_of(
         meter.charge_work(SEARCH_ITEM_WORK)?;
         if candidate.type_id() != needle.type_id()
             && !(is_text_or_char(candidate) && is_text_or_char(needle))
+            && compare_numbers(candidate, needle).is_none()
         {
             continue;
         }

@@ -20,12 +20,15 @@ use crate::base::text::quoted;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
-use crate::protocol::script::language::{CALL_DEPTH_MAX, STEPS_MAX};
+use crate::protocol::script::language::{CALL_DEPTH_MAX, FRACTION_FUNCTIONS, STEPS_MAX};
 use crate::protocol::script::mistake::Mistake;
-use crate::protocol::script::values::{describe_for_error, json_text, map_of, port_of, port_text};
+use crate::protocol::script::values::{
+    comparable_json, describe_for_error, json_text, map_of, port_of, port_text,
+};
 use crate::protocol::{DrawKey, identity};
 
 mod collections;
+pub(super) mod fractions;
 
 /// The work of making an ID.
 const ID_WORK: u64 = 300;
@@ -56,9 +59,13 @@ thread_local! {
     static FUNCTION_NAMES: OnceCell<Rc<BTreeSet<String>>> = const { OnceCell::new() };
 }
 
-/// Returns the names of all functions that an engine from [`new_engine`] has. They are the same for each, so only the first is asked.
+/// Returns the names of all functions that an engine from [`new_engine`] has, besides the [`FRACTION_FUNCTIONS`]. They are the same for
+/// each, so only the first is asked.
 pub(super) fn function_names(engine: &Engine) -> Rc<BTreeSet<String>> {
-    let name_of = |function: rhai::FuncInfo<'_>| Some(function.metadata.name.to_string());
+    let name_of = |function: rhai::FuncInfo<'_>| {
+        let name = function.metadata.name.as_str();
+        (!FRACTION_FUNCTIONS.contains(&name)).then(|| name.to_owned())
+    };
     let collect_names = || {
         Rc::new(
             engine
@@ -101,6 +108,7 @@ pub(super) fn new_engine(
         .disable_symbol("eval");
     bounded::register_replacements(&mut engine, meter);
     collections::register(&mut engine, meter);
+    fractions::register(&mut engine);
     let step_meter = Rc::clone(meter);
     engine.on_progress(move |step| step_meter.charge_step(step).err().map(|_| Dynamic::UNIT));
     register_send(
@@ -122,9 +130,10 @@ pub(super) fn new_engine(
     engine.register_fn("parse_int", |number: i64| number);
     engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
     engine.register_fn("parse_int", parse_int);
-    engine.register_fn("sleep", |_: i64| {
-        RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into())
-    });
+    let refuse_sleep =
+        || RhaiResult::<()>::Err("a node cannot sleep; use on_timer, or wake and on_wake".into());
+    engine.register_fn("sleep", move |_: i64| refuse_sleep());
+    engine.register_fn("sleep", move |_: f64| refuse_sleep());
     engine
 }
 
@@ -188,8 +197,13 @@ fn register_new_id(engine: &mut Engine, call_state: SharedCallState, meter: Rc<M
     });
 }
 
-/// Registers `random(upper_bound)`. A bound of 0 or less gives 0.
+/// Registers `random()`, a fraction below 1, and `random(upper_bound)`. A bound of 0 or less gives 0.
 fn register_random(engine: &mut Engine, call_state: SharedCallState) {
+    const FRACTIONS: u32 = 1 << 30;
+    let shared = Rc::clone(&call_state);
+    engine.register_fn("random", move || {
+        f64::from(shared.borrow_mut().draw(FRACTIONS)) / f64::from(FRACTIONS)
+    });
     engine.register_fn("random", move |upper_bound: i64| {
         let upper_bound = u32::try_from(upper_bound).unwrap_or_default().max(1);
         i64::from(call_state.borrow_mut().draw(upper_bound))
@@ -308,12 +322,11 @@ fn register_expect(engine: &mut Engine, call_state: SharedCallState, meter: Rc<M
         move |actual: Dynamic, expected: Dynamic, hint: ImmutableString| {
             meter.charge_passes(&actual, TO_JSON_PASSES)?;
             meter.charge_passes(&expected, TO_JSON_PASSES)?;
-            let (actual, expected) = (json_text(&actual), json_text(&expected));
-            if actual == expected {
+            if comparable_json(&actual) == comparable_json(&expected) {
                 return RhaiResult::Ok(());
             }
             call_state.borrow_mut().unmet = Some(UnmetExpectation {
-                values: [actual, expected],
+                values: [json_text(&actual), json_text(&expected)],
                 hint: hint.to_string(),
             });
             Err("not as expected".into())

@@ -30,6 +30,7 @@ use super::variables::ConstantsAndCaptures;
 use super::{Diagnostic, RhaiResult, to_place};
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::MissingValue;
+use crate::protocol::script::values::whole_number;
 use events::{Recorder, TraceProbe};
 use path::{Path, PathEnd};
 
@@ -394,7 +395,7 @@ fn search_container(
             Some(text) => contains_text(&list, &text),
             None => list
                 .iter()
-                .any(|candidate| candidate.is_int() && candidate.as_int() == item.as_int()),
+                .any(|candidate| whole_number(candidate) == item.as_int().ok()),
         }))
     });
     let Some(is_found) = is_found.transpose()?.flatten() else {

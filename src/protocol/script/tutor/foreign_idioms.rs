@@ -18,6 +18,7 @@ mod conditions;
 mod guards;
 mod matcher;
 mod message;
+pub(super) mod notes;
 mod replacement;
 mod sharing;
 mod structure;
@@ -30,7 +31,13 @@ pub(super) fn explain(
     mistake_index: usize,
     sections: &[&str],
 ) -> Option<Diagnostic> {
-    Some(Match::around(tokens, mistake_index, sections)?.diagnostic())
+    let found = Match::around(tokens, mistake_index, sections)?;
+    let precise = table::section("precise")
+        .find_map(|row| Match::at(tokens, row, found.start, None).filter(Match::is_safe));
+    Some(match precise {
+        Some(precise) => precise.diagnostic().logged_as(&found.diagnostic()),
+        None => found.diagnostic(),
+    })
 }
 
 /// Returns the warning for an idiom at a token that compiles, but probably does not do what was meant.

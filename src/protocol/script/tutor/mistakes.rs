@@ -10,15 +10,16 @@ use super::lost_changes::{enclosing_bracket, is_changed, is_field, sets_field};
 use super::warnings::{EMPTY_BLOCK_SENTENCE, MissingValue, STATIC_WARNINGS_MAX, closest_spelling};
 use crate::message::Place;
 use crate::protocol::script::language::{
-    BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, STEPS_MAX,
+    BUILT_IN_FIELDS, CALL_DEPTH_MAX, CLOSURE_PREFIX, FRACTION_FUNCTIONS, STEPS_MAX,
 };
 use crate::protocol::script::mistake::{Diagnostic, to_place};
 use crate::protocol::script::tokens::Tokens;
 
 /// Rhai's name for each type, and the words for it in our sentences.
-const TYPE_WORDS: [(&str, &str); 13] = [
+const TYPE_WORDS: [(&str, &str); 14] = [
     ("()", "nothing"),
     ("i64", "a number"),
+    ("f64", "a fraction"),
     ("string", "a text"),
     (TEXT_TYPE_IN_SIGNATURE, "a text"),
     ("map", "a map"),
@@ -72,6 +73,7 @@ pub(in crate::protocol::script) fn unknown_functions(
     let mut known: Vec<&str> = definitions
         .map(|index| tokens.text(index))
         .chain(KEYWORD_FUNCTIONS)
+        .chain(FRACTION_FUNCTIONS)
         .collect();
 
     let warnings = calls.filter_map(|index| {
@@ -616,7 +618,9 @@ impl<'a> ErrorSite<'a> {
                 format!("the sign {name} does not work with {argument_words}")
             }
             Some(example) => format!("call {name} like {example}, not with {argument_words}"),
-            None if built_in_function_names.contains(name) => {
+            None if built_in_function_names.contains(name)
+                || FRACTION_FUNCTIONS.contains(&name) =>
+            {
                 format!("there is no function {name} that takes {argument_words}")
             }
             None => match closest_spelling(name, all_functions) {

@@ -34,7 +34,8 @@ pub(in crate::protocol::script) fn static_warnings(tokens: &Tokens<'_>) -> Vec<D
             .or_else(|| foreign_idioms::slip_at(tokens, index))
             .or_else(|| lost_change_warning(tokens, index, &mut warned_copies).map(at_token))
     });
-    warnings.take(STATIC_WARNINGS_MAX).collect()
+    let notes = foreign_idioms::notes::warnings(tokens.source());
+    notes.chain(warnings).take(STATIC_WARNINGS_MAX).collect()
 }
 
 /// Returns the sentence of the warning about the token with that index, if it gets one.

@@ -11,7 +11,7 @@ use super::{TO_JSON_PASSES, contains_text};
 use crate::protocol::script::engine::meter::{ITEM_BYTES, Limit, Meter};
 use crate::protocol::script::engine::{LIST_ITEMS_MAX, RhaiResult};
 use crate::protocol::script::mistake::{Diagnostic, to_place};
-use crate::protocol::script::values::to_json;
+use crate::protocol::script::values::{any_number, comparable_json, whole_number};
 
 /// The work of putting an item into a set, or of looking it up there.
 const SET_ITEM_WORK: u64 = 30;
@@ -31,12 +31,12 @@ impl SetItem {
             meter.charge_work(text.len() as u64)?;
             return Ok(Self::Text(text.clone()));
         }
-        if let Ok(number) = value.as_int() {
+        if let Some(number) = whole_number(value) {
             return Ok(Self::Number(number));
         }
 
         meter.charge_passes(value, TO_JSON_PASSES)?;
-        Ok(Self::Json(to_json(value).to_string()))
+        Ok(Self::Json(comparable_json(value).to_string()))
     }
 }
 
@@ -108,14 +108,14 @@ fn contains(list: &Array, value: &Dynamic, meter: &Meter) -> RhaiResult<bool> {
     }
 
     meter.charge_search(list, 0)?;
-    let (number, json) = (value.as_int(), to_json(value));
+    let (number, json) = (whole_number(value), comparable_json(value));
     // Only a text equals a text.
     for item in list.iter().filter(|item| !item.is_string()) {
         let is_equal = if item.is_int() {
-            item.as_int() == number
+            item.as_int().ok() == number
         } else {
             meter.charge_passes(item, TO_JSON_PASSES)?;
-            to_json(item) == json
+            comparable_json(item) == json
         };
         if is_equal {
             return Ok(true);
@@ -148,18 +148,22 @@ fn append(list: &mut Array, items: Array, meter: &Meter) -> RhaiResult<()> {
     Ok(())
 }
 
-fn sum(list: &Array, meter: &Meter) -> RhaiResult<i64> {
+fn sum(list: &Array, meter: &Meter) -> RhaiResult<Dynamic> {
+    const NO_NUMBERS: &str = "the function sum needs a list of numbers; pick them with map first";
     meter.charge_search(list, 0)?;
+    if list.iter().any(Dynamic::is_float) {
+        let sum: Option<f64> = list.iter().map(any_number).sum();
+        return Ok(sum.ok_or(NO_NUMBERS)?.into());
+    }
+
     let mut sum = 0_i64;
     for item in list {
-        let number = item
-            .as_int()
-            .map_err(|_| "the function sum needs a list of numbers; pick them with map first")?;
+        let number = item.as_int().map_err(|_| NO_NUMBERS)?;
         sum = sum
             .checked_add(number)
             .ok_or("the sum is too large for a number")?;
     }
-    Ok(sum)
+    Ok(sum.into())
 }
 
 #[cfg(test)]

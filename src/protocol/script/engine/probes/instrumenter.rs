@@ -661,6 +661,7 @@ impl Instrumenter<'_> {
             Expr::DynamicConstant(..)
             | Expr::BoolConstant(..)
             | Expr::IntegerConstant(..)
+            | Expr::FloatConstant(..)
             | Expr::CharConstant(..)
             | Expr::StringConstant(..)
             | Expr::Unit(_)

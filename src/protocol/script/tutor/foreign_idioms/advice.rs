@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::conditions::holds;
 use super::matcher::Match;
+use super::notes;
 use super::replacement::Purpose;
 use super::structure::{begins_line, line_start};
 use super::table::{INDENTED_BLOCK, ROWS, Row};
@@ -33,8 +34,27 @@ pub(crate) struct Change {
     pub(crate) utf16_offset: usize,
     pub(crate) old: String,
     pub(crate) new: String,
+    /// Whether it only adds a [note](notes). Those come last.
+    pub(crate) is_note: bool,
     #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(super) row_index: usize,
+}
+
+impl Change {
+    /// Replaces some bytes of a text.
+    pub(super) fn make(text: &mut String, range: Range<usize>, new: String) -> Self {
+        let utf16_offset = text[..range.start].encode_utf16().count();
+        let old = text[range.clone()].to_owned();
+        text.replace_range(range, &new);
+        Self {
+            utf16_offset,
+            old,
+            new,
+            is_note: false,
+            #[cfg(all(test, not(target_arch = "wasm32")))]
+            row_index: 0,
+        }
+    }
 }
 
 impl Diagnostic {
@@ -62,7 +82,9 @@ impl Diagnostic {
                     .filter(|it| *it != found.start),
             );
             starts.insert(starts.partition_point(|it| *it < found.start), found.start);
-            advice.changes = change(&mut source.to_owned(), found.row, &starts);
+            let mut text = source.to_owned();
+            advice.changes = change(&mut text, found.row, &starts);
+            advice.changes.extend(notes::add(source, &mut text));
         }
         advice
     }
@@ -79,18 +101,25 @@ pub(crate) fn has_safe_advice(source: &str, beside: Option<&Diagnostic>) -> bool
 
 /// Returns the changes that follow all safe advice for a script, also beyond a mistake that has none.
 pub(crate) fn all_safe_changes(source: &str) -> Vec<Change> {
-    let (mut text, mut changes) = (source.to_owned(), Vec::new());
+    if source.len() > SOURCE_BYTES_MAX {
+        return Vec::new();
+    }
+
+    let mut text = source.to_owned();
+    // What `append` means depends on the signs of Python that the other rows remove.
+    let mut changes = follow_rows(&mut text, |row| row.guards.contains(&"item"));
     while text.len() <= SOURCE_BYTES_MAX && changes.len() < CHANGES_MAX {
         // The headings of functions wait for all else, because they show which language is meant.
-        let mut round = follow_rows(&mut text, |row| !row.guards.contains(&"portable"));
+        let mut round = follow_rows(&mut text, |row| !row.guards.contains(&"heading"));
         if round.is_empty() {
-            round = follow_rows(&mut text, |row| row.guards.contains(&"portable"));
+            round = follow_rows(&mut text, |row| row.guards.contains(&"heading"));
         }
         if round.is_empty() {
             break;
         }
         changes.extend(round);
     }
+    changes.extend(notes::add(source, &mut text));
     changes
 }
 
@@ -179,17 +208,10 @@ fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change>
         else {
             continue;
         };
-        let (utf16_offset, old) = (
-            text[..range.start].encode_utf16().count(),
-            text[range.clone()].to_owned(),
-        );
-        text.replace_range(range, &new);
         changes.push(Change {
-            utf16_offset,
-            old,
-            new,
             #[cfg(all(test, not(target_arch = "wasm32")))]
             row_index: row.index,
+            ..Change::make(text, range, new)
         });
     }
     changes
@@ -229,7 +251,7 @@ fn replacement(found: &Match<'_>) -> Option<(Range<usize>, String)> {
         return Some((start..end, new));
     };
 
-    let body = Some(found.body()).filter(|it| !it.is_empty() && begins_line(tokens, it.end))?;
+    let body = found.indented_body()?;
     let block_end = end_of(body.end - 1) + tokens.rest_of_line(body.end - 1).len();
     let first = tokens.all[line_start(tokens, found.start)];
     let indentation =

@@ -1,8 +1,10 @@
 //! The conditions in patterns, like `%statement`: what has to hold around an idiom. The script need not be valid Rhai.
 
+use std::ops::Range;
+
 use super::structure::{
-    begins_line, function_around, function_keyword, is_literal_brace, line_start, parts,
-    value_before,
+    begins_line, function_around, function_keyword, indented_block, is_literal_brace, line_start,
+    parts, rest_of_statement, value_before, with_callees,
 };
 use super::types::{Type, type_after, type_before, types_around};
 use crate::protocol::script::tokens::{Token, Tokens};
@@ -109,6 +111,8 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "argument" => matches!(previous, "(" | ",") && !is_in_block(tokens, index),
         "docstring" => is_docstring(tokens, index),
         "ordered" => may_order_matter(tokens, index),
+        "integral" => !has_fraction_around(tokens, index - 1),
+        "unseeded" => !has_second_argument(tokens, index),
         "signed" => has_signed_remainder(tokens, index),
         "set" => serves_as_set(tokens, start),
         "steady" => is_steady_loop(tokens, start, index),
@@ -240,8 +244,94 @@ fn may_order_matter(tokens: &Tokens<'_>, end: usize) -> bool {
     let function = tokens.text(list.start.wrapping_sub(2));
     let is_summed_up = tokens.text_before(list.start) == "("
         && matches!(function, "sum" | "len" | "min" | "max" | "sorted" | "set");
-    let is_ordered = matches!([tokens.text(end), tokens.text(end + 1)], [".", "order"]);
-    !is_summed_up && !is_ordered
+    let is_orderless_method = matches!(
+        [tokens.text(end), tokens.text(end + 1)],
+        [
+            ".",
+            "order" | "sum" | "len" | "length" | "contains" | "includes" | "has"
+        ]
+    );
+    if is_summed_up || is_orderless_method {
+        return false;
+    }
+    if tokens.text_before(list.start) != "in" {
+        return true;
+    }
+
+    // After `in`, it is searched or gone through.
+    let keyword = list.start.wrapping_sub(3);
+    match (tokens.text(keyword), tokens.text(end)) {
+        ("for", "{") => {
+            may_depend_on_order(tokens, end..tokens.index_after_group(end).unwrap_or(end))
+        }
+        ("for", ":") => may_depend_on_order(tokens, indented_block(tokens, keyword, end + 1)),
+        ("for", _) => true,
+        _ => tokens.text(keyword + 1) == ")" && tokens.text(end) == "{",
+    }
+}
+
+/// Returns whether the body of a loop does more than to send, to count, to keep an extreme, and to fill sets and the rows of its keys.
+fn may_depend_on_order(tokens: &Tokens<'_>, body: Range<usize>) -> bool {
+    let key = tokens.text(line_start(tokens, body.start.saturating_sub(1)) + 1);
+    let is_own_row =
+        |sign: usize| tokens.source_text(sign.saturating_sub(3)..sign) == format!("[{key}]");
+    let is_count = |sign: usize| {
+        let assignment = [tokens.text_before(sign), "="];
+        tokens
+            .find_all(&assignment)
+            .any(|it| tokens.all.get(it + 2).is_some_and(Token::is_number))
+    };
+
+    with_callees(tokens, body)
+        .into_iter()
+        .any(|index| match tokens.text(index) {
+            "push" | "append" | "insert" | "print" | "log" | "return" | "break" | "pop"
+            | "shift" | "set" => true,
+            "=" => {
+                !is_own_row(index)
+                    && tokens.text(index.wrapping_sub(2)) != "let"
+                    && !matches!(tokens.text(index + 1), "max" | "min")
+            }
+            "+=" => !is_own_row(index) && !is_count(index),
+            _ => false,
+        })
+}
+
+/// Returns whether a side of a sign is a fraction, or a name that the script sets only to fractions and to results of its own value.
+fn has_fraction_around(tokens: &Tokens<'_>, sign: usize) -> bool {
+    let is_fraction = |mut code: Range<usize>| {
+        let is_rounded = code.clone().any(|it| {
+            matches!(
+                tokens.text(it),
+                "round" | "floor" | "ceil" | "to_int" | "int" | "len"
+            )
+        });
+        !is_rounded && code.any(|it| tokens.may_make_fraction(it))
+    };
+    let holds_fraction = |name: &str| {
+        let assignment = [name, "="];
+        let values = Vec::from_iter(
+            tokens
+                .find_all(&assignment)
+                .map(|it| rest_of_statement(tokens, it + 2)),
+        );
+        let has_name = |mut value: Range<usize>| value.any(|it| tokens.text(it) == name);
+        values.iter().cloned().any(is_fraction)
+            && values
+                .into_iter()
+                .all(|it| is_fraction(it.clone()) || has_name(it))
+    };
+
+    let after = tokens.chain_ends(sign + 1).pop().map(|end| sign + 1..end);
+    let mut sides = value_before(tokens, sign).into_iter().chain(after);
+    sides.any(|side| is_fraction(side.clone()) || holds_fraction(tokens.text(side.end - 1)))
+}
+
+/// Returns whether a call has a second argument, given the first token of its first, which may be a closure.
+fn has_second_argument(tokens: &Tokens<'_>, first: usize) -> bool {
+    let end = tokens.index_after_group(first - 1).unwrap_or_default();
+    let start = tokens.closure_body_start(first).unwrap_or(first);
+    parts(tokens, start..end).any(|it| tokens.text(it) == ",")
 }
 
 /// Returns whether the sign of a remainder can matter, given the index of its divisor. JavaScript's is that of Rhai.

@@ -5,12 +5,12 @@ use std::ops::Range;
 use super::conditions::holds;
 use super::matcher::Match;
 use super::replacement::Purpose;
-use super::sharing::shared_change;
 use super::structure::{
-    begins_line, function_around, function_keyword, function_named, indented_block, line_start,
-    mentions, parameters, parts, rest_of_statement, unmatched_token, value_before, with_callees,
+    begins_line, function_around, function_keyword, function_named, indented_block, is_python,
+    line_start, mentions, parameters, parts, rest_of_statement, unmatched_token, value_before,
+    with_callees,
 };
-use super::table::{self, INDENTED_BLOCK};
+use super::table::INDENTED_BLOCK;
 use super::types::{Type, type_before, type_of, types_around};
 use crate::protocol::script::tokens::{Token, Tokens};
 use crate::protocol::script::tutor::lost_changes::{
@@ -55,7 +55,12 @@ impl Match<'_> {
             .guards
             .iter()
             .find_map(|guard| self.doubt_of(guard));
+        let lacks_body =
+            self.row.replacement.ends_with(INDENTED_BLOCK) && self.indented_body().is_none();
         of_guard
+            .or_else(|| {
+                lacks_body.then(|| "but first indent the body, on lines of its own".to_owned())
+            })
             .or_else(|| {
                 Some(format!(
                     "the script also uses ‹{}› as a name",
@@ -86,7 +91,11 @@ impl Match<'_> {
         let (tokens, range) = (self.tokens, self.capture(placeholder).unwrap_or_default());
         let has_type = |wanted| type_of(tokens, range.clone()) == Some(wanted);
         let (holds, doubt) = match name {
-            "portable" => return self.difference_in_function(),
+            "heading" => return self.difference_in_function(),
+            "single" => (
+                type_of(tokens, range).is_some_and(|it| it != Type::List),
+                "this is right only if ‹@› is no list",
+            ),
             "list" => (
                 has_type(Type::List),
                 "this is right only if ‹@› is a list; a map needs ‹.keys()› after it",
@@ -115,6 +124,10 @@ impl Match<'_> {
             "walked" => (
                 range.clone().any(|it| tokens.text(it) == "(") || self.is_steady(range),
                 "the loop goes through a copy of ‹@›, and does not notice a change",
+            ),
+            "kept" => (
+                !self.is_replaced(tokens.text_before(range.end)),
+                "the loop then reads the new ‹@›, so go through a copy",
             ),
             "fresh" => (
                 self.is_fresh(range.start),
@@ -239,21 +252,14 @@ impl Match<'_> {
             .unwrap_or_else(|| start..tokens.statement_end(start).min(tokens.all.len()))
     }
 
-    /// Returns the first thing in this function that is right in both languages, and may mean something else.
+    /// Returns the statements after this heading of Python, if it has any, and they end with a line.
+    pub(super) fn indented_body(&self) -> Option<Range<usize>> {
+        Some(self.body()).filter(|it| !it.is_empty() && begins_line(self.tokens, it.end))
+    }
+
+    /// Returns how this function would mean something else as one of Rhai. Its single lines get [notes](super::notes).
     fn difference_in_function(&self) -> Option<String> {
-        let (tokens, body) = (self.tokens, self.body());
-        let difference_at = |index: usize| {
-            let row = table::section("differs")
-                .find(|row| Match::at(tokens, row, index, None).is_some())?;
-            Some((index, row.remark))
-        };
-        let shared = || {
-            let index = shared_change(tokens, &(self.start..body.end))?;
-            Some((
-                index,
-                "lists and maps are copied here, so this change shows under one name only",
-            ))
-        };
+        let tokens = self.tokens;
         let returned = || {
             Some((
                 self.unintended_result()?,
@@ -272,12 +278,7 @@ impl Match<'_> {
             ))
         };
 
-        let (index, remark) = body
-            .clone()
-            .find_map(difference_at)
-            .or_else(shared)
-            .or_else(returned)
-            .or_else(taken)?;
+        let (index, remark) = returned().or_else(taken)?;
         Some(format!(
             "but check line {} first: {remark}",
             tokens.all[index].place.line
@@ -320,6 +321,12 @@ impl Match<'_> {
         let watched = Vec::from_iter(range.filter(is_root).map(|it| tokens.text(it)));
         let mut code = with_callees(tokens, self.body()).into_iter();
         !code.any(|it| watched.contains(&tokens.text(it)) && is_changed(tokens, it))
+    }
+
+    /// Returns whether the body of this loop, or a function that it calls, assigns to a name.
+    fn is_replaced(&self, name: &str) -> bool {
+        let mut code = with_callees(self.tokens, self.body()).into_iter();
+        code.any(|it| self.tokens.text(it) == name && self.tokens.text(it + 1) == "=")
     }
 
     /// Returns whether the variable of this loop hides no other. Python would change that one.
@@ -378,7 +385,7 @@ impl Match<'_> {
         let item = tokens
             .index_after_group(bracket)
             .and_then(|end| type_of(tokens, bracket + 1..end - 1));
-        function_keyword(tokens, self.start) == "def"
+        is_python(tokens, self.start)
             || type_before(tokens, bracket - 2) == Some(Type::List)
                 && item.is_some_and(|it| it != Type::List)
     }

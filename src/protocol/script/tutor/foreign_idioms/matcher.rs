@@ -143,7 +143,6 @@ impl<'a> Match<'a> {
             "$i" => one_token_if(
                 token.is_number() || token.is_name() && !token.text.contains(char::is_lowercase),
             ),
-            "$f" => one_token_if(token.is_number() && token.text.contains('.')),
             "$s" => one_token_if(token.is_quoted()),
             "$q" => one_token_if(token.is_quoted() && token.text.starts_with('\'')),
             "$1" | "$2" => one_token_if(matches!(token.text, "<" | "<=" | ">" | ">=")),

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::protocol::script::tokens::{Token, Tokens};
-use crate::protocol::script::tutor::lost_changes::is_field;
+use crate::protocol::script::tutor::lost_changes::{declares, is_field};
 
 /// The most tokens of a value like `a.b[1]` whose beginning is looked for.
 const VALUE_TOKENS_MAX: usize = 60;
@@ -41,11 +41,13 @@ pub(super) fn indented_block(tokens: &Tokens<'_>, heading: usize, start: usize) 
     start..last.map_or(start, |last| last + 1)
 }
 
+fn is_function_keyword(tokens: &Tokens<'_>, index: usize) -> bool {
+    tokens.all[index].depth == 0 && matches!(tokens.text(index), "fn" | "def" | "function")
+}
+
 /// Returns the tokens of the function around one, from its keyword up to the next function.
 pub(super) fn function_around(tokens: &Tokens<'_>, index: usize) -> Range<usize> {
-    let is_keyword = |it: &usize| {
-        tokens.all[*it].depth == 0 && matches!(tokens.text(*it), "fn" | "def" | "function")
-    };
+    let is_keyword = |it: &usize| is_function_keyword(tokens, *it);
     let start = (0..tokens.all.len().min(index + 1)).rfind(is_keyword);
     start.unwrap_or_default()
         ..(index + 1..tokens.all.len())
@@ -56,6 +58,73 @@ pub(super) fn function_around(tokens: &Tokens<'_>, index: usize) -> Range<usize>
 /// Returns the keyword of the function around a token: `fn`, `def` or `function`.
 pub(super) fn function_keyword<'a>(tokens: &Tokens<'a>, index: usize) -> &'a str {
     tokens.text(function_around(tokens, index).start)
+}
+
+/// Returns the tokens of each function, as [`function_around`] does.
+pub(super) fn functions(tokens: &Tokens<'_>) -> Vec<Range<usize>> {
+    let keywords = (0..tokens.all.len()).filter(|it| is_function_keyword(tokens, *it));
+    keywords.map(|it| function_around(tokens, it)).collect()
+}
+
+/// Returns the statements of a function, given the index of its keyword.
+pub(super) fn function_body(tokens: &Tokens<'_>, keyword: usize) -> Range<usize> {
+    let start = tokens
+        .index_after_group(keyword + 2)
+        .unwrap_or(tokens.all.len());
+    if tokens.text(start) == "{" {
+        return start..tokens.index_after_group(start).unwrap_or(tokens.all.len());
+    }
+    indented_block(tokens, keyword, start)
+}
+
+/// Returns whether the function around a token has something that only Python has.
+pub(super) fn is_python(tokens: &Tokens<'_>, index: usize) -> bool {
+    function_around(tokens, index).any(|it| match tokens.text(it) {
+        "def" | "elif" | "#" => true,
+        word @ ("self" | "None" | "True" | "False") => {
+            !is_field(tokens, it) && !declares(tokens, word)
+        }
+        ":" => {
+            begins_line(tokens, it + 1)
+                && matches!(
+                    tokens.text(line_start(tokens, it)),
+                    "if" | "else" | "for" | "while"
+                )
+        }
+        _ => false,
+    })
+}
+
+/// Returns `def` or `function`, for the language in which the foreign function around a token seems to be written.
+pub(super) fn language_keyword(tokens: &Tokens<'_>, index: usize) -> &'static str {
+    const JAVASCRIPT: [&str; 13] = [
+        "function",
+        "const",
+        "var",
+        "console",
+        "Math",
+        "Object",
+        "null",
+        "undefined",
+        "===",
+        "!==",
+        "++",
+        "?",
+        "of",
+    ];
+    let function = function_around(tokens, index);
+    let has_switch = function.clone().any(|it| tokens.text(it) == "switch");
+    let is_javascript =
+        |it: usize| JAVASCRIPT.contains(&tokens.text(it)) || tokens.text(it) == "=>" && !has_switch;
+    let mut words = function.start..function_body(tokens, function.start).end;
+
+    if tokens.text(function.start) == "function"
+        || !is_python(tokens, index) && words.any(is_javascript)
+    {
+        "function"
+    } else {
+        "def"
+    }
 }
 
 /// Returns the tokens of the script's function of that name.

@@ -51,9 +51,11 @@ pub(super) fn changed(source: &str, changes: &[Change]) -> Option<String> {
     (!changes.is_empty()).then(|| String::from_utf16_lossy(&text))
 }
 
-/// Returns a script after *Apply*, if a mistake offers that.
+/// Returns a script after *Apply*, if a mistake offers that, and after its notes are deleted.
 fn applied(source: &str, mistake: &Diagnostic) -> Option<String> {
-    changed(source, &mistake.advice(source).changes)
+    let mut changes = mistake.advice(source).changes;
+    changes.retain(|change| !change.is_note);
+    changed(source, &changes)
 }
 
 /// Returns a script in which the advice of a mistake has been followed in its place.
@@ -178,6 +180,108 @@ fn learn(value, sender) {
     for i in 0..this.peers.length { print(i); }
 }"#
     );
+}
+
+/// Returns each line that has a note after *Apply all*, or after each single *Apply*, with the warning.
+fn noted_lines(typed: &str, is_by_steps: bool) -> Vec<(String, String)> {
+    let mut source = typed.to_owned();
+    while is_by_steps
+        && let Err(mistake) = Program::compile_diagnosed("mine", &source)
+        && let Some(next) = changed(&source, &mistake.advice(&source).changes)
+    {
+        source = next;
+    }
+    let source = changed(&source, &all_safe_changes(&source)).unwrap_or(source);
+
+    let program = Program::compile_diagnosed("mine", &source).expect(&source);
+    let next_line = |line: usize| {
+        source
+            .lines()
+            .nth(line)
+            .unwrap_or_default()
+            .trim()
+            .to_owned()
+    };
+    let warnings = program.warnings().iter();
+    warnings
+        .map(|it| (next_line(it.place.line), it.sentence.clone()))
+        .collect()
+}
+
+#[test]
+fn a_line_that_looks_alike_gets_a_note_under_any_heading() {
+    let python = [
+        (
+            "queue = [5, 0, 1]\n    queue.remove(1)\n    print(queue)",
+            "queue.remove(1);",
+            "takes a position",
+        ),
+        (
+            "n = 5\n    if 2 >= n / 2:\n        print(n)",
+            "if 2 >= n / 2 {",
+            "for 3.5 write",
+        ),
+        (
+            "a = []\n    b = a\n    a.append(True)\n    print(b)",
+            "a.push(true);",
+            "are copied here",
+        ),
+        (
+            "for k, v in self.books.items():\n        print(k)",
+            "for k in this.books.keys() { let v = this.books[k];",
+            "sorted order",
+        ),
+    ];
+    let javascript = [(
+        "const log = [5, 6];\n    console.log(1 in log);",
+        "print(1 in log);",
+        "not for a position",
+    )];
+    let languages = [
+        (&python[..], "def on_timer(self):\n    @\n"),
+        (&javascript[..], "function on_timer() {\n    @\n}"),
+    ];
+
+    for (cases, own_heading) in languages {
+        for (body, line, remark) in cases {
+            for heading in [own_heading, "fn on_timer() {\n    @\n}"] {
+                for is_by_steps in [false, true] {
+                    let notes = noted_lines(&heading.replace('@', body), is_by_steps);
+                    let is_right = matches!(&notes[..], [(noted, sentence)] if noted == line && sentence.contains(remark));
+                    assert!(is_right, "{heading} {body} {is_by_steps}: {notes:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn what_means_the_same_gets_no_note() {
+    for body in [
+        "self.s = 0.0\n    self.s = self.s / 2\n    self.s /= 2\n    print(7 / 2.0)",
+        "print(\"a\" in self.books.keys())",
+        "self.t = {}\n    n = 0\n    for k, v in self.books.items():\n        self.t[k] = v\n        n += 1",
+        "self.ids = set()\n    self.ids.add(1)\n    self.log = []\n    self.log.append(self.other)",
+        "console.log([1, 2].reduce(|a, b| a + b, 0));",
+        "let n = 5 / 2\n    print(n);",
+    ] {
+        let notes = noted_lines(
+            &format!("fn on_timer() {{\n    {body}\n}}\nfn half(n) {{ n / 2 }}"),
+            false,
+        );
+        assert_eq!(notes, [], "{body}");
+    }
+}
+
+#[test]
+fn a_note_never_lands_in_a_string() {
+    let source = "fn on_timer() {\n    print(`a\n    b ${self.n / 2}`);\n}";
+    assert_eq!(noted_lines(source, false)[0].0, "print(`a");
+}
+
+#[test]
+fn apply_all_is_not_offered_for_a_body_that_is_not_indented() {
+    assert!(!has_safe_advice("def news(book):\nreturn book;\n", None));
 }
 
 #[test]

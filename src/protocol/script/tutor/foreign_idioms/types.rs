@@ -4,11 +4,12 @@ use std::cell::Cell;
 use std::ops::Range;
 
 use super::structure::{
-    begins_line, function_around, function_named, line_start, mentions, parts, rest_of_statement,
-    value_before,
+    begins_line, function_around, function_named, line_start, mentions, parameters, parts,
+    rest_of_statement, value_before,
 };
+use crate::protocol::script::language::ON_REQUEST;
 use crate::protocol::script::tokens::Tokens;
-use crate::protocol::script::tutor::lost_changes::sets_field;
+use crate::protocol::script::tutor::lost_changes::{is_changed, sets_field};
 
 /// The most expressions that are examined to find one type.
 const EXPRESSIONS_MAX: usize = 24;
@@ -62,6 +63,14 @@ pub(super) fn type_after(tokens: &Tokens<'_>, start: usize) -> Option<Type> {
         tokens.chain_ends(start).pop()
     };
     type_of(tokens, start..end?)
+}
+
+/// Returns whether a name is the parameter of `on_request`, and nothing changes that.
+fn is_request(tokens: &Tokens<'_>, index: usize) -> bool {
+    let (name, function) = (tokens.text(index), function_around(tokens, index));
+    tokens.text(function.start + 1) == ON_REQUEST
+        && parameters(tokens, function.start) == [name]
+        && !mentions(tokens, function, name).any(|it| is_changed(tokens, it))
 }
 
 #[derive(Clone, Copy)]
@@ -149,6 +158,14 @@ impl Inference<'_> {
             _ if last_end != end => None,
             ("(", _) => self.of_call(start, last_link - 1),
             (".", "length") => (!sets_field(tokens, "length")).then_some(Type::Number),
+            (".", "value") if last_link == start + 1 && is_request(tokens, start) => {
+                Some(Type::Number)
+            }
+            ("[", "\"value\"" | "'value'")
+                if last_link == start + 1 && is_request(tokens, start) =>
+            {
+                Some(Type::Number)
+            }
             (".", field) if last_link == start + 1 && matches!(first.text, "this" | "self") => {
                 self.of_field(field)
             }
