@@ -33,7 +33,7 @@ const CASES = [
   ["the same, IDs in a map", changed(ID_EACH, ...IN_A_MAP), [], 0],
   ["a flood", FLOOD, [], 1],
   ["a flood, with --rooms", FLOOD, ["--rooms"], 1],
-  ...["counter", "broadcast", "alive"].flatMap((name) =>
+  ...["counter", "broadcast", "alive", "mean"].flatMap((name) =>
     readdirSync(new URL(name, SCRIPTS)).map((file) => [
       `${name}: ${file}`,
       script(`${name}/${file}`),

@@ -93,6 +93,8 @@ struct Parameters {
     nodes: Option<u8>,
     /// The time after the last fault or request in which all nodes have to be right, in microseconds.
     time_limit_us: Option<u64>,
+    /// Whether all rooms have the scenario's topology.
+    keeps_topology: bool,
     stage: Stage,
 }
 
@@ -285,6 +287,9 @@ impl Search {
         subject.probe_for_silence();
         subject.nodes_max = parameters.nodes.unwrap_or(subject.nodes_max);
         subject.agreement_time_limit = parameters.time_limit_us.map(Span::from_micros);
+        subject.kept_topology = subject
+            .scenario_topology
+            .filter(|_| parameters.keeps_topology);
         parameters.faults = parameters.faults.resolved(subject.question);
         if subject.criterion == Some(Criterion::Missing) {
             parameters.runs.end = parameters.runs.end.min(RUNS_WITHOUT_CRITERION_MAX);
@@ -322,6 +327,26 @@ impl Search {
         self.subject.nodes_max = nodes_max as u8;
         self.parameters.nodes = Some(self.subject.nodes_max);
         Ok(self)
+    }
+
+    /// Returns the search in which all rooms have the scenario's topology; `None` if that sets none.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn with_kept_topology(mut self) -> Option<Self> {
+        self.subject.kept_topology = Some(self.subject.scenario_topology?);
+        self.parameters.keeps_topology = true;
+        Some(self)
+    }
+
+    /// Returns whether the scenario sets a topology that the rooms need not have.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn ignores_topology(&self) -> bool {
+        self.subject.kept_topology != self.subject.scenario_topology
+    }
+
+    /// Returns the kinds of faults that it tries.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn faults(&self) -> Faults {
+        self.parameters.faults
     }
 
     /// Returns the search in which it is a bug if a node is wrong so long after the last fault or request.
@@ -378,7 +403,8 @@ impl Search {
         } else {
             "only its protocol and its settings are used; the search makes its own rooms, favourites and faults"
         };
-        self.subject.has_unused_commands.then_some(note)
+        let is_topology_unused = self.subject.kept_topology != self.subject.scenario_topology;
+        (self.subject.has_unused_commands || is_topology_unused).then_some(note)
     }
 
     /// Returns the job that shrinks the run that has failed, if one has.
@@ -451,6 +477,7 @@ impl Parameters {
             seed,
             nodes: None,
             time_limit_us: None,
+            keeps_topology: false,
             stage: Stage::Searching,
         })
     }

@@ -95,6 +95,10 @@ pub(crate) enum Cause {
         at: SimTime,
     },
     Forgotten(Forgetting),
+    /// All nodes have settled on one wrong average.
+    Unbalanced(Imbalance),
+    /// Messages of the script arrive, and the way from the nodes that know better is open.
+    UpToScript,
     OnItsWay,
     /// The log does not show it. If it has dropped entries, it begins at this time.
     CannotTell(Option<SimTime>),
@@ -107,6 +111,16 @@ pub(crate) struct LostCopy {
     pub to: NodeId,
     /// A cut has stopped it.
     pub was_cut: bool,
+}
+
+/// What has happened in a room that can shift the sum of all shares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Imbalance {
+    Death,
+    /// So many messages.
+    Loss(u64),
+    Duplicates(u64),
+    Nothing,
 }
 
 /// Who has sent nothing.
@@ -195,7 +209,10 @@ impl Cause {
 
     /// Returns whether it names something that is in the way.
     pub(crate) fn is_obstacle(&self) -> bool {
-        !matches!(self, Self::OnItsWay | Self::CannotTell(_))
+        !matches!(
+            self,
+            Self::OnItsWay | Self::UpToScript | Self::CannotTell(_)
+        )
     }
 }
 

@@ -323,13 +323,16 @@ pub(crate) fn crowd_class(node_count: usize) -> Option<&'static str> {
     }
 }
 
-/// The chart of the guesses if the room computes an average, otherwise its children: the picture. That of an exchange has the chart
-/// beside it.
+/// The chart of the guesses if a built-in protocol computes an average, otherwise its children: the picture. That of an exchange has
+/// the chart beside it.
 #[component]
 fn AverageChartOrChildren(props: &ChildrenProps) -> Html {
     let needs_picture = use_context::<RoomContext>()
         .is_some_and(|room| room.exchange.is_some() || room.allowed_actions.is_some());
-    match use_question().map(|view| view.question) {
+    match use_question()
+        .filter(|view| !view.is_of_script)
+        .map(|view| view.question)
+    {
         Some(Question::Average) if !needs_picture => {
             html! { <div class="picture-room"><AnswerChart /></div> }
         }

@@ -26,6 +26,9 @@ const VALUE_CHARS: usize = 30;
 /// The numbers that fit into a node's disc.
 const FIGURES: RangeInclusive<f64> = -99.0..=999.0;
 
+/// From this error on, a guess is only called far off.
+const PERCENT_MAX: f64 = 10_000.0;
+
 /// A text whose beginning is emphasised.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Phrase {
@@ -55,6 +58,8 @@ pub(crate) struct QuestionView {
     pub answers: Option<Answers>,
     /// Whether a node can be given a request.
     pub takes_requests: bool,
+    /// Whether a script has named the question.
+    pub is_of_script: bool,
 }
 
 /// The answers of a room.
@@ -124,7 +129,8 @@ impl Answers {
         let name = match poll.question {
             Question::Average => "true average",
             Question::Members => "running:",
-            Question::Same => "most say",
+            Question::Same | Question::Leader => "most say",
+            Question::Max => "highest:",
             _ => "all together:",
         };
         Self {
@@ -189,6 +195,7 @@ impl QuestionView {
             doubt: Some(doubt),
             answers: None,
             takes_requests: false,
+            is_of_script: false,
         })
     }
 
@@ -207,7 +214,7 @@ impl QuestionView {
         // Empty answers are right about nothing, which proves nothing.
         let is_blank =
             |reply: &Reply| reply.is_right || reply.answer.is_none() && reply.mistake.is_none();
-        let is_untried = (takes_requests || matches!(poll.question, Question::Set | Question::Sum))
+        let is_untried = (takes_requests || script::needs_requests(run))
             && run.requests().taken().is_empty()
             && poll.replies.iter().all(is_blank);
         let meter = if is_untried {
@@ -234,6 +241,7 @@ impl QuestionView {
             doubt: None,
             answers: Some(answers),
             takes_requests,
+            is_of_script: run.script_question().is_some(),
         })
     }
 }
@@ -387,13 +395,18 @@ fn title(run: &Simulation, book: BookId) -> String {
 /// Returns an answer in a word or two.
 pub(crate) fn in_words(run: &Simulation, answer: &Answer) -> String {
     match answer {
+        Answer::Guess(guess) if run.script_question().is_some() => script::four_digits(*guess),
         Answer::Guess(guess) => format!("{guess:.1}"),
         Answer::Count(count) => grouped(*count),
         Answer::Books(books) => counted(books.len() as u64, "book"),
         Answer::Register { book, .. } => title(run, *book),
         Answer::Ports(ports) => counted(ports.len() as u64, "node"),
         Answer::Values(values) => counted(values.len() as u64, "value"),
-        Answer::Sum(sum) => sum.to_string(),
+        Answer::Sum(number) | Answer::Max(number) => number.to_string(),
+        Answer::Leader(None) => "nobody".to_owned(),
+        Answer::Leader(Some(port)) => {
+            printable(&run.directory().label(run.directory().at_port(*port))).into_owned()
+        }
         Answer::Any(value) => brief(value, VALUE_CHARS),
     }
 }
@@ -487,6 +500,9 @@ fn error(run: &Simulation, answer: &Answer, truth: &Answer) -> String {
             let percent = (guess - truth).abs() / truth * 100.0;
             // Rounded to 1% it would sound right.
             let decimals = usize::from(percent < 2.0);
+            if percent >= PERCENT_MAX {
+                return format!("far {}", way(guess > truth));
+            }
             format!("{percent:.decimals$}% {}", way(guess > truth))
         }
         (Answer::Count(count), Answer::Count(truth)) => {

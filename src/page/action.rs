@@ -257,6 +257,8 @@ pub enum BugAction {
     Open,
     /// Goes back to the task.
     Close,
+    /// Chooses every kind of fault, and starts a search.
+    SearchWithAllFaults,
 }
 
 /// An action on the drafts of the user's protocol.

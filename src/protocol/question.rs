@@ -27,11 +27,23 @@ pub enum Question {
     Sum,
     /// Do all nodes agree? A script answers with [any value](Answer::Any).
     Same,
+    /// Which is the highest request? A script answers with [a number](Answer::Max).
+    Max,
+    /// Who is the leader? A script answers with [a port](Answer::Leader).
+    Leader,
 }
 
 impl Question {
     /// The questions that a script can name.
-    pub(crate) const OF_SCRIPTS: [Self; 4] = [Self::Members, Self::Set, Self::Sum, Self::Same];
+    pub(crate) const OF_SCRIPTS: [Self; 7] = [
+        Self::Members,
+        Self::Set,
+        Self::Sum,
+        Self::Same,
+        Self::Average,
+        Self::Max,
+        Self::Leader,
+    ];
 
     /// Returns its name in JSON and in scripts.
     #[must_use]
@@ -45,6 +57,8 @@ impl Question {
             Self::Set => "set",
             Self::Sum => "sum",
             Self::Same => "same",
+            Self::Max => "max",
+            Self::Leader => "leader",
         }
     }
 
@@ -58,12 +72,19 @@ impl Question {
             Self::Value | Self::Same => "What is the value?",
             Self::Set => "Which values were requested?",
             Self::Sum => "What is the sum of the requests?",
+            Self::Max => "Which is the highest request?",
+            Self::Leader => "Who is the leader?",
         }
     }
 
     /// Returns whether the room knows the right answer. Otherwise it knows only which nodes agree with most others.
     pub(crate) fn has_truth(self) -> bool {
         self != Self::Same
+    }
+
+    /// Returns whether a script's answers follow crashes and newcomers, and not requests. Frozen nodes are then not asked.
+    pub(crate) fn is_about_nodes(self) -> bool {
+        matches!(self, Self::Members | Self::Leader)
     }
 
     /// Returns whether a node's answer is an [`Answer`], and not one of the tables that it keeps.
@@ -98,6 +119,10 @@ pub enum Answer {
     Sum(i64),
     /// Any value of a script.
     Any(Rc<serde_json::Value>),
+    /// The highest requested value; 0 before the first.
+    Max(i64),
+    /// The port of the leader, if the node names one.
+    Leader(Option<u16>),
 }
 
 impl Answer {
@@ -119,10 +144,10 @@ impl Answer {
             Self::Guess(guess) => Some(*guess),
             Self::Count(count) => Some(*count as f64),
             Self::Books(books) => Some(books.len() as f64),
-            Self::Register { .. } => None,
+            Self::Register { .. } | Self::Leader(_) => None,
             Self::Ports(ports) => Some(ports.len() as f64),
             Self::Values(values) => Some(values.len() as f64),
-            Self::Sum(sum) => Some(*sum as f64),
+            Self::Sum(number) | Self::Max(number) => Some(*number as f64),
             Self::Any(value) => value.as_f64(),
         }
     }

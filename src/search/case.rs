@@ -68,7 +68,7 @@ pub(super) enum CaseAction {
     Repick(u64),
     /// A request with its value.
     Request(NodeIndex, u32),
-    /// A new node with this one as its peer, or with all that live if the question is who is alive. No other action names it.
+    /// A new node with this one as its peer, or with all that live if the question is about nodes. No other action names it.
     Join(NodeIndex),
     /// Gives the link between two nodes this latency, and first makes them peers if they are not.
     SlowLink((NodeIndex, NodeIndex), u64),
@@ -192,8 +192,8 @@ impl CaseAction {
 
 impl Case {
     /// Returns the links that the topology makes between its first nodes, in both directions.
-    pub(super) fn initial_links(&self) -> Vec<(NodeIndex, NodeIndex)> {
-        let topology = TOPOLOGIES[self.topology_index];
+    pub(super) fn initial_links(&self, subject: &Subject) -> Vec<(NodeIndex, NodeIndex)> {
+        let topology = subject.topology(self.topology_index);
         let links = topology.links(self.node_count.into(), self.seed, node_id(0).0.into());
         let both_directions = |(a, b): (u32, u32)| {
             [
@@ -222,12 +222,13 @@ impl Case {
             .setup_command_indices
             .iter()
             .map(|index| subject.setup_commands[*index].clone());
-        let topology = Command::Set(Setting::Topology(TOPOLOGIES[self.topology_index]));
+        let topology = Command::Set(Setting::Topology(subject.topology(self.topology_index)));
         let create_nodes = Command::NewMany {
             count: self.node_count.into(),
             join: None,
         };
-        let setup = subject_setup.chain((self.topology_index != 0).then_some(topology));
+        let setup = subject_setup
+            .chain((subject.topology(self.topology_index) != TOPOLOGIES[0]).then_some(topology));
         let setup = setup
             .chain([create_nodes])
             .map(|command| (SimTime::ZERO, command));
@@ -257,7 +258,7 @@ impl Case {
                 return self.join_commands(&self.actions[..action_index], peer, subject);
             }
             CaseAction::SlowLink(ends, latency_ms) => {
-                return self.slow_link_commands(ends, Span::from_millis(latency_ms));
+                return self.slow_link_commands(ends, Span::from_millis(latency_ms), subject);
             }
             CaseAction::NewFavourite(node, title_index) => Command::Book {
                 target: target(node),
@@ -277,7 +278,7 @@ impl Case {
             CaseAction::RestartWithAmnesia(node) => restart(node, Memory::Amnesia),
             CaseAction::Relink(node) => {
                 let links = self
-                    .initial_links()
+                    .initial_links(subject)
                     .into_iter()
                     .filter(|(from, _)| *from == node);
                 link_command(node, links.map(|(_, to)| to))
@@ -333,7 +334,7 @@ impl Case {
                     .iter()
                     .all(|timed| timed.action != CaseAction::Kill(*node))
         };
-        let peers = if subject.has_members_question() {
+        let peers = if subject.has_question_about_nodes() {
             (0..newcomer).filter(should_link).collect()
         } else {
             vec![peer]
@@ -349,9 +350,15 @@ impl Case {
         ]
     }
 
-    fn slow_link_commands(&self, ends: (NodeIndex, NodeIndex), latency: Span) -> Vec<Command> {
+    fn slow_link_commands(
+        &self,
+        ends: (NodeIndex, NodeIndex),
+        latency: Span,
+        subject: &Subject,
+    ) -> Vec<Command> {
         let (one, other) = ends;
-        let new_link = (!self.initial_links().contains(&ends)).then(|| link_command(one, [other]));
+        let new_link =
+            (!self.initial_links(subject).contains(&ends)).then(|| link_command(one, [other]));
         let scope = Scope::Link(LinkRef {
             both_ways: true,
             ..link_ref(ends)

@@ -70,6 +70,9 @@ impl Preset {
             (Self::None, _) => &[],
             (Self::Usual, None) => &[Loss, Duplicate, Reorder, Partition, Freeze, Restart],
             (Self::Usual, Some(Question::Members)) => &[Loss, Duplicate, Reorder, Crash, Join],
+            (Self::Usual, Some(Question::Leader)) => {
+                &[Loss, Duplicate, Reorder, Partition, Freeze, Crash, Join]
+            }
             // No restarts, because a script has no disk for its requests.
             (Self::Usual, Some(_)) => &[Loss, Duplicate, Reorder, Partition, Freeze],
             // Without crash, join and lag: users' tests rely on what `all` has meant in the first releases.
@@ -144,6 +147,25 @@ impl Faults {
             preset: Preset::None,
             kind_bits: kinds.fold(self.kind_bits, |bits, fault| bits | fault.bit()),
         }
+    }
+
+    /// Returns the set of all kinds, whatever the question.
+    pub(crate) fn every_kind() -> Self {
+        Self::parse(&Self::NAMES.join(",")).expect("BUG: these are the names")
+    }
+
+    /// Returns the sentence that names the kinds that it lacks, if there are any.
+    pub(crate) fn untried_sentence(self) -> Option<String> {
+        let names = self.untried();
+        (!names.is_empty()).then(|| format!("Not tried: {}.", joined(&names, "and")))
+    }
+
+    /// Returns the names of the kinds that it lacks.
+    pub(crate) fn untried(self) -> Vec<&'static str> {
+        Self::NAMES
+            .into_iter()
+            .filter(|name| !self.has(name))
+            .collect()
     }
 
     /// Returns whether it has the kind with that name.

@@ -4,13 +4,14 @@
 
 use super::case::{
     COMPLETE_TOPOLOGY_INDEX, Case, CaseAction, Interception, LINE_TOPOLOGY_INDEX, MessageFault,
-    NodeIndex, TITLES, TOPOLOGIES, TimedAction, join_count,
+    NodeIndex, TITLES, TOPOLOGIES, TimedAction, join_count, node_id,
 };
 use super::fairness::HOPS_MAX;
 use super::faults::{FaultKind, Faults};
-use super::subject::Subject;
+use super::subject::{Patience, Subject};
+use super::trial::Trial;
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::protocol::Question;
+use crate::protocol::{Answer, Question};
 use crate::scenario::file::SEED;
 use crate::topology::Topology;
 
@@ -24,6 +25,8 @@ const ACTIONS_PER_FAULT_KIND_MAX: u64 = 200;
 const REQUESTS_MAX: u64 = 40;
 /// The most nodes of a room in which everyone is everyone's peer.
 const COMPLETE_NODES_MAX: NodeIndex = 7;
+/// The rounds after which a leader crashes: during an election, just after one, or long after.
+const ROUNDS_BETWEEN_LEADER_CRASHES: [u64; 4] = [3, 8, 20, 40];
 
 /// A sequence of random draws.
 #[derive(Clone, Debug)]
@@ -74,7 +77,10 @@ impl Draws {
 
     /// Returns the index of a topology in which no two of so many nodes are too far apart, and messages not too many.
     pub(super) fn topology_index(&mut self, subject: &Subject, node_count: NodeIndex) -> usize {
-        if subject.has_members_question() {
+        if subject.kept_topology.is_some() {
+            return 0;
+        }
+        if subject.has_question_about_nodes() {
             // Up to three nodes all know all anyway.
             return if node_count > 3 {
                 COMPLETE_TOPOLOGY_INDEX
@@ -148,7 +154,8 @@ pub(super) fn random_case(
     // have too few hops left.
     let is_longer_than_ttl = faults.contains(&FaultKind::Lag)
         && node_count > HOPS_MAX + 1
-        && !subject.has_members_question()
+        && !subject.has_question_about_nodes()
+        && subject.kept_topology.is_none()
         && draws.one_in(2);
     if is_longer_than_ttl {
         (case.node_count, case.topology_index) = (HOPS_MAX + 2, LINE_TOPOLOGY_INDEX);
@@ -164,6 +171,9 @@ pub(super) fn random_case(
         }
     }
     builder.add_all_inputs();
+    if subject.question == Some(Question::Leader) && faults.contains(&FaultKind::Crash) {
+        builder.add_leader_crashes();
+    }
     builder.finish()
 }
 
@@ -183,7 +193,11 @@ impl<'a> CaseBuilder<'a> {
     pub(super) fn new(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
         let node_count = case.node_count;
         // A script may also write to a node that it has only heard of.
-        let links = if subject.may_write_to_any_node || node_count <= 5 && draws.one_in(8) {
+        let initial_links = case.initial_links(subject);
+        let links = if subject.may_write_to_any_node
+            || initial_links.is_empty()
+            || node_count <= 5 && draws.one_in(8)
+        {
             let others = |a| {
                 (0..node_count)
                     .filter(move |b| a != *b)
@@ -191,7 +205,7 @@ impl<'a> CaseBuilder<'a> {
             };
             (0..node_count).flat_map(others).collect()
         } else {
-            case.initial_links()
+            initial_links
         };
         Self {
             focus_node: draws.between(1, node_count.into()) as NodeIndex - 1,
@@ -377,7 +391,7 @@ impl<'a> CaseBuilder<'a> {
         let mut unreached: Vec<NodeIndex> = (0..self.case.node_count)
             .filter(|other| *other != node && !is_killed(other))
             .collect();
-        let survivors_min = if self.subject.has_members_question() {
+        let survivors_min = if self.subject.has_question_about_nodes() {
             1
         } else {
             2
@@ -385,13 +399,39 @@ impl<'a> CaseBuilder<'a> {
         if unreached.len() < survivors_min {
             return;
         }
-        let (links, mut frontier) = (self.case.initial_links(), vec![unreached.remove(0)]);
+        let (links, mut frontier) = (
+            self.case.initial_links(self.subject),
+            vec![unreached.remove(0)],
+        );
         while let Some(reached) = frontier.pop() {
             frontier.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
         }
         if unreached.is_empty() {
             self.add(at_ms, CaseAction::Kill(node));
         }
+    }
+
+    /// Adds crashes one after the other, each of the node that leads at its time.
+    fn add_leader_crashes(&mut self) {
+        let mut at_ms = 0;
+        for _ in 0..self.draws.pick(&[0, 1, 1, 2, 3]) {
+            at_ms += self.draws.pick(&ROUNDS_BETWEEN_LEADER_CRASHES) * self.round_ms;
+            let Some(leader) = self.leader_at(at_ms) else {
+                continue;
+            };
+            at_ms += self.pick_span_ms(self.round_ms);
+            self.try_add_crash(at_ms, leader);
+        }
+    }
+
+    /// Runs the case up to a time, or to its verdict. Returns the running node that most name then, unless that has joined.
+    fn leader_at(&mut self, at_ms: u64) -> Option<NodeIndex> {
+        self.case.sort_actions();
+        let mut trial = Trial::new(self.subject, self.case.plan(self.subject), Patience::Full);
+        while trial.room.now().as_micros() < at_ms * 1_000 && trial.advance().is_none() {}
+
+        let leader = trial.room.poll(Question::Leader).truth?;
+        (0..self.case.node_count).find(|node| leader == Answer::Leader(node_id(*node).port()))
     }
 
     fn try_add_join(&mut self, at_ms: u64, peer: NodeIndex) {

@@ -36,7 +36,7 @@ impl Vacuity {
         match self {
             Self::NoCriterion => {
                 "The script has no books, no question and no invariant to be judged by. Name its question, as in \
-                 const QUESTION = \"members\"; (or \"set\", \"sum\", \"same\"), and write fn answer()."
+                 const QUESTION = \"members\"; (or another, like \"sum\"), and write fn answer()."
             }
             Self::NoMessages => {
                 "No node has sent any message, so passing says nothing. Let the nodes talk, and name what they have to find \

@@ -4,6 +4,7 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
+use super::case::TOPOLOGIES;
 use super::report::Criterion;
 use super::source::ScriptSource;
 use crate::base::rng::Seed;
@@ -17,12 +18,13 @@ use crate::scenario::room::Room;
 use crate::scenario::scheduled_run::ScenarioAction;
 use crate::settings::{GOSSIP, PEERS, REPICK, period};
 use crate::simulation::{Ran, Simulation};
+use crate::topology::Topology;
 
 /// The most nodes of a room in any search.
 pub(crate) const NODES_MAX: u32 = 64;
 /// The nodes of the largest room, unless the scenario has more.
 const DEFAULT_NODES_MAX: u32 = 24;
-/// The same for the question who is alive, where all nodes know all.
+/// The same for the questions who is alive and who leads, where all nodes know all.
 const DEFAULT_NODES_MAX_FOR_MEMBERSHIP: u32 = 10;
 
 /// A protocol falls silent if a room without faults sends its last message within so many rounds, each stretched to at least a second.
@@ -96,6 +98,10 @@ pub(crate) struct Subject {
     pub(super) has_unused_commands: bool,
     /// Whether one of them turns the rounds off.
     pub(super) has_ignored_gossip_off: bool,
+    /// The last topology that the scenario sets.
+    pub(super) scenario_topology: Option<Topology>,
+    /// The topology of all rooms, if the user has chosen to keep that.
+    pub(super) kept_topology: Option<Topology>,
 }
 
 impl fmt::Debug for Subject {
@@ -122,6 +128,16 @@ impl Subject {
         self.question == Some(Question::Members)
     }
 
+    /// Returns whether the truth follows crashes and newcomers. Then all nodes know all, and are watched for longer.
+    pub(super) fn has_question_about_nodes(&self) -> bool {
+        self.question.is_some_and(Question::is_about_nodes)
+    }
+
+    /// Returns the topology of a case with that index of [`TOPOLOGIES`].
+    pub(super) fn topology(&self, index: usize) -> Topology {
+        self.kept_topology.unwrap_or(TOPOLOGIES[index])
+    }
+
     /// Adopts the protocol and the first settings of a scenario, or refuses a protocol that cannot be searched.
     /// Nodes add no peers, unless the scenario says how many they have.
     pub(super) fn adopt_scenario(&mut self, file: &ScenarioFile) -> Result<(), String> {
@@ -144,7 +160,7 @@ impl Subject {
         let sets_peers = |command: &_| matches!(command, &Command::Set(Setting::Number(PEERS, _)));
         if choice.learns_peers()
             && !self.setup_commands.iter().any(sets_peers)
-            && !self.has_members_question()
+            && !self.has_question_about_nodes()
         {
             self.peer_limit_command_index = Some(self.setup_commands.len());
             self.setup_commands
@@ -156,7 +172,7 @@ impl Subject {
             .map_or(protocol.name, |script| script.name())
             .to_owned();
         self.round_ms = (simulation.round().as_micros() / 1_000).max(1);
-        let default_max = if self.has_members_question() {
+        let default_max = if self.has_question_about_nodes() {
             DEFAULT_NODES_MAX_FOR_MEMBERSHIP
         } else {
             DEFAULT_NODES_MAX
@@ -167,7 +183,7 @@ impl Subject {
 
     /// Runs a few rooms without faults, to learn whether the protocol falls silent. A failure detector cannot.
     pub(super) fn probe_for_silence(&mut self) {
-        if self.has_members_question() || self.patience != Patience::Full {
+        if self.has_question_about_nodes() || self.patience != Patience::Full {
             return;
         }
         // A panic shows again in the first run.
@@ -195,6 +211,10 @@ impl Subject {
             let is_at_start =
                 !has_time_passed && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
             let is_gossip_off = *command == Command::Set(Setting::Number(GOSSIP, period(None)));
+            if let Command::Set(Setting::Topology(topology)) = *command {
+                self.scenario_topology = Some(topology);
+                continue;
+            }
             let is_used = match *command {
                 Command::Protocol(_) | Command::Script { .. } => true,
                 // Without rounds nobody tells its first favourite.
@@ -221,7 +241,7 @@ impl Subject {
 
     fn adopt_script(&mut self, script: &Program) {
         (self.question, self.takes_requests) = (script.question(), script.takes_requests());
-        let criterion = if self.takes_requests || self.has_members_question() {
+        let criterion = if self.takes_requests || self.has_question_about_nodes() {
             Criterion::Question
         } else if self.question.is_some() {
             Criterion::QuestionWithoutRequests

@@ -202,9 +202,9 @@ impl Trial {
         self.command_acceptances[index]
     }
 
-    /// Returns whether the search has made this run for the question who is alive.
+    /// Returns whether the search has made this run for a question about nodes.
     fn is_random_membership_run(&self) -> bool {
-        self.plan.is_random && self.subject.has_members_question()
+        self.plan.is_random && self.subject.has_question_about_nodes()
     }
 
     fn span_of_rounds(&self, rounds: u64) -> Span {

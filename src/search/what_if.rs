@@ -60,10 +60,10 @@ impl<'a> WhatIf<'a> {
         let Some(script) = before.room.script().filter(|_| self.work_left.get() > 0) else {
             return false;
         };
-        // A list of members is wrong or right only after its timeouts.
+        // A list of members or a leader is wrong or right only after its timeouts.
         let goal_at = self
             .subject
-            .has_members_question()
+            .has_question_about_nodes()
             .then(|| self.replay.room.now());
         let finish = |fork: &mut Replay| self.run_and_check_goal(fork, goal_at, is_goal_reached);
         let run = |fork: &mut Replay| fork.advance() && finish(fork);

@@ -18,7 +18,7 @@ use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Wanted {
     Favourite(News),
-    /// A value of a set.
+    /// A value of a set, or a maximum.
     Value(i64),
     /// A node that runs.
     Member(NodeId),
@@ -39,6 +39,8 @@ impl Wanted {
                 .copied()
                 .map(Self::Value)
                 .find(|wanted| wanted.is_in(other))?,
+            (_, _, Some(Flaw::NotHighest { expected })) => Self::Value(*expected),
+            (Answer::Leader(_), Answer::Leader(Some(_)), Some(_)) => Self::Answer(other.clone()),
             (Answer::Sum(sum), ..) => Self::SumAbove(*sum),
             (Answer::Any(_), ..) => Self::Answer(other.clone()),
             _ => return None,
@@ -46,7 +48,7 @@ impl Wanted {
         (wanted.is_in(other) && !wanted.is_in(lacking)).then_some(wanted)
     }
 
-    /// Returns the first item that a set or a list of members is wrong about.
+    /// Returns the first item that an answer is wrong about, if it has items.
     pub(super) fn from_flaw(flaw: &Flaw) -> Option<Self> {
         match flaw {
             Flaw::Members { missing, extra } => {
@@ -54,6 +56,8 @@ impl Wanted {
                 death.or(missing.first().copied().map(Self::Member))
             }
             Flaw::Missing(values) => values.first().copied().map(Self::Value),
+            Flaw::NotHighest { expected } => Some(Self::Value(*expected)),
+            Flaw::LeaderDown(node) => Some(Self::Death(*node)),
             _ => None,
         }
     }
@@ -63,6 +67,8 @@ impl Wanted {
             |ports: &[u16], node: &NodeId| node.port().is_some_and(|port| ports.contains(&port));
         match (self, answer) {
             (Self::Value(value), Answer::Values(values)) => values.contains(value),
+            (Self::Value(value), Answer::Max(max)) => max == value,
+            (Self::Death(node), Answer::Leader(port)) => *port != node.port(),
             (Self::Member(node), Answer::Ports(ports)) => lists(ports, node),
             (Self::Death(node), Answer::Ports(ports)) => !lists(ports, node),
             (Self::SumAbove(low), Answer::Sum(sum)) => sum > low,
@@ -167,6 +173,7 @@ impl<'a> Witness<'a> {
             (Wanted::Answer(Answer::Any(held)), Some(Answer::Any(own))) => {
                 first_difference(held, &own)
             }
+            (Wanted::Answer(Answer::Leader(port)), _) => port.map(|port| port.to_string()),
             (Wanted::SumAbove(_), _) => {
                 let [held, own] = [witness.holder, witness.lacking_node]
                     .map(|node| replay.state_before(node, step_index));

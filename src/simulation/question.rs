@@ -27,7 +27,7 @@ pub(crate) struct Reply {
     pub is_right: bool,
 }
 
-/// The answers of all nodes that are not dead, in order of creation. A script for members is not asked at frozen nodes.
+/// The answers of all nodes that are not dead, in order of creation. A script for members or a leader is not asked at frozen nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Poll {
     pub question: Question,
@@ -55,6 +55,15 @@ impl Poll {
     /// Returns their share, 0 to 1; `None` if nobody runs.
     pub(crate) fn share(&self) -> Option<f64> {
         (!self.replies.is_empty()).then(|| self.right() as f64 / self.replies.len() as f64)
+    }
+
+    /// Returns whether several nodes guess, all within 1% of each other, and none is right.
+    pub(crate) fn is_false_agreement(&self) -> bool {
+        let is_narrow = |[low, high]: [f64; 2]| Answer::Guess(low).is_right(&Answer::Guess(high));
+        self.question == Question::Average
+            && self.replies.len() > 1
+            && self.right() == 0
+            && self.range().is_some_and(is_narrow)
     }
 
     /// Returns the lowest and the highest answer, if the answers have numbers.
@@ -155,7 +164,9 @@ impl Simulation {
 
     /// Asks every node that is not dead.
     pub(crate) fn poll(&self, question: Question) -> Poll {
-        if Question::OF_SCRIPTS.contains(&question) {
+        // Built-in protocols have an average too.
+        let is_built_in = question == Question::Average && self.script_question().is_none();
+        if Question::OF_SCRIPTS.contains(&question) && !is_built_in {
             return self.poll_script(question, self.now());
         }
         let truth = question.has_one_answer().then(|| self.truth()).flatten();

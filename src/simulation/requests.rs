@@ -1,6 +1,7 @@
 //! The requests that nodes get, and which of them the room still owes after a node has died.
 //!
 //! A request is owed while the node that took it lives. When that node dies, what a survivor's answer has stays owed. The rest may be lost.
+//! An average has no such rest: it is that of the living nodes.
 
 use std::rc::Rc;
 
@@ -18,6 +19,9 @@ use crate::protocol::{Answer, Question};
 const REQUESTS_MAX: usize = 10_000;
 /// The highest value that the room picks for a sum.
 const SUMMAND_MAX: u64 = 9;
+
+/// The same for a maximum or an average.
+const MEASUREMENT_MAX: u64 = 99;
 
 /// A request that `on_request` has taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,6 +118,11 @@ impl Simulation {
     pub(crate) fn next_request_value(&self) -> u32 {
         match self.script_question() {
             Some(Question::Sum) => (1 + mix(self.requests.count() as u64 + 1) % SUMMAND_MAX) as u32,
+            // In no order, so that the latest is seldom the highest, and others with each seed.
+            Some(Question::Max | Question::Average) => {
+                (1 + mix(mix(self.seed().0) ^ self.requests.count() as u64) % MEASUREMENT_MAX)
+                    as u32
+            }
             _ => self.requests.new_value(),
         }
     }
@@ -122,7 +131,9 @@ impl Simulation {
     pub(crate) fn check_takes_requests(&self) -> Result<Question, Refusal> {
         match self.script_question().zip(self.script.as_ref()) {
             Some((question, script)) if script.takes_requests() => Ok(question),
-            Some((Question::Members, _)) => Err("the question \"members\" has no requests; kill a node, or create one".to_owned()),
+            Some((question, _)) if question.is_about_nodes() => {
+                Err(format!("the question \"{}\" has no requests; kill a node, or create one", question.name()))
+            }
             Some(_) => Err("the script takes no requests; write fn on_request(request)".to_owned()),
             None if let Some(slip) = self.script.as_ref().and_then(|script| script.question_slip()) => {
                 Err(format!("requests need a question: {}", slip.text_with_script_place()))
@@ -247,10 +258,19 @@ impl Requests {
             return self.values.clone();
         }
         let is_known = |value: &i64| {
-            let has_it = |answer: &Answer| matches!(answer, Answer::Values(values) if values.binary_search(value).is_ok());
+            let has_it = |answer: &Answer| match answer {
+                Answer::Values(values) => values.binary_search(value).is_ok(),
+                _ => *answer == Answer::Max(*value),
+            };
             self.owed_values.binary_search(value).is_ok() || answers.iter().any(has_it)
         };
         self.values.iter().copied().filter(is_known).collect()
+    }
+
+    /// Returns the sum of those whose nodes have not died since.
+    pub(super) fn sum_of_living(&self) -> i64 {
+        let living = self.taken.iter().filter(|request| !request.is_orphan);
+        living.map(|request| i64::from(request.value)).sum()
     }
 
     /// Returns the sum that all nodes should have: the one that is owed, or the highest answer that is not too high.

@@ -113,6 +113,8 @@ pub struct TestRoom {
     is_specific_to_exercise: bool,
     /// The most messages that all nodes together may send in a round.
     messages_per_round_max: Option<u64>,
+    /// The most bytes that all nodes together may send.
+    bytes_max: Option<u64>,
     /// Whether messages may go only to peers.
     is_peers_only: bool,
     /// Whether a node fails when it drops a running node from its answer about the members.

@@ -141,7 +141,7 @@ pub(super) struct ExerciseArguments {
     /// Judge a protocol by the exercise's rooms alone, without its checks and its rules of forwarding
     #[arg(long)]
     pub(super) rooms: bool,
-    /// Judge a protocol by a challenge (counter, broadcast, alive), or by the file of your own exercise
+    /// Judge a protocol by a challenge (counter, broadcast, alive, mean), or by the file of your own exercise
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) exercise: Option<String>,
 }
@@ -159,7 +159,7 @@ Examples:
   watercooler run submissions/ada.rhai    every check of one submission"
 )]
 pub(super) struct GradeArguments {
-    /// Folders with submissions, or single files
+    /// Folders or zip archives with submissions, or single files
     #[arg(value_name = "FOLDER", required = true)]
     pub(super) folders: Vec<PathBuf>,
     #[command(flatten)]
@@ -332,9 +332,12 @@ pub(super) struct FindBugArguments {
     /// The most runs
     #[arg(long, value_name = "NUMBER", default_value_t = DEFAULT_RUNS, value_parser = runs)]
     pub(super) runs: u64,
-    /// The nodes of the largest room [default: 24, 10 for "members", or as many as the scenario has]
+    /// The nodes of the largest room [default: 24, 10 for "members" and "leader", or as many as the scenario has]
     #[arg(long, value_name = "NUMBER", value_parser = room_size)]
     pub(super) nodes: Option<u32>,
+    /// Give every room the scenario's set topology, instead of trying several
+    #[arg(long)]
+    pub(super) keep_topology: bool,
     /// The seed from which the rooms are drawn
     #[arg(long, value_name = "NUMBER", default_value = "1", value_parser = seed)]
     pub(super) seed: Seed,

@@ -34,7 +34,18 @@ pub(super) fn find_bug(
     if let Some(time) = arguments.within {
         search = search.with_time_limit(time);
     }
+    if arguments.keep_topology {
+        let refusal =
+            "it has no topology to keep; give a scenario with a line like set topology ring";
+        search = search
+            .with_kept_topology()
+            .ok_or_else(|| of_source(refusal.to_owned()))?;
+    }
     if let Some(note) = search.unused_commands_note() {
+        say(program, &of_source(note.to_owned()));
+    }
+    if search.ignores_topology() {
+        let note = "its set topology is not kept, so that several are tried; to keep it, add --keep-topology";
         say(program, &of_source(note.to_owned()));
     }
     let runs = arguments.part.shard.of(search.run_count());
@@ -60,6 +71,17 @@ pub(super) fn find_bug(
             (true, name) => format!("No bug found in {}", printable(name)),
         };
         print(&format!("{result}.\n{}\n", search.tried));
+        if let Some(untried) = search
+            .faults()
+            .untried_sentence()
+            .filter(|_| search.tried.is_conclusive())
+        {
+            // Without a question, `all` lacks some.
+            let all = search
+                .question()
+                .map_or(Faults::every_kind().to_string(), |_| "all".to_owned());
+            print(&format!("{untried} To try them too, give --faults {all}\n"));
+        }
     }
     if search.bug.is_none() && !search.tried.is_conclusive() {
         return Err(of_source(why_cannot_tell(&search.tried)));
@@ -163,6 +185,7 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
         "link": bug.map(|bug| &bug.link),
         "explanation": bug.map(Bug::explanation),
         "line": bug.and_then(|bug| bug.line),
+        "untried_faults": search.faults().untried(),
         "tried": {
             "unjudged_runs": tried.unclear + tried.limited,
             "nodes_max": tried.nodes,

@@ -1,7 +1,9 @@
 //! Why a node lacks the right answer to the question of its script. The log cannot look into a script's packets, so it shows only whether
 //! they arrive.
 
-use super::{Cause, Forgetting, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago};
+use super::{
+    Cause, Forgetting, Imbalance, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago,
+};
 use crate::base::time::SimTime;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
@@ -18,9 +20,38 @@ pub(super) fn examine(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> 
         Some(Status::Dead) | None => return (Cause::Dead, Outlook::Stopped),
     }
     let forgotten = own_requests(run, wrong).map(|what| open(Cause::Forgotten(what)));
+    let sources = running_sources(run, wrong, since);
+    let is_unbalanced = matches!(
+        wrong.flaw,
+        Flaw::Inexact {
+            is_shared: true,
+            ..
+        }
+    ) && run.network().tally().sent > 0;
+
     forgotten
-        .or_else(|| block(run, wrong, since))
-        .unwrap_or_else(|| open(by_log(run, wrong, since)))
+        .or_else(|| block(run, wrong, &sources))
+        .unwrap_or_else(|| match by_log(run, wrong, since) {
+            _ if is_unbalanced => open(Cause::Unbalanced(imbalance(run))),
+            Cause::CannotTell(None) if !sources.is_empty() => open(Cause::UpToScript),
+            cause => open(cause),
+        })
+}
+
+/// Returns the first thing in a run that can have shifted the sum of all shares.
+fn imbalance(run: &Simulation) -> Imbalance {
+    let tally = run.network().tally();
+    let lost = tally.lost + tally.dropped + tally.cut;
+    let has_orphans = run.requests().taken().iter().any(|it| it.is_orphan);
+    if has_orphans || run.members().values().any(|it| it.status == Status::Dead) {
+        Imbalance::Death
+    } else if lost > 0 {
+        Imbalance::Loss(lost)
+    } else if tally.duplicated > 0 {
+        Imbalance::Duplicates(tally.duplicated)
+    } else {
+        Imbalance::Nothing
+    }
 }
 
 /// Returns the requests that a node has taken itself, if its answer lacks them.
@@ -35,21 +66,29 @@ fn own_requests(run: &Simulation, wrong: &WrongAnswer) -> Option<Forgetting> {
         (Flaw::TooLow { .. }, Some(Answer::Sum(answer))) => Some(values.sum())
             .filter(|sum| sum > answer)
             .map(Forgetting::Requests),
+        (Flaw::Inexact { expected, .. }, Some(Answer::Guess(guess)))
+            if run.members().len() == 1 && guess < expected =>
+        {
+            Some(Forgetting::Requests(values.sum()))
+        }
+        (Flaw::NotHighest { expected }, _) => {
+            values.find(|it| it == expected).map(Forgetting::Request)
+        }
         _ => None,
     }
 }
 
-/// Returns what is in the way from the running nodes that know better, if it blocks them all.
-fn block(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> Option<(Cause, Outlook)> {
+/// Returns the indices of the other running nodes that know better.
+fn running_sources(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> Vec<usize> {
     let sources: Vec<NodeId> = match &wrong.flaw {
         Flaw::Members { missing, .. } => missing.clone(),
         Flaw::Differs { other, .. } => vec![*other],
         _ => {
-            let taken = run.requests().taken().iter();
-            taken
-                .filter(|it| it.at >= since)
-                .map(|it| it.node)
-                .collect()
+            let requests = run.requests().taken().iter().filter(|it| it.at >= since);
+            // A node that is right can tell it as well as the one that took the request.
+            let replies = run.poll(run.news_question()).replies.into_iter();
+            let right = replies.filter(|it| it.is_right).map(|it| it.node);
+            requests.map(|it| it.node).chain(right).collect()
         }
     };
     let is_up = |id| {
@@ -60,12 +99,17 @@ fn block(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> Option<(Cause
     let others = sources
         .into_iter()
         .filter(|id| *id != wrong.node && is_up(*id));
-    let running: Vec<usize> = others.filter_map(|id| run.members().place(id)).collect();
+    others.filter_map(|id| run.members().place(id)).collect()
+}
+
+/// Returns what is in the way from these sources, if it blocks them all.
+fn block(run: &Simulation, wrong: &WrongAnswer, sources: &[usize]) -> Option<(Cause, Outlook)> {
     let at = run
         .members()
         .place(wrong.node)
-        .filter(|_| !running.is_empty())?;
-    let cause = blocks::causes(run, &Tellers::these(run, running), &[at]).swap_remove(at)?;
+        .filter(|_| !sources.is_empty())?;
+    let cause =
+        blocks::causes(run, &Tellers::these(run, sources.to_vec()), &[at]).swap_remove(at)?;
     Some((cause, Outlook::Stopped))
 }
 

@@ -45,14 +45,16 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
         return None;
     }
 
-    // A right node has all there is of a set or a sum, so any of them will do.
+    // A right node has all there is of a set, a sum or a maximum, so any of them will do.
     let [right, wrong] = [true, false].map(|is_right| {
         let replies = poll.replies.iter().filter(|it| it.is_right == is_right);
         Vec::from_iter(replies.map(|it| it.node))
     });
     let obstacles = if !right.is_empty()
-        && matches!(question, Question::Set | Question::Sum | Question::Value)
-    {
+        && matches!(
+            question,
+            Question::Set | Question::Sum | Question::Max | Question::Value
+        ) {
         between(run, &right, &wrong)
     } else {
         smallest_side(run, &poll)
@@ -149,6 +151,7 @@ fn may_lack_news_of(reply: &Reply, source: &Reply) -> bool {
         (Some(Answer::Values(own)), Some(Answer::Values(held))) => {
             held.iter().any(|it| own.binary_search(it).is_err())
         }
+        (Some(Answer::Max(own)), Some(Answer::Max(held))) => own < held,
         // Equal sums may consist of different requests.
         (own, held) => own != held || !reply.is_right,
     }

@@ -63,7 +63,12 @@ impl Finding {
                 let is_lossy = run.network().links.ways(from, to).0 != Loss::NONE;
                 is_lossy.then(|| Remedy::Remove(Barrier::Loss(run.lossy_links(from, to))))
             }
-            Cause::OnItsWay | Cause::Refused { .. } | Cause::SameId | Cause::Silent { .. } => None,
+            Cause::OnItsWay
+            | Cause::Refused { .. }
+            | Cause::SameId
+            | Cause::Silent { .. }
+            | Cause::Unbalanced(_)
+            | Cause::UpToScript => None,
             Cause::Outranked(origin) => wake(run, &[*origin]).or_else(|| renew(run, *origin)),
             Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.

@@ -73,12 +73,19 @@ pub(super) fn unanswered(
 
     let hops = Ways::present(run).distances(&tellers.only_when_asked());
     let is_reached = |node: NodeId| members.place(node).is_some_and(|at| hops[at].is_some());
-    let dead_end = dead_ends
+    let borders = dead_ends
         .into_iter()
-        .find(|it| !is_reached(it.from) && is_reached(it.to));
-    for &at in nodes.iter().filter(|at| hops[**at].is_none()) {
-        causes[at] = dead_end.map(Cause::Unanswered);
+        .filter(|it| !is_reached(it.from) && is_reached(it.to));
+    // A dead end explains the nodes behind it, up to the next.
+    let mut unexplained = Vec::from_iter(nodes.iter().copied().filter(|at| hops[*at].is_none()));
+    for dead_end in borders {
+        let asker = Tellers::these(run, Vec::from_iter(members.place(dead_end.from)));
+        let behind = Ways::present(run).distances(&asker.only_when_asked());
+        for at in unexplained.extract_if(.., |at| behind[*at].is_some()) {
+            causes[at] = Some(Cause::Unanswered(dead_end));
+        }
     }
+
     causes
 }
 

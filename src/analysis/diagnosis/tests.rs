@@ -414,6 +414,27 @@ fn obstacle(run: &Simulation) -> Option<String> {
 }
 
 #[test]
+fn a_cut_before_a_node_that_is_right_is_not_blamed_for_those_behind_it() {
+    let tells_own = "fn on_request(request) { this.values.add(request.value); }
+        fn on_timer() { for p in this.peers { send(p, if this.port == \"8001\" { this.values } else { [] }); } }
+        fn on_message(m, from) { this.values.update(m); }";
+    let run = line_with(
+        &format!("{SET}{tells_own}"),
+        "new 4\ncut 8002 -> 8001\nrequest 8001 7\nrun 20s",
+    );
+    let poll = run.poll(run.news_question());
+    let wrong = run
+        .wrong_answer(&poll, &poll.replies[2])
+        .expect("it lacks 7");
+
+    let diagnosis = diagnose(&run, Lack::Answer(&wrong, SimTime::ZERO));
+    assert_eq!(
+        (obstacle(&run), &diagnosis.findings[0].cause),
+        (None, &Cause::UpToScript)
+    );
+}
+
+#[test]
 fn a_pull_is_stuck_behind_the_link_on_which_its_questions_end() {
     let books = "fn on_timer() { for p in this.peers { send(p, ()); } }
         fn on_message(m, from) { if m == () { send(from, this.books); } else { this.books = m + this.books; } }";

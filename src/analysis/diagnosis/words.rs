@@ -1,6 +1,6 @@
 //! The words for a cause, which are the same wherever it is told.
 
-use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Outlook, Silence};
+use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, Outlook, Silence};
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::time::tenths;
 use crate::message::NodeId;
@@ -41,6 +41,8 @@ impl Cause {
             Self::SameId => "under the same ID",
             Self::Refused { .. } => "it arrived and was refused",
             Self::Forgotten(_) => "it was known and forgotten",
+            Self::Unbalanced(_) => "all nodes agree on a wrong number",
+            Self::UpToScript => "it is up to the script",
             Self::OnItsWay => "it is still on its way",
             Self::CannotTell(_) => "the log cannot tell",
         }
@@ -216,6 +218,27 @@ impl<'a> Wording<'a> {
                 };
                 format!("{cause} by {who}{when}")
             }
+            Cause::Unbalanced(imbalance) => match *imbalance {
+                Imbalance::Death => format!(
+                    "{cause}: a node has died, and the shares of the others may still have its value"
+                ),
+                Imbalance::Loss(count) => {
+                    format!(
+                        "{cause}: {} lost, and a share that no other message carries is gone for good",
+                        plural(count, "message was", "messages were")
+                    )
+                }
+                Imbalance::Duplicates(count) => {
+                    format!(
+                        "{cause}: {} twice, and a share that is added twice is too much",
+                        plural(count, "message came", "messages came")
+                    )
+                }
+                Imbalance::Nothing => format!("{cause}, although no message was lost or doubled"),
+            },
+            Cause::UpToScript => format!(
+                "messages keep reaching {who}, and no fault blocks the way from the nodes that know better: {cause}"
+            ),
             Cause::OnItsWay => format!("{cause} to {who}"),
             Cause::CannotTell(None) => format!("{cause} why it has not reached {who}"),
             Cause::CannotTell(Some(at)) if finding.outlook == Outlook::Never => format!(

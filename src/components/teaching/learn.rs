@@ -101,7 +101,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             { for Purpose::ALL.map(|purpose| protocol_gallery(dispatch, purpose)) }
             <h3>{ "Real failures" }{ done_label(FAILURE_LESSONS) }</h3>
             { failure_gallery(dispatch, finished_slugs) }
-            <h3>{ "Writing" }<small>{ " an exercise, then three challenges" }</small></h3>
+            <h3>{ "Writing" }<small>{ " an exercise, then four challenges" }</small></h3>
             <ul class="gallery">
                 { exercise_tile(dispatch, finished_slugs) }
                 { challenge_tiles(dispatch, finished_slugs) }

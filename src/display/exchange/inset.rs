@@ -57,7 +57,7 @@ impl Inset {
         match run.news_question() {
             _ if exchange.acts[0].tables.is_some() => tables(exchange, run, &owner),
             _ if exchange.acts[0].layer == Layer::Membership => None,
-            Question::Average => Some(Self::Guesses),
+            Question::Average if run.script_question().is_none() => Some(Self::Guesses),
             _ => sets(run, &owner),
         }
     }

@@ -1,6 +1,6 @@
 //! The question of a script in words: what is wrong with an answer, the caption, and the answer on a card.
 
-use super::{AnswerView, NAMED_MAX, Phrase, Verdict, in_words};
+use super::{AnswerView, NAMED_MAX, Phrase, Verdict, error, in_words};
 use crate::base::english::{counted, listed, plural, whole};
 use crate::base::text::printable;
 use crate::message::NodeId;
@@ -100,6 +100,31 @@ fn values(values: &[i64]) -> String {
     }
 }
 
+/// Returns a number with four significant digits, which show an error of 1%, and without zeros after them.
+pub(super) fn four_digits(number: f64) -> String {
+    let rounded: f64 = format!("{number:.3e}").parse().unwrap_or(number);
+    if rounded == 0.0 || (1e-4..1e9).contains(&rounded.abs()) {
+        rounded.to_string()
+    } else {
+        format!("{rounded:e}")
+    }
+}
+
+/// Returns whether the room has a script whose truth is made of requests.
+pub(super) fn needs_requests(run: &Simulation) -> bool {
+    run.script_question()
+        .is_some_and(|question| question.has_truth() && !question.is_about_nodes())
+}
+
+/// Returns why a node that an answer names does not belong there: `still lists ada, who is dead`.
+fn absent(run: &Simulation, verb: &str, node: NodeId, name: &str) -> String {
+    match run.members().get(node).map(|member| member.status) {
+        Some(Status::Frozen) => format!("still {verb} {name}, who is frozen"),
+        None if !run.directory().has_left(node) => format!("{verb} {name}, where no node runs"),
+        _ => format!("still {verb} {name}, who is dead"),
+    }
+}
+
 /// Returns what is wrong with a node's answer, without a capital and a full stop: `ada lacks the values 3 and 4`.
 pub(crate) fn describe(run: &Simulation, wrong: &WrongAnswer) -> String {
     describe_with(run, wrong, &|node| label(run, node))
@@ -111,23 +136,17 @@ pub(crate) fn describe_with(
     wrong: &WrongAnswer,
     name: &dyn Fn(NodeId) -> String,
 ) -> String {
-    let said = wrong
-        .answer
-        .as_ref()
-        .map(|answer| in_words(run, answer))
-        .unwrap_or_default();
+    let words = |answer: &Answer| match answer {
+        Answer::Leader(Some(port)) => name(run.directory().at_port(*port)),
+        _ => in_words(run, answer),
+    };
+    let said = wrong.answer.as_ref().map(words).unwrap_or_default();
     let what = match &wrong.flaw {
         Flaw::NoAnswer => "has no answer yet".to_owned(),
         Flaw::Members { missing, extra } => match (&missing[..], &extra[..]) {
             ([_], []) => format!("does not list {}, who is alive", nodes(name, missing)),
             (_, []) => format!("does not list {}, who are alive", nodes(name, missing)),
-            (_, [one]) => match run.members().get(*one).map(|member| member.status) {
-                Some(Status::Frozen) => format!("still lists {}, who is frozen", name(*one)),
-                None if !run.directory().has_left(*one) => {
-                    format!("lists {}, where no node runs", name(*one))
-                }
-                _ => format!("still lists {}, who is dead", name(*one)),
-            },
+            (_, [one]) => absent(run, "lists", *one, &name(*one)),
             _ => format!("still lists {}, who do not run", nodes(name, extra)),
         },
         Flaw::Missing(missing) => format!("lacks {}", values(missing)),
@@ -136,10 +155,23 @@ pub(crate) fn describe_with(
         Flaw::TooHigh { requested } => {
             format!("answers {said}, but the requests add up to only {requested}")
         }
+        Flaw::NotHighest { expected } => {
+            format!("answers {said}, but the highest request is {expected}")
+        }
+        Flaw::Inexact { expected, .. } => format!(
+            "answers {said}, but the average is {}",
+            four_digits(*expected)
+        ),
+        Flaw::NoLeader => "names no leader".to_owned(),
+        Flaw::LeaderDown(leader) => absent(run, "names", *leader, &name(*leader)),
+        Flaw::Differs {
+            other,
+            answer: answer @ Answer::Leader(_),
+        } => format!("names {said}, but {} names {}", name(*other), words(answer)),
         Flaw::Differs { other, answer } => format!(
             "answers {said}, but {} answers {}",
             name(*other),
-            in_words(run, answer)
+            words(answer)
         ),
         Flaw::Unchanged => format!("still answers {said}, as before the first request"),
     };
@@ -164,12 +196,16 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
             "{}.",
             plural(poll.replies.len() as u64, "node runs", "nodes run")
         ),
-        Question::Set | Question::Sum if is_untried && is_waiting => {
+        _ if needs_requests(run) && is_untried && is_waiting => {
             "No request has been taken yet.".to_owned()
         }
-        Question::Set | Question::Sum if is_untried => "Nothing has been requested yet.".to_owned(),
+        _ if needs_requests(run) && is_untried => "Nothing has been requested yet.".to_owned(),
         Question::Set => format!("The set has {truth}."),
         Question::Sum => format!("The sum is {truth}."),
+        Question::Max => format!("The highest request is {truth}."),
+        Question::Average => format!("The average is {truth}."),
+        Question::Leader if poll.is_all_right() => format!("The leader is {truth}."),
+        Question::Leader => "There is no common leader.".to_owned(),
         _ if poll.is_all_right() => format!("Everyone answers {truth}."),
         _ if poll.truth.is_none() => "No node has a new answer yet.".to_owned(),
         _ => "The nodes have not agreed yet.".to_owned(),
@@ -180,11 +216,11 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
             whole(&found.mistake.to_string()),
         ),
         Judgement::Bug(wrong) => ("That is a bug.".to_owned(), whole(&describe(run, &wrong))),
-        // The state has told the sum already.
+        // The state has told the truth already.
         Judgement::Wrong(WrongAnswer {
             node,
             answer: Some(answer),
-            flaw: Flaw::TooLow { .. },
+            flaw: Flaw::TooLow { .. } | Flaw::NotHighest { .. },
             ..
         }) => (
             state,
@@ -194,13 +230,25 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
                 in_words(run, &answer)
             )),
         ),
+        Judgement::Wrong(WrongAnswer {
+            flaw: Flaw::Inexact { is_shared, .. },
+            ..
+        }) if !is_untried => {
+            let [low, high] = poll.range()?.map(four_digits);
+            let rest = if is_shared || low == high {
+                format!("Everyone answers {low}.")
+            } else {
+                format!("The answers range from {low} to {high}.")
+            };
+            (state, rest)
+        }
         Judgement::Wrong(wrong) => (state, whole(&describe(run, &wrong))),
         Judgement::AllRight if is_waiting => (state, "A request waits for its node.".to_owned()),
         Judgement::AllRight if is_untried && run.check_takes_requests().is_ok() => {
             (state, "Give a node a request.".to_owned())
         }
         Judgement::AllRight if poll.question == Question::Same => (state, String::new()),
-        Judgement::AllRight if is_untried && poll.question != Question::Members => {
+        Judgement::AllRight if is_untried && !poll.question.is_about_nodes() => {
             (state, "The script needs fn on_request(request).".to_owned())
         }
         Judgement::AllRight => (state, "Every node is right.".to_owned()),
@@ -209,7 +257,7 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
 }
 
 /// Returns in a few words how an answer is wrong.
-fn verdict(wrong: &WrongAnswer) -> String {
+fn verdict(run: &Simulation, wrong: &WrongAnswer) -> String {
     match (&wrong.flaw, &wrong.answer) {
         (Flaw::NoAnswer, _) => "no answer".to_owned(),
         (Flaw::Members { missing, extra }, _) => {
@@ -219,6 +267,7 @@ fn verdict(wrong: &WrongAnswer) -> String {
             Vec::from_iter(parts.map(|(nodes, what)| format!("{} {what}", nodes.len()))).join(", ")
         }
         (Flaw::Missing(values), _) => format!("{} missing", values.len()),
+        (Flaw::Invented(_), Some(Answer::Max(_))) => "never requested".to_owned(),
         (Flaw::Invented(values), _) => format!("{} never requested", values.len()),
         (Flaw::TooLow { expected }, Some(Answer::Sum(sum))) => {
             format!("{} too low", expected.abs_diff(*sum))
@@ -226,6 +275,12 @@ fn verdict(wrong: &WrongAnswer) -> String {
         (Flaw::TooHigh { requested }, Some(Answer::Sum(sum))) => {
             format!("{} too high", requested.abs_diff(*sum))
         }
+        (Flaw::NotHighest { .. }, _) => "not the highest".to_owned(),
+        (Flaw::Inexact { expected, .. }, Some(guess)) => {
+            error(run, guess, &Answer::Guess(*expected))
+        }
+        (Flaw::NoLeader, _) => "no leader".to_owned(),
+        (Flaw::LeaderDown(_), _) => "does not run".to_owned(),
         (Flaw::Unchanged, _) => "unchanged".to_owned(),
         _ => "differs".to_owned(),
     }
@@ -252,6 +307,9 @@ pub(super) fn answer_view(run: &Simulation, poll: &Poll, reply: &Reply) -> Answe
             Question::Members => "Thinks alive",
             Question::Set => "Its set has",
             Question::Sum => "Its sum is",
+            Question::Average => "Its average is",
+            Question::Max => "Its maximum is",
+            Question::Leader => "Its leader is",
             _ => "Answers",
         },
         value: reply
@@ -259,10 +317,10 @@ pub(super) fn answer_view(run: &Simulation, poll: &Poll, reply: &Reply) -> Answe
             .as_ref()
             .map_or("–".to_owned(), |answer| in_words(run, answer)),
         is_right: reply.is_right,
-        verdict: run
-            .wrong_answer(poll, reply)
-            .as_ref()
-            .map_or(Verdict::of(poll.question, reply).word().to_owned(), verdict),
+        verdict: run.wrong_answer(poll, reply).as_ref().map_or(
+            Verdict::of(poll.question, reply).word().to_owned(),
+            |wrong| verdict(run, wrong),
+        ),
         detail: reply
             .mistake
             .as_ref()

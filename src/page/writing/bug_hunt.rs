@@ -164,6 +164,14 @@ impl HuntView {
             .filter(|_| at == self.now && !self.is_stale)
     }
 
+    /// Returns the sentence about the faults that a search has not tried, if it has found nothing.
+    pub(crate) fn untried_faults(&self) -> Option<String> {
+        self.answer
+            .as_ref()
+            .filter(|answer| answer.ending == Ending::NoBug)?;
+        self.faults.untried_sentence()
+    }
+
     /// Returns whether no search has begun.
     pub(crate) fn is_untried(&self) -> bool {
         self.progress.is_none() && self.case.is_none() && self.answer.is_none()
@@ -198,6 +206,12 @@ impl BugHunt {
             (self.question, self.case) = (search.question(), None);
         }
         self.begin(search, subject, None);
+    }
+
+    /// Chooses every kind of fault, and starts a search.
+    pub(crate) fn search_with_all_faults(&mut self, subject: Subject) {
+        self.faults = Faults::every_kind();
+        self.search(subject);
     }
 
     /// Runs the case again with other code.

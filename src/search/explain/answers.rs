@@ -120,6 +120,10 @@ impl Explainer<'_> {
 
     /// Goes backwards from a node with a wrong answer. Returns the clause about that answer, and the cause that the log shows.
     fn narrate_witness(&mut self, wrong: WrongAnswer) -> (String, String) {
+        if matches!(wrong.flaw, Flaw::Inexact { .. }) {
+            return self.narrate_inexact_average(&wrong);
+        }
+
         let (replay, room, fields) = (self.replay, &self.replay.room, self.judged_fields());
         let witness = Witness::of_answers(replay, &wrong, &|it| fields.contains(&it));
         let wrong = room
@@ -141,6 +145,37 @@ impl Explainer<'_> {
         let lack = Lack::Answer(&wrong, self.time_of(witness.held_since));
         (
             self.wrong_answer_clause(&wrong),
+            self.cause_sentence(lack, wrong.node),
+        )
+    }
+
+    /// The same for an average, of which no node holds the missing part. It begins at the first message that is lost, if there is one.
+    fn narrate_inexact_average(&mut self, wrong: &WrongAnswer) -> (String, String) {
+        let replay = self.replay;
+        if let Some(lost) = replay.messages.values().find(|it| it.is_undelivered()) {
+            self.narrate_message(lost.flight.number, 0);
+            self.decisive_step = lost.sending_step;
+            self.narrate_giving_away(lost);
+        } else {
+            let is_copy = |number| {
+                replay
+                    .original_message(number)
+                    .is_some_and(|it| it.flight.number != number)
+            };
+            let duplicate = replay
+                .steps
+                .iter()
+                .position(|step| step.arrived_message_number.is_some_and(is_copy));
+            self.decisive_step = duplicate.unwrap_or(self.last_step_of(wrong.node));
+            self.narrate_wrong_value(
+                replay.steps[self.decisive_step].node.unwrap_or(wrong.node),
+                "",
+            );
+        }
+
+        let lack = Lack::Answer(wrong, self.time_of(replay.last_fault_step()));
+        (
+            self.wrong_answer_clause(wrong),
             self.cause_sentence(lack, wrong.node),
         )
     }

@@ -65,6 +65,21 @@ impl Explainer<'_> {
         );
     }
 
+    /// Narrates the lines with which a node has changed its answer's fields, in the step that sent a message.
+    pub(super) fn narrate_giving_away(&mut self, message: &SentMessage) {
+        let Some(facts) = self.facts else { return };
+        let mut others = facts.writes_to(message.sending_step, &self.judged_fields(), "");
+        others.extend(facts.sending(message));
+        self.narrate_trail(
+            &Trail {
+                others,
+                ..Trail::default()
+            },
+            "",
+            "",
+        );
+    }
+
     /// Narrates the lines that have led to a message too many.
     pub(super) fn narrate_why_sent(&mut self, message: &SentMessage) {
         if let Some(facts) = self.facts {

@@ -352,3 +352,64 @@ fn answer() { this.v }";
     assert_eq!(bug.title(), "The nodes never agree");
     assert!(!bug.to_string().contains("right"), "{bug}");
 }
+
+const MAXIMUM: &str = include_str!("../../../tests/scripts/maximum.rhai");
+const LEADER: &str = include_str!("../../../tests/scripts/leader.rhai");
+const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
+
+#[test]
+fn right_scripts_for_a_maximum_an_average_and_a_leader_pass_with_crashes_and_newcomers() {
+    let table = include_str!("../../../tests/scripts/mean-table.rhai");
+    for code in [MAXIMUM, table, LEADER] {
+        let search = finished_search(code, Faults::every_kind(), 25);
+        assert_eq!(search.bug.map(|bug| bug.to_string()), None);
+        assert!(
+            search.tried.is_conclusive() && search.tried.to_string().contains("crashes"),
+            "{}",
+            search.tried
+        );
+    }
+}
+
+#[test]
+fn plain_push_sum_is_right_until_a_message_takes_its_share_along() {
+    let quiet = finished_search(PUSH_SUM, Faults::parse("reorder,freeze").unwrap(), 20);
+    assert!(quiet.bug.is_none() && quiet.tried.is_conclusive());
+
+    for (fault, cause) in [("loss", "is gone for good"), ("duplicate", "added twice")] {
+        let search = finished_search(PUSH_SUM, Faults::parse(fault).unwrap(), 30);
+        let told = search.bug.expect(fault).to_string();
+        assert!(
+            told.contains("All nodes agree on a wrong number")
+                && told.contains(cause)
+                && told.contains("weight: "),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn the_search_crashes_whoever_leads() {
+    // It falls back to the first node, so only the second crash of a leader shows that it is wrong.
+    let once = replaced(
+        LEADER,
+        "    leader\n",
+        "    if this.heard.values().some(|at| now() - at >= 5000) { \"8001\" } else { leader }\n",
+    );
+    let never = replaced(LEADER, "now() - this.heard[port] < 5000 && ", "");
+    for code in [once, never] {
+        let bug = finished_search(&code, Faults::parse("crash").unwrap(), 30)
+            .bug
+            .expect(&code);
+        assert!(bug.conclusion.contains("who is dead"), "{bug}");
+    }
+
+    let search = Search::of_script(LEADER, Faults::parse("crash").unwrap(), 1, Seed(1)).unwrap();
+    let crashes_highest = |number: &u64| {
+        let case = search.case(*number);
+        case.actions
+            .iter()
+            .any(|it| it.action == case::CaseAction::Kill(case.node_count - 1))
+    };
+    assert!((50..70).filter(crashes_highest).count() >= 14);
+}

@@ -116,7 +116,9 @@ impl Trial {
             return None;
         }
         let living_count = living_nodes(&self.room).len();
-        if living_count == 0 || self.is_random_membership_run() && !is_full_mesh(&self.room) {
+        let needs_full_mesh =
+            self.is_random_membership_run() && self.subject.kept_topology.is_none();
+        if living_count == 0 || needs_full_mesh && !is_full_mesh(&self.room) {
             return Some(Verdict::Unjudged);
         }
         let do_nodes_agree = self.is_agreement_satisfied();
@@ -143,7 +145,7 @@ impl Trial {
     fn is_agreement_satisfied(&self) -> bool {
         match self.subject.question {
             None => self.subject.may_disagree || self.room.coverage().is_complete(),
-            Some(Question::Members) => self.has_been_right_for(
+            Some(Question::Members | Question::Leader) => self.has_been_right_for(
                 STEADY_ROUNDS_FOR_MEMBERSHIP * self.subject.round_stretch_factor(),
             ),
             Some(_) => self.has_been_right_for(STEADY_ROUNDS * self.subject.round_stretch_factor()),
@@ -244,7 +246,7 @@ impl Trial {
         let is_costly = self.messages_sent() - last_progress.messages_sent
             > CHEAP_WAIT_MESSAGES_MAX
             || self.room.work() > CHEAP_RUN_WORK_MAX;
-        let rounds = if self.subject.has_members_question() {
+        let rounds = if self.subject.has_question_about_nodes() {
             ROUNDS_TO_CERTAINTY_FOR_MEMBERSHIP
         } else if is_costly {
             ROUNDS_TO_CERTAINTY_IF_COSTLY

@@ -35,8 +35,12 @@ pub(crate) struct Sample {
 impl Sample {
     pub(crate) fn of(at: SimTime, poll: &Poll) -> Self {
         let replies = poll.replies.iter().take(LISTED_MAX);
-        let numbers =
-            replies.filter_map(|reply| Some((reply.node, reply.answer.as_ref()?.number()? as f32)));
+        let numbers = replies.filter_map(|reply| {
+            Some((
+                reply.node,
+                (reply.answer.as_ref()?.number()? as f32).clamp(f32::MIN, f32::MAX),
+            ))
+        });
         Self {
             at,
             right: poll.share().unwrap_or_default(),

@@ -49,6 +49,20 @@ pub(crate) enum Flaw {
     TooHigh {
         requested: i64,
     },
+    /// It is not the highest value that was requested.
+    NotHighest {
+        expected: i64,
+    },
+    /// It is more than 1% away from the average.
+    Inexact {
+        expected: f64,
+        /// All other nodes give about the same.
+        is_shared: bool,
+    },
+    /// It names no leader.
+    NoLeader,
+    /// It names this leader, who does not run.
+    LeaderDown(NodeId),
     /// Another node gives that answer, as most do.
     Differs {
         other: NodeId,
@@ -75,6 +89,15 @@ pub(crate) fn only_in<'a, T: Ord + Copy>(
         while rest.next_if(|next| *next < item).is_some() {}
         rest.peek() != Some(&item)
     })
+}
+
+/// Returns the answer that occurs most often; of several, the first.
+fn most_frequent(mut answers: Vec<Answer>) -> Option<Answer> {
+    if answers.iter().all(|answer| Some(answer) == answers.first()) {
+        return answers.pop();
+    }
+    let votes = |answer: &&Answer| answers.iter().filter(|other| other == answer).count();
+    answers.iter().rev().max_by_key(votes).cloned()
 }
 
 impl Simulation {
@@ -145,6 +168,22 @@ impl Simulation {
             (_, Some(Answer::Sum(expected))) => Flaw::TooLow {
                 expected: *expected,
             },
+            (Answer::Max(max), _)
+                if *max > self.requests.values.last().copied().unwrap_or_default() =>
+            {
+                Flaw::Invented(vec![*max])
+            }
+            (_, Some(Answer::Max(expected))) => Flaw::NotHighest {
+                expected: *expected,
+            },
+            (_, Some(Answer::Guess(expected))) => Flaw::Inexact {
+                expected: *expected,
+                is_shared: poll.is_false_agreement(),
+            },
+            (Answer::Leader(None), _) => Flaw::NoLeader,
+            (Answer::Leader(Some(port)), _) if !self.runs_at(*port) => {
+                Flaw::LeaderDown(self.directory.at_port(*port))
+            }
             _ => {
                 let right = poll.replies.iter().find(|reply| reply.is_right);
                 let differs = right
@@ -162,7 +201,7 @@ impl Simulation {
     #[inline(never)]
     pub(super) fn poll_script(&self, question: Question, now: SimTime) -> Poll {
         let is_asked = |(_, member): &(NodeId, &NodeEntry)| {
-            question != Question::Members || member.status == Status::Up
+            !question.is_about_nodes() || member.status == Status::Up
         };
         let reply = |(node, member): (NodeId, &NodeEntry)| {
             let result = member
@@ -190,16 +229,38 @@ impl Simulation {
             Question::Members => Some(self.running_ports()),
             Question::Set => Some(Answer::Values(self.requests.true_values(&answers).into())),
             Question::Sum => Some(Answer::Sum(self.requests.true_sum(&answers))),
+            Question::Average => Some(Answer::Guess(
+                self.requests.sum_of_living() as f64 / replies.len() as f64,
+            )),
+            Question::Max => Some(Answer::Max(
+                self.requests
+                    .true_values(&answers)
+                    .last()
+                    .copied()
+                    .unwrap_or_default(),
+            )),
+            Question::Leader => {
+                let is_running = |answer: &Answer| matches!(answer, Answer::Leader(Some(port)) if self.runs_at(*port));
+                most_frequent(answers.into_iter().filter(is_running).collect())
+            }
             _ => self.common_answer(&replies),
         };
         for reply in &mut replies {
-            reply.is_right = truth.is_some() && reply.answer == truth;
+            reply.is_right = reply
+                .answer
+                .as_ref()
+                .zip(truth.as_ref())
+                .is_some_and(|(answer, truth)| answer.is_right(truth));
         }
         Poll {
             question,
             truth,
             replies,
         }
+    }
+
+    fn runs_at(&self, port: u16) -> bool {
+        self.status(self.directory.at_port(port)) == Some(Status::Up)
     }
 
     fn running_ports(&self) -> Answer {
@@ -219,13 +280,7 @@ impl Simulation {
         let counted = replies
             .iter()
             .filter(|reply| !(is_owed && self.is_unchanged(reply)));
-        let mut answers: Vec<Answer> = counted.filter_map(|reply| reply.answer.clone()).collect();
-
-        if answers.iter().all(|answer| Some(answer) == answers.first()) {
-            return answers.pop();
-        }
-        let votes = |answer: &&Answer| answers.iter().filter(|other| other == answer).count();
-        answers.iter().rev().max_by_key(votes).cloned()
+        most_frequent(counted.filter_map(|reply| reply.answer.clone()).collect())
     }
 
     /// Returns whether a node has given this answer ever since its start, and nobody has requested it.

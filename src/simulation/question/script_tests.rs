@@ -18,6 +18,12 @@ const MEMBERS: &str = "const QUESTION = \"members\"; fn on_start(book) { this.he
     fn on_timer() { for peer in this.peers { send(peer, #{}); } }
     fn on_message(m, from) { this.heard[from] = now(); }
     fn answer() { this.heard.keys().filter(|port| now() - this.heard[port] < 2500) }";
+const MAX: &str =
+    "const QUESTION = \"max\"; fn on_request(r) { this.map.top = max(this.map.top ?? 0, r.value); }
+    fn answer() { this.map.top }";
+const AVERAGE: &str = include_str!("../../../tests/scripts/mean-table.rhai");
+const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
+const LEADER: &str = include_str!("../../../tests/scripts/leader.rhai");
 
 fn room(code: &str, then: &str) -> Simulation {
     let code = if code.contains("on_start") {
@@ -42,6 +48,134 @@ fn judged(code: &str, then: &str) -> String {
         Judgement::Bug(wrong) => format!("bug: {}", describe(&run, &wrong)),
         Judgement::Mistake(found) => format!("mistake: {}", found.mistake.sentence),
     }
+}
+
+#[test]
+fn a_crash_and_a_newcomer_change_a_maximum_an_average_and_a_leader() {
+    let answering = |question: &str, value: &str| {
+        format!(
+            "const QUESTION = \"{question}\"; fn on_start(book) {{}} fn on_request(r) {{}} fn answer() {{ {value} }}"
+        )
+    };
+    for (code, then, verdict) in [
+        (MAX, "request ada 9; request bob 4; run 2s", "right"),
+        (
+            MAX,
+            "request ada 4; request bob 9; run 1ms",
+            "ada answers 4, but the highest request is 9",
+        ),
+        (
+            MAX,
+            "request ada 4; request bob 9; kill bob; run 2s",
+            "right",
+        ),
+        (
+            MAX,
+            "request bob 9; run 2s; kill bob; new dee; run 1ms",
+            "dee answers 0, but the highest request is 9",
+        ),
+        (
+            &answering("max", "5"),
+            "request ada 4; run 1ms",
+            "bug: ada has the value 5, which nobody has requested",
+        ),
+        (AVERAGE, "request ada 4; request ada 3; run 3s", "right"),
+        (
+            AVERAGE,
+            "request ada 6; run 3s; kill bob; run 1s",
+            "ada answers 2, but the average is 3",
+        ),
+        (
+            AVERAGE,
+            "request ada 6; run 3s; kill ada; run 1s",
+            "bob answers 2, but the average is 0",
+        ),
+        (
+            AVERAGE,
+            "request ada 6; run 3s; new dee; run 1ms",
+            "ada answers 2, but the average is 1.5",
+        ),
+        (
+            AVERAGE,
+            "request ada 6; run 3s; kill bob; new dee; run 9s",
+            "right",
+        ),
+        (PUSH_SUM, "request ada 7; run 30s", "right"),
+        (
+            &answering("average", "100.9"),
+            "request ada 300; run 1ms",
+            "right",
+        ),
+        (
+            &answering("average", "101.1"),
+            "request ada 300; run 1ms",
+            "ada answers 101.1, but the average is 100",
+        ),
+        (LEADER, "run 2s", "right"),
+        (LEADER, "run 1ms", "bob names bob, but ada names ada"),
+        (
+            LEADER,
+            "run 2s; kill cyd; run 1s",
+            "ada still names cyd, who is dead",
+        ),
+        (
+            LEADER,
+            "run 2s; freeze cyd; run 1s",
+            "ada still names cyd, who is frozen",
+        ),
+        (LEADER, "run 2s; freeze cyd; run 7s", "right"),
+        (&answering("leader", "()"), "run 1ms", "ada names no leader"),
+        (
+            &answering("average", "1.0 / 0"),
+            "run 1ms",
+            "mistake: the function answer has to return a number, and it returned infinity; is something divided by 0?",
+        ),
+        (
+            &answering("same", "[sqrt(-1)]"),
+            "run 1ms",
+            "mistake: the function answer has to return any value, and it returned NaN; is something divided by 0?",
+        ),
+        (
+            &answering("same", r#"if this.port == "8001" { 0 } else { 0.0 }"#),
+            "run 1ms",
+            "right",
+        ),
+    ] {
+        assert_eq!(judged(code, then), verdict, "{then}: {code}");
+    }
+}
+
+#[test]
+fn a_message_with_infinity_is_a_mistake() {
+    let run = room(
+        "fn on_start(book) { send(random_peer(), #{ shares: [1 / 0.0] }); }",
+        "run 1s",
+    );
+    let sentence = run.latest_mistake().expect("a mistake").sentence;
+    assert!(
+        sentence.starts_with("this message has infinity"),
+        "{sentence}"
+    );
+}
+
+#[test]
+fn a_later_question_without_an_answer_and_an_average_without_fractions_are_warnings() {
+    for (code, warning) in [
+        ("const QUESTION = \"leader\";", "needs fn answer()"),
+        (
+            "const QUESTION = \"average\"; fn answer() { 7 / 2 }",
+            "7 / 2 is 3",
+        ),
+    ] {
+        let program = Program::compile("mine", code).expect(code);
+        assert!(program.warnings()[0].sentence.contains(warning), "{code}");
+    }
+    assert_eq!(
+        Program::compile("mine", PUSH_SUM)
+            .expect("a script")
+            .warnings(),
+        []
+    );
 }
 
 #[test]
@@ -207,7 +341,7 @@ fn requests_that_make_no_sense_are_refused() {
         (
             &SET.replace("\"set\"", "\"sett\""),
             "requests 1/s",
-            r#"requests need a question: QUESTION is "sett", but has to be "members", "set", "sum" or "same"; did you mean "set"? (line"#,
+            r#"requests need a question: QUESTION is "sett", but has to be "members", "set", "sum", "same", "average", "max" or "leader"; did you mean "set"? (line"#,
         ),
         (
             &SET.replace("QUESTION", "Queston"),

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::time::{SimTime, Span, tenths};
+use crate::command::Command;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{Answer, Question};
@@ -26,7 +27,7 @@ pub(super) struct OverdueAnswer {
     dropped_at: Option<SimTime>,
 }
 
-/// A decrease of a sum, or of the size of a set.
+/// A decrease of a sum, of a maximum, or of the size of a set.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Decrease {
     pub(super) at: SimTime,
@@ -45,6 +46,8 @@ pub(super) struct AnswerWatch {
     latest_amounts: BTreeMap<NodeId, i64>,
     /// Each node's latest decrease.
     latest_decreases: BTreeMap<NodeId, Decrease>,
+    /// The first poll since which some answer has been wrong.
+    unsettled_since: Option<SimTime>,
     /// The number of log entries that have been examined.
     examined_entry_count: u64,
 }
@@ -64,6 +67,8 @@ impl AnswerWatch {
             .filter_map(|reply| run.wrong_answer(&poll, reply))
             .collect();
         self.note_drops(&wrong_answers, run.now());
+        self.unsettled_since =
+            (!wrong_answers.is_empty()).then(|| self.unsettled_since.unwrap_or(run.now()));
         // A pair ends when a running member is listed again. Pairs about dead members stay, so that listing one again does not restart
         // the clock.
         self.wrong_since.retain(|(node, member), _| {
@@ -100,7 +105,7 @@ impl AnswerWatch {
     fn note_decreases(&mut self, poll: &Poll, at: SimTime) {
         for reply in &poll.replies {
             let amount = match &reply.answer {
-                Some(Answer::Sum(sum)) => *sum,
+                Some(Answer::Sum(number) | Answer::Max(number)) => *number,
                 Some(Answer::Values(values)) => values.len() as i64,
                 _ => continue,
             };
@@ -157,6 +162,29 @@ impl AnswerWatch {
                     sum > *answer
                 });
                 first_uncounted.map(|request| request.at)
+            }
+            (Flaw::NotHighest { expected }, _) => {
+                let first = requests
+                    .iter()
+                    .find(|request| i64::from(request.value) == *expected);
+                first.map(|request| request.at)
+            }
+            // A crash and a newcomer change these truths too.
+            (_, Some(Answer::Guess(_) | Answer::Leader(_))) => {
+                let changes_nodes = |command: &Command| {
+                    matches!(
+                        command,
+                        Command::Kill(_) | Command::New { .. } | Command::Restart { .. }
+                    )
+                };
+                let latest_change = run
+                    .commands()
+                    .iter()
+                    .rfind(|it| changes_nodes(&it.command))
+                    .map(|it| it.moment.at);
+                latest_change
+                    .max(requests.last().map(|request| request.at))
+                    .max(self.unsettled_since)
             }
             // Any other answer could have been right only after the latest request.
             _ => requests.last().map(|request| request.at),

@@ -14,8 +14,8 @@ pub(crate) struct Challenge {
     pub(crate) text: &'static str,
 }
 
-/// The challenges, the easiest first.
-pub(crate) const CHALLENGES: [Challenge; 3] = [
+/// The challenges, the easiest first. Stored choices count them, so a new one comes last.
+pub(crate) const CHALLENGES: [Challenge; 4] = [
     Challenge {
         name: "counter",
         question: Question::Sum,
@@ -33,6 +33,13 @@ pub(crate) const CHALLENGES: [Challenge; 3] = [
         question: Question::Members,
         topic: "Notice crashes, and accuse nobody",
         text: include_str!("../../../lessons/challenges/alive.txt"),
+    },
+    // A puzzle has the name `average`, and both are stored in one list.
+    Challenge {
+        name: "mean",
+        question: Question::Average,
+        topic: "An average in small messages, although some are lost",
+        text: include_str!("../../../lessons/challenges/mean.txt"),
     },
 ];
 

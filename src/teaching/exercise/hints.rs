@@ -1,7 +1,7 @@
 //! The stock hints for a room that ends without a favourite or a right answer: the diagnosis in words, and where to look in the script.
 
 use super::answer_delays::{Decrease, OverdueAnswer};
-use crate::analysis::diagnosis::{Cause, Forgetting, Lack, Silence, Wording, diagnose};
+use crate::analysis::diagnosis::{Cause, Forgetting, Imbalance, Lack, Silence, Wording, diagnose};
 use crate::base::english::whole;
 use crate::base::time::tenths;
 use crate::command::Command;
@@ -75,6 +75,13 @@ pub(super) fn for_answer(run: &Simulation, overdue: &OverdueAnswer) -> Option<St
             }
             Cause::Refused { .. } => {
                 "Does on_message note the sender, and does answer() keep it for some rounds? now() counts milliseconds."
+            }
+            Cause::Unbalanced(Imbalance::Loss(_)) => "Can a later message make up for a lost one?",
+            Cause::Unbalanced(Imbalance::Duplicates(_)) => {
+                "Does the same message change nothing the second time?"
+            }
+            Cause::Unbalanced(Imbalance::Nothing) => {
+                "Does a node give up exactly what it sends, and add exactly what it gets?"
             }
             Cause::Lost(_) => {
                 "The sender is not told of a loss: does it try again until the receiver has it, \

@@ -38,13 +38,14 @@ enum Key {
     MessagesPerRound,
     Question,
     MessagesPerRequest,
+    Bytes,
     Deadline,
     BugSearch,
     GradedSearch,
 }
 
 /// The spellings of the keys. The first of each is the documented one.
-const KEY_SPELLINGS: [(&str, Key); 20] = [
+const KEY_SPELLINGS: [(&str, Key); 21] = [
     ("check helpers", Key::Helpers),
     ("helpers", Key::Helpers),
     ("step", Key::Step),
@@ -63,6 +64,7 @@ const KEY_SPELLINGS: [(&str, Key); 20] = [
     // These have no short forms, because older files may use `question:` and its like for remarks.
     ("script question", Key::Question),
     ("room messages", Key::MessagesPerRequest),
+    ("room bytes", Key::Bytes),
     ("room deadline", Key::Deadline),
     ("bug search", Key::BugSearch),
     ("graded search", Key::GradedSearch),
@@ -85,9 +87,13 @@ impl Key {
         let is_near = |spelling: &str| {
             // Too many ordinary words are near the other keys.
             let allows_typos = !["say", "seeds", "rules"].contains(&spelling);
-            allows_typos
-                && strsim::damerau_levenshtein(name, spelling)
-                    <= 1 + spelling.len() / LONG_KEY_BYTES
+            // Older files may have `room notes:`.
+            let extra_typos = if spelling == "room bytes" {
+                0
+            } else {
+                spelling.len() / LONG_KEY_BYTES
+            };
+            allows_typos && strsim::damerau_levenshtein(name, spelling) <= 1 + extra_typos
         };
         KEY_SPELLINGS
             .into_iter()
@@ -286,6 +292,7 @@ impl Reader {
                 .is_some_and(|(_, room)| parse_room(room).is_ok()),
             Key::Question
             | Key::MessagesPerRequest
+            | Key::Bytes
             | Key::Deadline
             | Key::BugSearch
             | Key::GradedSearch => true,
@@ -366,6 +373,13 @@ impl Reader {
                 .try_for_each(|rule| self.apply_rule(&single_spaced(rule).to_lowercase()))?,
             Key::Question => self.question = Some(parse_question(value)?),
             Key::MessagesPerRequest => self.apply_messages_per_request(value)?,
+            Key::Bytes => {
+                let advice =
+                    "write the most bytes of all messages together like # room bytes: 500000";
+                let number = value.trim_end_matches('.').trim_end_matches("bytes");
+                self.current_room(key)?.bytes_max =
+                    Some(parse_positive_number(number).ok_or(advice)?);
+            }
             Key::Deadline => self.apply_deadline(value)?,
             Key::BugSearch => append_words(self.bug_search_text.get_or_insert_default(), value),
             Key::GradedSearch if self.graded_search.is_some() => {
@@ -387,7 +401,7 @@ impl Reader {
             .find_map(parse_positive_number)
             .ok_or(advice)?;
         self.require_question(Key::MessagesPerRequest, |question| {
-            question != Question::Members
+            !question.is_about_nodes()
         })?;
         self.current_room(Key::MessagesPerRequest)?
             .messages_per_request_limit = Some(count);
@@ -562,6 +576,14 @@ impl Reader {
         if self.steps.is_empty() {
             return Err("an exercise needs a step, like # step: The message".to_owned());
         }
+        // Rooms crash fixed nodes, so some constant passes them all.
+        if self.question == Some(Question::Leader) && self.graded_search.is_none() {
+            return Err(
+                "only a search crashes whoever leads, so a fixed leader would pass; \
+                add # graded search: Rooms in which the leader crashes, all right within 60 s"
+                    .to_owned(),
+            );
+        }
         Ok(Exercise {
             steps: self.steps,
             question: self.question,
@@ -573,12 +595,17 @@ impl Reader {
 }
 
 /// Reads the name of a question, with or without quotes.
-fn parse_question(text: &str) -> Result<Question, &'static str> {
+fn parse_question(text: &str) -> Result<Question, String> {
     let name = text.trim_matches(['"', '“', '”']).to_lowercase();
     let question = Question::OF_SCRIPTS
         .into_iter()
         .find(|question| question.name() == name);
-    question.ok_or("the question of a script is members, set, sum or same")
+    question.ok_or_else(|| {
+        format!(
+            "the question of a script is {}",
+            joined(&Question::OF_SCRIPTS.map(Question::name), "or")
+        )
+    })
 }
 
 /// Reads a room: its title, `within` a time, and its commands after an arrow.

@@ -5,8 +5,8 @@ use super::forwarding::{ForwardingChecker, RuleViolation};
 use super::hints;
 use super::inquiry::Inquiry;
 use super::traffic::TrafficWatch;
-use crate::base::english::{grouped, whole};
-use crate::base::time::{SimTime, Span, seconds};
+use crate::base::english::{counted, grouped, whole};
+use crate::base::time::{SimTime, Span, seconds, tenths};
 use crate::command::Moment;
 use crate::journal::EventKind;
 use crate::message::NodeId;
@@ -41,6 +41,8 @@ pub struct RoomAttempt {
     judge: Option<Judge>,
     /// The most messages of a round.
     messages_per_round_max: Option<u64>,
+    /// The most bytes of all messages together.
+    bytes_max: Option<u64>,
     /// The number of the current round.
     round_index: u64,
     /// The number of messages that were sent before it.
@@ -101,6 +103,7 @@ impl RoomAttempt {
             is_peers_only: room.is_peers_only,
             judge: question.map(|question| Judge::new(question, room)),
             messages_per_round_max: room.messages_per_round_max,
+            bytes_max: room.bytes_max,
             round_index: 0,
             sent_before_round: 0,
             calm_rounds: if seed == 1 { CALM_ROUNDS } else { 0 },
@@ -183,6 +186,7 @@ impl RoomAttempt {
         })?;
         self.check_rules()?;
         self.check_message_limits()?;
+        self.check_bytes()?;
         if let Some(judge) = &mut self.judge {
             return judge.poll_and_judge(&self.scheduled_run, is_time_up, self.traffic.as_ref());
         }
@@ -280,6 +284,25 @@ impl RoomAttempt {
             sentence,
             latest_entry.map(|(_, entry)| entry.node),
         ))
+    }
+
+    /// Fails if the messages so far have more bytes than the room allows.
+    fn check_bytes(&self) -> Result<(), RoomFailure> {
+        let run = &self.scheduled_run.simulation;
+        let sent_bytes = || run.network().tally_of_bytes().sent;
+        let Some(bytes_max) = self.bytes_max.filter(|max| sent_bytes() > *max) else {
+            return Ok(());
+        };
+
+        let messages = run.network().tally().sent.max(1);
+        let sentence = format!(
+            "at {}, the room has used up its {} bytes, with {} of about {} each. Could they be shorter, or fewer?",
+            tenths(run.now()),
+            grouped(bytes_max),
+            counted(messages, "message"),
+            counted(sent_bytes() / messages, "byte"),
+        );
+        Err(RoomFailure::broken_rule(sentence, None))
     }
 
     /// Notes since when everyone knows everything. Returns whether that has lasted long enough, and the room will bring nothing new.

@@ -168,3 +168,42 @@ fn bad_input_is_refused() {
         assert!(said.contains(why), "{said}");
     }
 }
+
+#[test]
+fn it_names_the_faults_and_the_topology_that_it_leaves_out_and_how_to_get_them() {
+    let tells_only_its_own = r#"const QUESTION = "sum";
+        fn on_start(book) { this.own = 0; this.known = #{}; }
+        fn on_request(request) { this.own += request.value; }
+        fn on_timer() { for peer in this.peers { send(peer, this.own); } }
+        fn on_message(m, from) { this.known[from] = max(m, this.known.get(from, 0)); }
+        fn answer() { this.own + this.known.values().sum() }"#;
+    write(
+        "all-peers.txt",
+        &format!(
+            "set gossip 1s\nset topology complete\nscript mine\n```\n{tells_only_its_own}\n```\n"
+        ),
+    );
+
+    let any_topology = fed(&["find-bug", "all-peers.txt", "--runs", "60"], "");
+    assert_eq!(any_topology.status.code(), Some(1));
+    assert!(text(&any_topology.stderr).contains("add --keep-topology"));
+
+    let kept = fed(
+        &[
+            "find-bug",
+            "all-peers.txt",
+            "--runs",
+            "60",
+            "--keep-topology",
+        ],
+        "",
+    );
+    assert_eq!((kept.status.code(), &*text(&kept.stderr)), (Some(0), ""));
+    let untried =
+        "Not tried: restart, amnesia, crash, join and lag. To try them too, give --faults all\n";
+    assert!(text(&kept.stdout).ends_with(untried));
+
+    write("no-topology.txt", "protocol anti-entropy\n");
+    let refusal = fed(&["find-bug", "no-topology.txt", "--keep-topology"], "");
+    assert!(text(&refusal.stderr).contains("no topology to keep"));
+}

@@ -186,6 +186,13 @@ fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
                     <div class="verdict">
                         <strong>{ ending.title() }</strong>
                         { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+                        if let Some(untried) = view.untried_faults() {
+                            <p>
+                                { untried }
+                                { " " }
+                                { button(dispatch, "inline", "Try them too", bug_action(BugAction::SearchWithAllFaults)) }
+                            </p>
+                        }
                         if view.is_stale && view.case.is_none() && *ending == Ending::NoBug {
                             { paragraph("note", "The code has changed since.") }
                         }

@@ -67,7 +67,7 @@ pub(super) fn free_writing_pane(
     protocol: Option<ProtocolScript>,
 ) -> Html {
     const TEXT: &str = "No checks run here. Write any protocol, and press Run it here or Find a bug. The room judges it by `this.books`, \
-        unless it names another question, like `const QUESTION = \"set\";`. The Reference has all four.";
+        unless it names another question, like `const QUESTION = \"set\";`. The Reference has them all.";
     const PROTOCOL_TEXT: &str = "Every node runs this code, which is in Rhai: see the Reference. Change it, and press Run it here. \
         To delete a rule, delete the lines below its comment.";
     let thing_to_try = |text| html! { <li>{ text_with_code_spans(text) }</li> };
@@ -126,7 +126,6 @@ pub(super) fn exercise_step_pane(
                 { task_heading_and_text(&format!("Step {step_number} of {all_step_count}"), title, text) }
             </div>
             <div class="results" tabindex="0" role="group" aria-label="Results">
-                <ul class="checks">{ for rows }</ul>
                 <div role="status">
                     if let Some(hint) = &view.hint { { paragraph("unseen", hint.clone()) } }
                     if is_last_step_done && report.search.is_some() {
@@ -138,6 +137,7 @@ pub(super) fn exercise_step_pane(
                         { paragraph("unseen", "This step passes.") }
                     }
                 </div>
+                <ul class="checks">{ for rows }</ul>
                 { for report.chart.iter().map(cost_chart) }
                 if !view.printed.is_empty() { <pre translate="no" class="printed">{ view.printed.join("\n") }</pre> }
             </div>
@@ -198,10 +198,13 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
             if let Some(hint) = &row.hint {
                 if is_hint_open || show_me_button.is_some() {
                     <strong>{ title }</strong>
-                    <p>{ hint }{ " " }{ for show_me_button }</p>
+                    <p>{ text_with_code_spans(hint) }{ " " }{ for show_me_button }</p>
+                    if is_hint_open && row.room.is_some() {
+                        { paragraph("note", "That happens in the room of this test, which Show me opens.") }
+                    }
                     { for row.more.iter().map(|sentence| html! { <p>{ text_with_code_spans(sentence) }</p> }) }
                 } else {
-                    <details><summary>{ title }</summary><p>{ hint }</p></details>
+                    <details><summary>{ title }</summary><p>{ text_with_code_spans(hint) }</p></details>
                 }
             } else {
                 { title }

@@ -59,7 +59,10 @@ impl WriteScreen {
             // On a phone it is out of sight.
             cx.effects.push(Effect::Focus("hunt".to_owned()));
         }
-        if matches!(action, BugAction::Search | BugAction::Again) {
+        if matches!(
+            action,
+            BugAction::Search | BugAction::SearchWithAllFaults | BugAction::Again
+        ) {
             // Long work waits while the room plays.
             cx.ask(Request::Pause);
             if action == BugAction::Search && self.shows_case(cx.route, cx.view, cx.session) {
@@ -80,6 +83,7 @@ impl WriteScreen {
         match (action, subject) {
             (BugAction::Again, Subject::Script(code)) => hunt.again(&code),
             (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
+            (BugAction::SearchWithAllFaults, subject) => hunt.search_with_all_faults(subject),
             (BugAction::Cancel, _) => hunt.cancel(),
             (BugAction::Fault(name), subject) => {
                 hunt.toggle(name);

@@ -75,6 +75,23 @@ fn a_search_that_is_cancelled_while_it_shrinks_is_repeated_with_the_same_rooms()
 }
 
 #[test]
+fn a_pass_offers_the_faults_that_were_not_tried() {
+    let passed = || Some(Ending::NoBug.with(Vec::new()));
+    let mut hunt = BugHunt::default();
+    assert_eq!(hunt.view(None, None).untried_faults(), None);
+    hunt.answer = passed();
+    assert_eq!(
+        hunt.view(None, None).untried_faults().as_deref(),
+        Some("Not tried: amnesia, crash, join and lag.")
+    );
+
+    hunt.search_with_all_faults(Subject::Script(TELLS.to_owned()));
+    assert!(hunt.is_running());
+    hunt.answer = passed();
+    assert_eq!(hunt.view(None, None).untried_faults(), None);
+}
+
+#[test]
 fn a_pass_holds_only_for_its_code_and_its_faults() {
     let mut hunt = BugHunt {
         answer: Some(Ending::NoBug.with(Vec::new())),

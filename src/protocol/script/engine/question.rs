@@ -6,24 +6,41 @@ use rhai::Dynamic;
 
 use super::variables::ConstantsAndCaptures;
 use super::{CallState, Diagnostic, Hook, Program, ReturnValue, SCRIPT_START, Signature};
-use crate::base::text::{nearest, quoted};
+use crate::base::text::{joined, nearest, quoted};
 use crate::base::time::SimTime;
+use crate::protocol::script::json::{AsJson, Purpose};
 use crate::protocol::script::language::ON_REQUEST;
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::closest_spelling;
-use crate::protocol::script::values::{describe_for_error, port_of, to_json};
+use crate::protocol::script::values::{
+    any_number, comparable_json, describe_for_error, port_of, whole_number,
+};
 use crate::protocol::{Answer, Question};
 
 const QUESTION_CONSTANT: &str = "QUESTION";
 pub(super) const ANSWER_FUNCTION: &str = "answer";
-/// The values of the constant, for a warning.
-const QUESTION_CHOICES_TEXT: &str = "\"members\", \"set\", \"sum\" or \"same\"";
+/// The questions that are an error without `fn answer()`. The others came when scripts had such constants of their own.
+const FIRST_QUESTIONS: [Question; 4] = [
+    Question::Members,
+    Question::Set,
+    Question::Sum,
+    Question::Same,
+];
+
+/// Returns the values of the constant, for a warning.
+fn choices_text() -> String {
+    joined(
+        &Question::OF_SCRIPTS.map(|question| quoted(question.name())),
+        "or",
+    )
+}
 
 /// Returns the functions besides `answer` that the simulator calls for a question.
 pub(super) fn hooks(question: Question) -> &'static [Hook] {
-    match question {
-        Question::Members => &[],
-        _ => &[(ON_REQUEST, &["request"])],
+    if question.is_about_nodes() {
+        &[]
+    } else {
+        &[(ON_REQUEST, &["request"])]
     }
 }
 
@@ -35,8 +52,8 @@ pub(super) enum Declaration {
     Misspelt(Diagnostic),
 }
 
-/// Returns the question of a script, after its constants are defined. Fails if `fn answer()` is missing. A misspelt question gets a
-/// warning if there is an `answer`.
+/// Returns the question of a script, after its constants are defined. Fails or warns if `fn answer()` is missing. A misspelt question
+/// gets a warning if there is an `answer`.
 pub(super) fn read_and_check(
     variables: &ConstantsAndCaptures,
     tokens: &Tokens<'_>,
@@ -61,19 +78,40 @@ pub(super) fn read_and_check(
             .into_iter()
             .find(|question| text == question.name())
         {
-            Some(question) if has_answer => return Ok(Declaration::Question(question)),
+            Some(question) if has_answer => {
+                warnings.extend(
+                    whole_division_warning(tokens).filter(|_| question == Question::Average),
+                );
+                return Ok(Declaration::Question(question));
+            }
             Some(question) => {
                 let sentence = format!(
                     "a script with this question needs fn answer(), which returns {}",
                     expected_answer_description(question)
                 );
-                return Err(Diagnostic::new(constant_place(), &sentence));
+                let slip = Diagnostic::new(constant_place(), &sentence);
+                if FIRST_QUESTIONS.contains(&question) {
+                    return Err(slip);
+                }
+                warnings.push(slip.clone());
+                Some(slip)
             }
             None => Some(Diagnostic::new(constant_place(), &unknown_question(&text))),
         },
     };
     warnings.extend(slip.clone().filter(|_| has_answer));
     Ok(slip.map_or(Declaration::Absent, Declaration::Misspelt))
+}
+
+/// Returns the warning for a script that divides, and has no fractions.
+fn whole_division_warning(tokens: &Tokens<'_>) -> Option<Diagnostic> {
+    let sign = tokens
+        .all
+        .iter()
+        .find(|token| matches!(token.text, "/" | "/="))?;
+    let has_fractions = (0..tokens.all.len()).any(|index| tokens.may_make_fraction(index));
+    let sentence = "this script has only whole numbers, so 7 / 2 is 3; for 3.5 write 7 / 2.0, or begin with 0.0";
+    (!has_fractions).then(|| Diagnostic::new(sign.place, sentence))
 }
 
 /// Returns the sentence about a value of the constant that is no question.
@@ -83,8 +121,9 @@ fn unknown_question(text: &str) -> String {
         format!("; did you mean \"{meant}\"?")
     });
     format!(
-        "{QUESTION_CONSTANT} is {}, but has to be {QUESTION_CHOICES_TEXT}{guess}",
-        quoted(text)
+        "{QUESTION_CONSTANT} is {}, but has to be {}{guess}",
+        quoted(text),
+        choices_text()
     )
 }
 
@@ -98,8 +137,9 @@ fn misspelt_name(tokens: &Tokens<'_>) -> Option<Diagnostic> {
             || closest_spelling(QUESTION_CONSTANT, [name.text].into_iter()).is_some()
     })?;
     let sentence = format!(
-        "{} names no question; write const {QUESTION_CONSTANT}, with {QUESTION_CHOICES_TEXT}",
-        name.text
+        "{} names no question; write const {QUESTION_CONSTANT}, with {}",
+        name.text,
+        choices_text()
     );
     Some(Diagnostic::new(name.place, &sentence))
 }
@@ -109,7 +149,9 @@ fn expected_answer_description(question: Question) -> &'static str {
     match question {
         Question::Members => "a list of ports",
         Question::Set => "a list of numbers",
-        Question::Sum => "a number",
+        Question::Sum | Question::Max => "a whole number",
+        Question::Average => "a number",
+        Question::Leader => "a port, or () for nobody",
         _ => "any value",
     }
 }
@@ -194,18 +236,26 @@ impl Program {
 fn read_answer(question: Question, value: &Dynamic, port: u16) -> Result<Answer, String> {
     // The keys of a map are texts.
     let read_number = |item: &Dynamic| {
-        item.as_int()
-            .ok()
-            .or_else(|| item.as_immutable_string_ref().ok()?.parse().ok())
+        whole_number(item).or_else(|| item.as_immutable_string_ref().ok()?.parse().ok())
     };
+    let refusal = || describe_for_error(value);
+    if value.is_float() || question == Question::Same {
+        serde_json::to_vec(&AsJson::for_purpose(value, Purpose::Send))
+            .map_err(|number| format!("{number}; is something divided by 0?"))?;
+    }
+
     match question {
         Question::Members => read_set(value, Some(port), port_of).map(Answer::Ports),
         Question::Set => read_set(value, None, read_number).map(Answer::Values),
-        Question::Sum => value
-            .as_int()
-            .map(Answer::Sum)
-            .map_err(|_| describe_for_error(value)),
-        _ => Ok(Answer::Any(Rc::new(to_json(value)))),
+        Question::Sum => whole_number(value).map(Answer::Sum).ok_or_else(refusal),
+        Question::Average => any_number(value).map(Answer::Guess).ok_or_else(refusal),
+        Question::Max if value.is_unit() => Ok(Answer::Max(0)),
+        Question::Max => whole_number(value).map(Answer::Max).ok_or_else(refusal),
+        Question::Leader if value.is_unit() => Ok(Answer::Leader(None)),
+        Question::Leader => port_of(value)
+            .map(|port| Answer::Leader(Some(port)))
+            .ok_or_else(refusal),
+        _ => Ok(Answer::Any(Rc::new(comparable_json(value)))),
     }
 }
 

@@ -430,17 +430,125 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
 }
 
 #[test]
+fn mean_is_solved_in_two_styles_and_not_by_plain_push_sum_or_a_table() {
+    let solutions = solutions!("mean": "running-sums" "flows");
+    for code in solutions {
+        let grading = grade_fully(&shortened_challenge("mean"), code);
+        assert_eq!(
+            grading
+                .first_failure()
+                .map(|(_, report)| &report.explanation),
+            None
+        );
+    }
+
+    let unchanged = |base_code, failing_step_number, explanation_parts| WrongSolution {
+        base_code,
+        original: "",
+        replacement: "",
+        failing_step_number,
+        explanation_parts,
+    };
+    let plain = include_str!("../../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
+    let table = include_str!("../../../../tests/scripts/mean-table.rhai");
+    assert_all_fail(
+        "mean",
+        &[
+            unchanged(
+                plain,
+                3,
+                ["agree on a wrong number", "make up for a lost one"],
+            ),
+            WrongSolution {
+                original: "for peer in this.peers { send(peer, this.rows); }",
+                replacement: "send(random_peer(), this.rows);",
+                ..unchanged(table, 2, ["used up its 720,000 bytes", "shorter"])
+            },
+            WrongSolution {
+                original: "this.weight /= 2;",
+                replacement: "this.weight /= 2.1;",
+                ..unchanged(
+                    plain,
+                    2,
+                    ["but the average is", "give up exactly what it sends"],
+                )
+            },
+        ],
+    );
+}
+
+#[test]
+fn the_examples_for_authors_pass_a_right_solution_and_no_wrong_one() {
+    macro_rules! example {
+        ($name:literal) => {
+            (
+                include_str!(concat!("../../../../examples/exercises/", $name, ".txt")),
+                include_str!(concat!("../../../../tests/scripts/", $name, ".rhai")),
+            )
+        };
+    }
+
+    for ((text, right), slips) in [
+        (
+            example!("maximum"),
+            [
+                (
+                    "max(this.highest, m.highest)",
+                    "min(this.highest, m.highest)",
+                    "but the highest request is",
+                ),
+                (
+                    "max(this.highest, request.value)",
+                    "request.value",
+                    "but the highest request is",
+                ),
+            ],
+        ),
+        (
+            example!("leader"),
+            [
+                ("    leader\n", "    \"8003\"\n", "no node runs"),
+                ("now() - this.heard[port] < 5000 && ", "", "who is dead"),
+            ],
+        ),
+        (
+            example!("digests"),
+            [
+                ("m.lengths.get(port, 0)", "0", "used up its 60,000 bytes"),
+                ("log.len() - m.rests[port][0]", "1", "lacks the value"),
+            ],
+        ),
+    ] {
+        let exercise = Exercise::read(text).expect(text);
+        let failure = |code: &str| {
+            grade_fully(&exercise, code)
+                .first_failure()
+                .map(|(_, report)| report.full_text())
+        };
+        assert_eq!(failure(right), None);
+        for (original, replacement, words) in slips {
+            assert!(right.contains(original), "{original}");
+            let failure = failure(&right.replace(original, replacement));
+            assert!(
+                failure.as_ref().is_some_and(|it| it.contains(words)),
+                "{replacement}: {failure:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn lines_about_questions_are_refused_where_they_have_no_effect() {
     for (question_line, line, expected) in [
         (
             "",
             "room deadline: 2 s",
-            "needs a line # script question: members, set, sum or same above it",
+            "needs a line # script question: members, set, sum, same, average, max or leader above it",
         ),
         (
             "# script question: members",
             "room messages: 40",
-            "needs a line # script question: set, sum or same",
+            "needs a line # script question: set, sum, same, average or max",
         ),
         (
             "# script question: set",
@@ -461,8 +569,15 @@ fn lines_about_questions_are_refused_where_they_have_no_effect() {
         (
             "# script question: books",
             "hint: No.",
-            "members, set, sum or same",
+            "members, set, sum, same, average, max or leader",
         ),
+        (
+            "# script question: leader",
+            "hint: No.",
+            "a fixed leader would pass",
+        ),
+        ("", "room bytes: few", "write the most bytes"),
+        ("", "room byts: 5", "did you mean # room bytes:?"),
     ] {
         let refusal = Exercise::read(&format!(
             "# A\n{question_line}\nnew 2\n# step: B\n# room: C, within 5 s\n# {line}\n"
