@@ -49,6 +49,7 @@ mod faults;
 mod generator;
 mod notes;
 mod plan;
+mod preview;
 mod replay;
 mod report;
 mod shrink;

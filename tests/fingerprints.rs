@@ -73,6 +73,7 @@ const PINNED: &[Pin] = &[
     ("script rumor", "c9117b34884438e2", 159, 10000000),
     ("script draws", "6496f23f7de9703d", 159, 10000000),
     ("script closure", "3697e50296b130cd", 87, 10000000),
+    ("script fractions", "3a3a9c1d1e6ad8b4", 87, 10000000),
     // pinned: to here
 ];
 
@@ -229,7 +230,7 @@ run 6s
 "#;
 
 /// Scripts by their names: with the draws of a built-in protocol by a constant and by the name, with their own, and with a closure.
-const SCRIPTS: [(&str, &str); 6] = [
+const SCRIPTS: [(&str, &str); 7] = [
     ("flooding", include_str!("../protocols/flooding.rhai")),
     (
         "infect-and-die",
@@ -245,7 +246,10 @@ const SCRIPTS: [(&str, &str); 6] = [
         "closure",
         "fn on_timer() { let f = |x| x + 1; print(f); send(random_peer(), #{ f: f }); }",
     ),
+    ("fractions", FRACTIONS),
 ];
+const FRACTIONS: &str = "fn on_timer() { let x = 1 + random(); send(random_peer(), [x ** 0.3, x ** 37, sqrt(x) / 7, 5.5 % x]); }
+fn on_message(m, from) { print(m); print([m.sum() ** -1.7, round(m[0], 3), m[2] * 7 == sqrt(m[0] ** (1 / 0.3))]); }";
 const DRAWS: &str = "fn on_timer() { wake(random(900), shuffle([1, 2, 3])); }
 fn on_wake(list) { for peer in random_peers(2) { send(peer, #{ list: list, id: new_id() }); } }
 fn on_message(m, from) { print(m); }";

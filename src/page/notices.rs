@@ -2,6 +2,7 @@
 
 use crate::base::english::{capital, counted, listed, percent};
 use crate::base::time::{SimTime, Span};
+use crate::display::question::QuestionView;
 use crate::display::snapshot::{Snapshot, Summary, seconds};
 use crate::page::action::Action;
 use crate::page::joining::Joining;
@@ -25,6 +26,15 @@ pub struct Words {
 /// Returns a summary of the room: how far the news has spread, and what happened to the messages.
 #[must_use]
 pub fn state(summary: &Summary, round: u64) -> String {
+    state_with_question(summary, round, None)
+}
+
+/// The same, with how many nodes are right in place of the news, if they answer a question with one value.
+pub(crate) fn state_with_question(
+    summary: &Summary,
+    round: u64,
+    question: Option<&QuestionView>,
+) -> String {
     let at = seconds(SimTime::from_micros(summary.time_us));
     if summary.nodes == 0 {
         return format!("{at}. Nobody is here.");
@@ -33,6 +43,9 @@ pub fn state(summary: &Summary, round: u64) -> String {
     let dead = (summary.nodes as u64).saturating_sub(up);
     let known = percent(summary.coverage);
     let knowledge = match (up, dead) {
+        _ if let Some(view) = question.filter(|view| view.answers.is_some()) => {
+            format!("{} {}.", view.question.asked(), view.meter)
+        }
         (0, 1) => "The only node is dead.".to_owned(),
         (0, dead) => format!("All {dead} nodes are dead."),
         (1, _) => format!("{} is up and has nobody to talk to.", counted(up, "node")),

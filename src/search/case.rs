@@ -370,6 +370,34 @@ impl Case {
         new_link.into_iter().chain([set_latency]).collect()
     }
 
+    /// Returns the fewest of its first nodes that are more than half of them.
+    pub(super) fn majority(&self) -> usize {
+        usize::from(self.node_count) / 2 + 1
+    }
+
+    /// Returns whether a majority runs in the end, which an election by votes needs.
+    pub(super) fn keeps_majority(&self) -> bool {
+        let is_running = |node: &NodeIndex| {
+            let latest = self
+                .actions
+                .iter()
+                .rev()
+                .find_map(|timed| match timed.action {
+                    CaseAction::Kill(it) if it == *node => Some(false),
+                    CaseAction::Restart(it)
+                    | CaseAction::RestartBlank(it)
+                    | CaseAction::RestartWithAmnesia(it)
+                        if it == *node =>
+                    {
+                        Some(true)
+                    }
+                    _ => None,
+                });
+            latest.unwrap_or(true)
+        };
+        (0..self.node_count).filter(is_running).count() >= self.majority()
+    }
+
     /// Returns whether it has a steady loss that never ends.
     pub(super) fn ends_with_loss(&self) -> bool {
         let mut actions = self.actions.iter().map(|timed| timed.action);

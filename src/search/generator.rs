@@ -8,10 +8,10 @@ use super::case::{
 };
 use super::fairness::HOPS_MAX;
 use super::faults::{FaultKind, Faults};
-use super::subject::{Patience, Subject};
-use super::trial::Trial;
+use super::preview::Preview;
+use super::subject::Subject;
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::protocol::{Answer, Question};
+use crate::protocol::Question;
 use crate::scenario::file::SEED;
 use crate::topology::Topology;
 
@@ -25,8 +25,12 @@ const ACTIONS_PER_FAULT_KIND_MAX: u64 = 200;
 const REQUESTS_MAX: u64 = 40;
 /// The most nodes of a room in which everyone is everyone's peer.
 const COMPLETE_NODES_MAX: NodeIndex = 7;
-/// The rounds after which a leader crashes: during an election, just after one, or long after.
-const ROUNDS_BETWEEN_LEADER_CRASHES: [u64; 4] = [3, 8, 20, 40];
+/// How often the leader of a run fails.
+const LEADER_OUTAGE_COUNTS: [u64; 6] = [0, 1, 1, 2, 3, 8];
+/// The rounds after which it does: during an election, just after one, or long after.
+const ROUNDS_BETWEEN_LEADER_OUTAGES: [u64; 4] = [3, 8, 12, 30];
+/// The rounds for which it freezes, in which the others should elect another.
+const LEADER_FREEZE_ROUNDS: u64 = 15;
 
 /// A sequence of random draws.
 #[derive(Clone, Debug)]
@@ -171,8 +175,8 @@ pub(super) fn random_case(
         }
     }
     builder.add_all_inputs();
-    if subject.question == Some(Question::Leader) && faults.contains(&FaultKind::Crash) {
-        builder.add_leader_crashes();
+    if subject.question == Some(Question::Leader) {
+        builder.add_leader_outages(faults);
     }
     builder.finish()
 }
@@ -391,10 +395,10 @@ impl<'a> CaseBuilder<'a> {
         let mut unreached: Vec<NodeIndex> = (0..self.case.node_count)
             .filter(|other| *other != node && !is_killed(other))
             .collect();
-        let survivors_min = if self.subject.has_question_about_nodes() {
-            1
-        } else {
-            2
+        let survivors_min = match self.subject.question {
+            Some(Question::Members) => 1,
+            Some(Question::Leader) => self.case.majority(),
+            _ => 2,
         };
         if unreached.len() < survivors_min {
             return;
@@ -411,27 +415,39 @@ impl<'a> CaseBuilder<'a> {
         }
     }
 
-    /// Adds crashes one after the other, each of the node that leads at its time.
-    fn add_leader_crashes(&mut self) {
+    /// Adds outages one after the other, each of the node that leads at its time: a crash, or else a freeze.
+    fn add_leader_outages(&mut self, faults: &[FaultKind]) {
+        self.case.sort_actions();
+        let mut preview = Preview::of(self.case.plan(self.subject), self.subject);
         let mut at_ms = 0;
-        for _ in 0..self.draws.pick(&[0, 1, 1, 2, 3]) {
-            at_ms += self.draws.pick(&ROUNDS_BETWEEN_LEADER_CRASHES) * self.round_ms;
-            let Some(leader) = self.leader_at(at_ms) else {
+
+        for _ in 0..self.draws.pick(&LEADER_OUTAGE_COUNTS) {
+            at_ms += self.draws.pick(&ROUNDS_BETWEEN_LEADER_OUTAGES) * self.round_ms
+                + self.pick_span_ms(self.round_ms);
+            let leader = preview.leader_at(at_ms);
+            // No action may name a node that has joined.
+            let Some(leader) =
+                (0..self.case.node_count).find(|node| leader == Some(node_id(*node)))
+            else {
                 continue;
             };
-            at_ms += self.pick_span_ms(self.round_ms);
-            self.try_add_crash(at_ms, leader);
+
+            let first_new = self.case.actions.len();
+            if faults.contains(&FaultKind::Crash) {
+                self.try_add_crash(at_ms, leader);
+            }
+            if faults.contains(&FaultKind::Freeze) && self.case.actions.len() == first_new {
+                self.add(at_ms, CaseAction::Freeze(leader));
+                at_ms += LEADER_FREEZE_ROUNDS * self.round_ms;
+                self.add(at_ms, CaseAction::Thaw(leader));
+            }
+            for index in first_new..self.case.actions.len() {
+                preview.add(
+                    self.case.actions[index].at_ms,
+                    self.case.commands_of(index, self.subject),
+                );
+            }
         }
-    }
-
-    /// Runs the case up to a time, or to its verdict. Returns the running node that most name then, unless that has joined.
-    fn leader_at(&mut self, at_ms: u64) -> Option<NodeIndex> {
-        self.case.sort_actions();
-        let mut trial = Trial::new(self.subject, self.case.plan(self.subject), Patience::Full);
-        while trial.room.now().as_micros() < at_ms * 1_000 && trial.advance().is_none() {}
-
-        let leader = trial.room.poll(Question::Leader).truth?;
-        (0..self.case.node_count).find(|node| leader == Answer::Leader(node_id(*node).port()))
     }
 
     fn try_add_join(&mut self, at_ms: u64, peer: NodeIndex) {

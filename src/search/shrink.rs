@@ -16,6 +16,7 @@ use super::subject::{Patience, Subject};
 use super::trial::Trial;
 use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
+use crate::protocol::Question;
 use mutation::random_candidate;
 use smaller::{
     favourite_action, fewer_actions, fewer_settings, simpler_rooms, smaller_numbers,
@@ -293,8 +294,13 @@ impl Shrinker {
         loop {
             while let Some(mut case) = self.candidates.pop() {
                 case.sort_actions();
-                let is_fair = !self.subject.has_members_question()
-                    || case.has_only_brief_message_faults(self.subject.round_ms);
+                let is_fair = match self.subject.question {
+                    Some(Question::Members) => {
+                        case.has_only_brief_message_faults(self.subject.round_ms)
+                    }
+                    Some(Question::Leader) => case.keeps_majority(),
+                    _ => true,
+                };
                 let is_endless =
                     case.ends_with_loss() && !self.best.as_ref()?.case.ends_with_loss();
                 if is_fair && !is_endless && self.tried_cases.insert(case.clone()) {

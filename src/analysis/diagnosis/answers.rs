@@ -34,6 +34,12 @@ pub(super) fn examine(run: &Simulation, wrong: &WrongAnswer, since: SimTime) -> 
         .unwrap_or_else(|| match by_log(run, wrong, since) {
             _ if is_unbalanced => open(Cause::Unbalanced(imbalance(run))),
             Cause::CannotTell(None) if !sources.is_empty() => open(Cause::UpToScript),
+            // Followers are silent by design.
+            Cause::NeverSent(Silence::Since(_)) | Cause::LostInterest { .. }
+                if matches!(wrong.answer, Some(Answer::Leader(_))) =>
+            {
+                open(Cause::CannotTell(None))
+            }
             cause => open(cause),
         })
 }

@@ -8,12 +8,30 @@ use super::traffic::TrafficTables;
 use crate::analysis::narration::MessageOutcomes;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
+use crate::components::question::use_question;
 use crate::components::widgets::controls::{button, paragraph, table_row};
 use crate::display::snapshot::{Snapshot, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
-use crate::page::notices::state;
+use crate::page::notices::state_with_question;
+use crate::simulation::Summary;
+
+#[derive(PartialEq, Properties)]
+struct RoomStateProps {
+    summary: Summary,
+    round: u64,
+}
+
+/// The state of the room in words.
+#[component]
+fn RoomState(props: &RoomStateProps) -> Html {
+    let question = use_question();
+    paragraph(
+        "room-state",
+        state_with_question(&props.summary, props.round, question.as_deref()),
+    )
+}
 
 /// The Run tab. `switch_sentences` has a sentence for each change of protocol. `memory_usage` is that of the snapshots
 /// for going back, and the bytes of the whole page.
@@ -49,7 +67,7 @@ pub fn run_panel(
         <>
             <h2>{ title }</h2>
             if !is_untouched || snapshot.summary.events > 0 {
-                { paragraph("room-state", state(&snapshot.summary, snapshot.round)) }
+                <RoomState summary={snapshot.summary.clone()} round={snapshot.round} />
             }
             { for switch_sentences.iter().map(|sentence| paragraph("story", sentence.clone())) }
             // The story describes the room at the start of the run.

@@ -5,6 +5,7 @@ use super::echo::Echo;
 use crate::base::english::capital;
 use crate::base::time::SimTime;
 use crate::display::caption;
+use crate::display::question::QuestionView;
 use crate::page::notices::{self, Words};
 use crate::page::story::Story;
 use std::rc::Rc;
@@ -113,7 +114,8 @@ impl Model {
     pub(super) fn state_in_words(&self) -> String {
         let run = self.session.run();
         let round = run.now().as_micros() / run.round().as_micros().max(1);
-        let state = notices::state(&run.summary(), round);
+        let state =
+            notices::state_with_question(&run.summary(), round, QuestionView::of(run).as_ref());
         if self.is_at_recorded_end() {
             format!("{state} {ENDED}")
         } else {

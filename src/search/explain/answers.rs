@@ -7,6 +7,7 @@ use crate::base::time::Span;
 use crate::display::question::script::describe_with;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
+use crate::protocol::Question;
 use crate::search::report::rough_duration;
 use crate::search::witness::{Wanted, Witness};
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
@@ -80,6 +81,9 @@ impl Explainer<'_> {
     /// Narrates how an answer has become wrong, and returns the last sentence.
     pub(super) fn explain_late_answer(&mut self, waited: Span) -> String {
         let Some(wrong) = self.wrong_answer() else {
+            if self.replay.room.news_question() == Question::Leader {
+                return format!("The nodes have no lasting leader {waited} after the last fault.");
+            }
             let state = if self.replay.room.news_question().has_truth() {
                 "are wrong"
             } else {
@@ -104,6 +108,12 @@ impl Explainer<'_> {
             rough_duration(waited)
         );
         let Some(wrong) = self.wrong_answer() else {
+            if self.replay.room.news_question() == Question::Leader {
+                return format!(
+                    "The leader keeps changing, even after {} without a fault.",
+                    rough_duration(waited)
+                );
+            }
             return still_wrong_sentence;
         };
         self.decisive_step = self.replay.last_fault_step();

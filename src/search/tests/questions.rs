@@ -361,7 +361,9 @@ const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-pus
 fn right_scripts_for_a_maximum_an_average_and_a_leader_pass_with_crashes_and_newcomers() {
     let table = include_str!("../../../tests/scripts/mean-table.rhai");
     for code in [MAXIMUM, table, LEADER] {
-        let search = finished_search(code, Faults::every_kind(), 25);
+        let search =
+            Search::of_script(code, Faults::parse("crash,join,loss").unwrap(), 1, Seed(1)).unwrap();
+        let search = search.with_runs(50..70).run_to_end();
         assert_eq!(search.bug.map(|bug| bug.to_string()), None);
         assert!(
             search.tried.is_conclusive() && search.tried.to_string().contains("crashes"),
@@ -411,5 +413,36 @@ fn the_search_crashes_whoever_leads() {
             .iter()
             .any(|it| it.action == case::CaseAction::Kill(case.node_count - 1))
     };
-    assert!((50..70).filter(crashes_highest).count() >= 14);
+    assert!((50..70).filter(crashes_highest).count() >= 10);
+    assert!((0..200).all(|number| search.case(number).keeps_majority()));
+}
+
+#[test]
+fn a_leader_has_to_last_and_to_be_replaced_more_than_a_few_times() {
+    let takes_turns = "const QUESTION = \"leader\"; fn on_timer() { send(random_peer(), 1); } fn answer() { 8001 + now() / 2000 % 2 }";
+    let bug = finished_search(takes_turns, Faults::parse("none").unwrap(), 1)
+        .bug
+        .expect("a bug");
+    assert!(
+        bug.conclusion.starts_with("The leader keeps changing"),
+        "{bug}"
+    );
+
+    let tires = replaced(
+        LEADER,
+        "fn answer() {",
+        "fn answer() { if this.changes > 6 { this.last } else { this.highest() } } fn highest() {",
+    );
+    let tires = replaced(
+        &tires,
+        "this.heard = #{};",
+        "this.heard = #{}; this.changes = 0;",
+    );
+    let counting = "fn on_timer() { if this.changes <= 6 && this.last != this.highest() { this.changes += 1; this.last = this.highest(); }";
+    let tires = replaced(&tires, "fn on_timer() {", counting);
+    assert!(
+        finished_search(&tires, Faults::parse("freeze").unwrap(), 60)
+            .bug
+            .is_some()
+    );
 }

@@ -383,7 +383,7 @@ fn without_a_question_its_names_mean_nothing() {
     for (code, why) in [
         (
             "const QUESTION = \"sum\";",
-            "a script with this question needs fn answer(), which returns a number",
+            "a script with this question needs fn answer(), which returns a whole number",
         ),
         (
             &SUM.replace("(r)", "(r, s)"),

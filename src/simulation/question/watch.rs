@@ -31,6 +31,8 @@ pub(in crate::simulation) struct Watch {
     idle_polls_left: u32,
     right_ppm: u32,
     right_since: Option<SimTime>,
+    /// The leader at the latest poll. Another one begins the agreement anew.
+    leader: Option<u16>,
     mistake: Option<Rc<Finding>>,
     bug: Option<Rc<(SimTime, WrongAnswer)>>,
     /// The latest answer of each node, if the question is who is alive.
@@ -52,6 +54,7 @@ impl Default for Watch {
             idle_polls_left: 0,
             right_ppm: 0,
             right_since: None,
+            leader: None,
             mistake: None,
             bug: None,
             views: Rc::default(),
@@ -177,6 +180,11 @@ impl Simulation {
 
     fn note_poll(&mut self, poll: &Poll, at: SimTime) {
         self.watch.right_ppm = right_ppm(poll);
+        if let Some(Answer::Leader(leader)) = poll.truth
+            && std::mem::replace(&mut self.watch.leader, leader) != leader
+        {
+            self.watch.forget_agreement();
+        }
         self.watch.right_since = poll
             .is_all_right()
             .then(|| self.watch.right_since.unwrap_or(at));

@@ -580,7 +580,7 @@ impl Reader {
         if self.question == Some(Question::Leader) && self.graded_search.is_none() {
             return Err(
                 "only a search crashes whoever leads, so a fixed leader would pass; \
-                add # graded search: Rooms in which the leader crashes, all right within 60 s"
+                add # graded search: Rooms in which the leader crashes, all right within 60 s -> cut 10m"
                     .to_owned(),
             );
         }

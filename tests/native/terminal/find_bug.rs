@@ -198,7 +198,7 @@ fn it_names_the_faults_and_the_topology_that_it_leaves_out_and_how_to_get_them()
         ],
         "",
     );
-    assert_eq!((kept.status.code(), &*text(&kept.stderr)), (Some(0), ""));
+    assert_eq!((kept.status.code(), text(&kept.stderr)), (Some(0), ""));
     let untried =
         "Not tried: restart, amnesia, crash, join and lag. To try them too, give --faults all\n";
     assert!(text(&kept.stdout).ends_with(untried));

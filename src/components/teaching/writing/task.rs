@@ -198,10 +198,13 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
             if let Some(hint) = &row.hint {
                 if is_hint_open || show_me_button.is_some() {
                     <strong>{ title }</strong>
-                    <p>{ text_with_code_spans(hint) }{ " " }{ for show_me_button }</p>
-                    if is_hint_open && row.room.is_some() {
-                        { paragraph("note", "That happens in the room of this test, which Show me opens.") }
-                    }
+                    <p>
+                        { text_with_code_spans(hint) }
+                        { " " }
+                        { for show_me_button }
+                        // The picture has other people until then.
+                        if row.room.is_some() { { " the room of this test." } }
+                    </p>
                     { for row.more.iter().map(|sentence| html! { <p>{ text_with_code_spans(sentence) }</p> }) }
                 } else {
                     <details><summary>{ title }</summary><p>{ text_with_code_spans(hint) }</p></details>

@@ -389,9 +389,12 @@ pub(in crate::protocol::script) fn invalid_receiver_mistake(
         let to = describe_for_error(to);
         format!("the function send needs the port of a peer, like \"8002\", not {to}")
     };
-    Mistake {
+    let mut mistake = Diagnostic::from(Mistake {
         place: *place,
         sentence,
+    });
+    if to.is_unit() {
+        mistake.add("random_peer() gives nothing if this.peers.is_empty()");
     }
-    .into()
+    mistake
 }

@@ -465,8 +465,8 @@ fn mean_is_solved_in_two_styles_and_not_by_plain_push_sum_or_a_table() {
                 ..unchanged(table, 2, ["used up its 720,000 bytes", "shorter"])
             },
             WrongSolution {
-                original: "this.weight /= 2;",
-                replacement: "this.weight /= 2.1;",
+                original: "this.sum += request.value;",
+                replacement: "this.sum = request.value;",
                 ..unchanged(
                     plain,
                     2,
@@ -507,8 +507,12 @@ fn the_examples_for_authors_pass_a_right_solution_and_no_wrong_one() {
         (
             example!("leader"),
             [
-                ("    leader\n", "    \"8003\"\n", "no node runs"),
-                ("now() - this.heard[port] < 5000 && ", "", "who is dead"),
+                ("    leader\n", "    \"8003\"\n", "names"),
+                (
+                    "    leader\n",
+                    "    if now() % 4000 < 2000 { leader } else { \"8002\" }\n",
+                    "it has to last 3 rounds",
+                ),
             ],
         ),
         (

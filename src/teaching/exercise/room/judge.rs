@@ -174,6 +174,10 @@ impl Judge {
         run: &Simulation,
         traffic: Option<&TrafficWatch>,
     ) -> Result<(), RoomFailure> {
+        if self.question == Question::Leader {
+            check_lasting_leader(run)?;
+        }
+
         let messages_per_request = run
             .network()
             .tally()
@@ -208,6 +212,22 @@ impl Judge {
         };
         Err(RoomFailure::broken_rule(sentence, None))
     }
+}
+
+/// Fails if the nodes have only just agreed on their leader, which can be luck.
+fn check_lasting_leader(run: &Simulation) -> Result<(), RoomFailure> {
+    const ROUNDS_MIN: u64 = 3;
+    let lasted = run.now().since(run.agreed_at().unwrap_or(run.now()));
+    if lasted.as_micros() >= ROUNDS_MIN * run.round().as_micros() {
+        return Ok(());
+    }
+
+    let sentence = format!(
+        "when the time is over, all have named the same leader for only {}, and it has to last {ROUNDS_MIN} rounds. \
+         Does the leader change although it runs?",
+        format_seconds(lasted)
+    );
+    Err(RoomFailure::broken_rule(sentence, None))
 }
 
 /// Returns the failure of an answer that was not right in time.

@@ -75,6 +75,14 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "local" => ["this", "self"]
             .iter()
             .all(|owner| tokens.find_all(&[owner, ".", previous]).next().is_none()),
+        "stored" => {
+            let is_stored = |it: usize| function_around(tokens, start).contains(&it);
+            !also("outlives")
+                && (also("python")
+                    || tokens
+                        .find_all(&[".", previous, "=", previous])
+                        .any(is_stored))
+        }
         "builtin" => {
             tokens.top_level_names("fn").all(|it| it.text != previous)
                 && !sets_field(tokens, previous)

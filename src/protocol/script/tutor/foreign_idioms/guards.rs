@@ -126,7 +126,7 @@ impl Match<'_> {
                 "the loop goes through a copy of ‹@›, and does not notice a change",
             ),
             "kept" => (
-                !self.is_replaced(tokens.text_before(range.end)),
+                !self.is_replaced(tokens.source_text(range)),
                 "the loop then reads the new ‹@›, so go through a copy",
             ),
             "fresh" => (
@@ -260,6 +260,20 @@ impl Match<'_> {
     /// Returns how this function would mean something else as one of Rhai. Its single lines get [notes](super::notes).
     fn difference_in_function(&self) -> Option<String> {
         let tokens = self.tokens;
+        // Under `fn`, such a variable would get its `let`.
+        let global = || {
+            let is_global = |it: &usize| {
+                tokens.text(it + 1) == "="
+                    && tokens.all[*it].is_name()
+                    && holds("statement", tokens, *it, *it)
+                    && holds("new", tokens, *it, it + 1)
+            };
+            let index = self
+                .body()
+                .find(is_global)
+                .filter(|_| tokens.text(self.start) == "function")?;
+            Some((index, "there are no global variables here"))
+        };
         let returned = || {
             Some((
                 self.unintended_result()?,
@@ -278,7 +292,7 @@ impl Match<'_> {
             ))
         };
 
-        let (index, remark) = returned().or_else(taken)?;
+        let (index, remark) = global().or_else(returned).or_else(taken)?;
         Some(format!(
             "but check line {} first: {remark}",
             tokens.all[index].place.line
@@ -323,10 +337,15 @@ impl Match<'_> {
         !code.any(|it| watched.contains(&tokens.text(it)) && is_changed(tokens, it))
     }
 
-    /// Returns whether the body of this loop, or a function that it calls, assigns to a name.
-    fn is_replaced(&self, name: &str) -> bool {
-        let mut code = with_callees(self.tokens, self.body()).into_iter();
-        code.any(|it| self.tokens.text(it) == name && self.tokens.text(it + 1) == "=")
+    /// Returns whether the body of this loop, or a function that it calls, assigns to a value like `a.b[1]`, or to what has it.
+    fn is_replaced(&self, value: &str) -> bool {
+        let tokens = self.tokens;
+        let signs = with_callees(tokens, self.body())
+            .into_iter()
+            .filter(|it| tokens.text(*it) == "=");
+        let mut rests = signs
+            .filter_map(|sign| value.strip_prefix(tokens.source_text(value_before(tokens, sign)?)));
+        rests.any(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
     }
 
     /// Returns whether the variable of this loop hides no other. Python would change that one.

@@ -263,6 +263,8 @@ fn what_means_the_same_gets_no_note() {
         "self.t = {}\n    n = 0\n    for k, v in self.books.items():\n        self.t[k] = v\n        n += 1",
         "self.ids = set()\n    self.ids.add(1)\n    self.log = []\n    self.log.append(self.other)",
         "console.log([1, 2].reduce(|a, b| a + b, 0));",
+        "m = {\"rows\": {}}\n    for k, v in m[\"rows\"].items():\n        self.books[k] = v",
+        "best = None\n    self.best = best",
         "let n = 5 / 2\n    print(n);",
     ] {
         let notes = noted_lines(
