@@ -8,7 +8,10 @@ import { Decoration, EditorView, WidgetType, keymap } from "@codemirror/view";
 import { element } from "./reference.js";
 
 /** @typedef {import("@codemirror/state").EditorState} State */
-/** @typedef {{from: number, old: string, insert: string, note: boolean}} Change One of a series; it applies to the result of those before it. */
+/**
+ * @typedef {{from: number, old: string, insert: string, note: boolean}} Change
+ * One of a series; it applies to the result of those before it.
+ */
 /** @typedef {{from: number, to: number, severity: string, message: string, parts: string[], changes: Change[], more: boolean}} Problem */
 
 /** The kinds of marks that have a message, and the class of their word. */

@@ -191,9 +191,15 @@ impl CaseAction {
 }
 
 impl Case {
+    fn topology(&self, subject: &Subject) -> Topology {
+        subject
+            .kept_topology
+            .unwrap_or(TOPOLOGIES[self.topology_index])
+    }
+
     /// Returns the links that the topology makes between its first nodes, in both directions.
     pub(super) fn initial_links(&self, subject: &Subject) -> Vec<(NodeIndex, NodeIndex)> {
-        let topology = subject.topology(self.topology_index);
+        let topology = self.topology(subject);
         let links = topology.links(self.node_count.into(), self.seed, node_id(0).0.into());
         let both_directions = |(a, b): (u32, u32)| {
             [
@@ -222,13 +228,13 @@ impl Case {
             .setup_command_indices
             .iter()
             .map(|index| subject.setup_commands[*index].clone());
-        let topology = Command::Set(Setting::Topology(subject.topology(self.topology_index)));
+        let topology = Command::Set(Setting::Topology(self.topology(subject)));
         let create_nodes = Command::NewMany {
             count: self.node_count.into(),
             join: None,
         };
-        let setup = subject_setup
-            .chain((subject.topology(self.topology_index) != TOPOLOGIES[0]).then_some(topology));
+        let setup =
+            subject_setup.chain((self.topology(subject) != TOPOLOGIES[0]).then_some(topology));
         let setup = setup
             .chain([create_nodes])
             .map(|command| (SimTime::ZERO, command));

@@ -179,9 +179,7 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         .and_then(|step| step.node)
         .or(living_nodes(&replay.room).first().copied());
     let port = node.and_then(NodeId::port).unwrap_or_default();
-    let heading = explainer
-        .title_without_truth()
-        .filter(|_| failure.kind() == BugKind::WrongAnswers);
+    let heading = explainer.own_title(failure.kind());
     let title = format!(
         "A test for this bug: {}",
         heading.unwrap_or(failure.kind().title()).to_lowercase()

@@ -27,6 +27,8 @@ const REQUESTS_MAX: u64 = 40;
 const COMPLETE_NODES_MAX: NodeIndex = 7;
 /// How often the leader of a run fails.
 const LEADER_OUTAGE_COUNTS: [u64; 6] = [0, 1, 1, 2, 3, 8];
+/// The most of these outages that are crashes.
+const LEADER_CRASHES_MAX: u64 = 3;
 /// The rounds after which it does: during an election, just after one, or long after.
 const ROUNDS_BETWEEN_LEADER_OUTAGES: [u64; 4] = [3, 8, 12, 30];
 /// The rounds for which it freezes, in which the others should elect another.
@@ -421,7 +423,7 @@ impl<'a> CaseBuilder<'a> {
         let mut preview = Preview::of(self.case.plan(self.subject), self.subject);
         let mut at_ms = 0;
 
-        for _ in 0..self.draws.pick(&LEADER_OUTAGE_COUNTS) {
+        for outages_left in (0..self.draws.pick(&LEADER_OUTAGE_COUNTS)).rev() {
             at_ms += self.draws.pick(&ROUNDS_BETWEEN_LEADER_OUTAGES) * self.round_ms
                 + self.pick_span_ms(self.round_ms);
             let leader = preview.leader_at(at_ms);
@@ -433,7 +435,8 @@ impl<'a> CaseBuilder<'a> {
             };
 
             let first_new = self.case.actions.len();
-            if faults.contains(&FaultKind::Crash) {
+            // The crashes come last: nodes that have stopped electing are right again after a thaw.
+            if faults.contains(&FaultKind::Crash) && outages_left < LEADER_CRASHES_MAX {
                 self.try_add_crash(at_ms, leader);
             }
             if faults.contains(&FaultKind::Freeze) && self.case.actions.len() == first_new {

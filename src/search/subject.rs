@@ -4,7 +4,6 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
-use super::case::TOPOLOGIES;
 use super::report::Criterion;
 use super::source::ScriptSource;
 use crate::base::rng::Seed;
@@ -131,11 +130,6 @@ impl Subject {
     /// Returns whether the truth follows crashes and newcomers. Then all nodes know all, and are watched for longer.
     pub(super) fn has_question_about_nodes(&self) -> bool {
         self.question.is_some_and(Question::is_about_nodes)
-    }
-
-    /// Returns the topology of a case with that index of [`TOPOLOGIES`].
-    pub(super) fn topology(&self, index: usize) -> Topology {
-        self.kept_topology.unwrap_or(TOPOLOGIES[index])
     }
 
     /// Adopts the protocol and the first settings of a scenario, or refuses a protocol that cannot be searched.

@@ -10,12 +10,11 @@ use crate::base::english::percent;
 use crate::base::time::SimTime;
 use crate::components::question::use_question;
 use crate::components::widgets::controls::{button, paragraph, table_row};
-use crate::display::snapshot::{Snapshot, TrafficView, bytes, seconds};
+use crate::display::snapshot::{Snapshot, Summary, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
 use crate::page::notices::state_with_question;
-use crate::simulation::Summary;
 
 #[derive(PartialEq, Properties)]
 struct RoomStateProps {

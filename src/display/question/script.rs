@@ -205,7 +205,7 @@ pub(super) fn caption(run: &Simulation, poll: &Poll) -> Option<Phrase> {
         Question::Max => format!("The highest request is {truth}."),
         Question::Average => format!("The average is {truth}."),
         Question::Leader if poll.is_all_right() => format!("The leader is {truth}."),
-        Question::Leader => "There is no common leader.".to_owned(),
+        Question::Leader => "The nodes have not agreed on a running leader.".to_owned(),
         _ if poll.is_all_right() => format!("Everyone answers {truth}."),
         _ if poll.truth.is_none() => "No node has a new answer yet.".to_owned(),
         _ => "The nodes have not agreed yet.".to_owned(),

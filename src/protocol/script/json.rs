@@ -6,10 +6,14 @@ use rhai::{Array, Dynamic, ImmutableString, Map};
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Error as _, Serialize, Serializer};
 
-use super::values::exactly_whole;
-
 /// How deep lists and maps may be nested, because JSON is parsed only to a limited depth. Any deeper value is written as null.
 const JSON_DEPTH_MAX: usize = 100;
+
+/// Returns the whole number that a fraction equals, if there is one.
+pub(super) fn exactly_whole(number: f64) -> Option<i64> {
+    let is_in_range = (i64::MIN as f64..i64::MAX as f64).contains(&number);
+    (is_in_range && number.fract() == 0.0).then_some(number as i64)
+}
 
 /// What JSON is written for. It decides about fractions.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use rhai::{Dynamic, FnPtr, Map};
 use serde_json::Value;
 
-use super::json::{AsJson, Purpose};
+use super::json::{AsJson, Purpose, exactly_whole};
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
@@ -29,12 +29,6 @@ pub fn port_of(value: &Dynamic) -> Option<u16> {
 /// Returns a number as a value of a script, which is at most `i64::MAX`.
 pub fn integer(value: u64) -> Dynamic {
     i64::try_from(value).unwrap_or(i64::MAX).into()
-}
-
-/// Returns the whole number that a fraction equals, if there is one.
-pub(super) fn exactly_whole(number: f64) -> Option<i64> {
-    let is_in_range = (i64::MIN as f64..i64::MAX as f64).contains(&number);
-    (is_in_range && number.fract() == 0.0).then_some(number as i64)
 }
 
 /// Returns the whole number that a value is, or equals as `2.0` does.

@@ -8,7 +8,7 @@ use crate::display::question::script::describe_with;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Question;
-use crate::search::report::rough_duration;
+use crate::search::report::{BugKind, rough_duration};
 use crate::search::witness::{Wanted, Witness};
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
@@ -21,8 +21,13 @@ impl Explainer<'_> {
         }
     }
 
-    /// Returns the heading of a standstill, if the question has no truth.
-    pub(super) fn title_without_truth(&self) -> Option<&'static str> {
+    /// Returns the heading of a bug, if that of its kind would claim a truth that there is not, or that a lost leader was never found.
+    pub(super) fn own_title(&self, kind: BugKind) -> Option<&'static str> {
+        let question = self.replay.room.news_question();
+        if question == Question::Leader && matches!(kind, BugKind::WrongAnswers | BugKind::Late) {
+            return Some("The nodes have no lasting leader");
+        }
+
         let is_unchanged = self
             .wrong_answer()
             .is_some_and(|it| it.flaw == Flaw::Unchanged);
@@ -31,7 +36,7 @@ impl Explainer<'_> {
         } else {
             "The nodes never agree"
         };
-        (!self.replay.room.news_question().has_truth()).then_some(title)
+        (kind == BugKind::WrongAnswers && !question.has_truth()).then_some(title)
     }
 
     /// Returns `Ada lacks the value 3`.
@@ -97,11 +102,10 @@ impl Explainer<'_> {
 
     /// Says why the answers never become right, and returns the last sentence.
     pub(super) fn explain_wrong_answers(&mut self, waited: Span) -> String {
-        let has_truth = self.replay.room.news_question().has_truth();
-        let state = if has_truth {
-            "Not all answers are right"
-        } else {
-            "That is still so"
+        let state = match self.replay.room.news_question() {
+            Question::Leader => "No leader lasts,",
+            question if question.has_truth() => "Not all answers are right",
+            _ => "That is still so",
         };
         let still_wrong_sentence = format!(
             "{state} even after {} without a fault.",

@@ -10,6 +10,7 @@ use crate::base::sort;
 use crate::base::text::printable;
 use crate::display::question::in_words;
 use crate::message::NodeId;
+use crate::protocol::Answer;
 use crate::search::excerpt::{value_text, write_phrase};
 use crate::search::replay::SentMessage;
 use crate::search::report::Detail;
@@ -26,6 +27,10 @@ impl Explainer<'_> {
         let cure = match witness.wanted {
             Wanted::Member(node) => format!("{name} would list {}", self.node_name(node)),
             Wanted::Death(node) => format!("{name} would drop {}", self.node_name(node)),
+            // The fork does not show that this leader would last.
+            Wanted::Answer(Answer::Leader(_)) if witness.vanishing_step.is_some() => {
+                "all would agree, at least for the moment".to_owned()
+            }
             Wanted::Answer(_) if witness.vanishing_step.is_some() => "all would agree".to_owned(),
             Wanted::Answer(ref answer) => {
                 format!("both would answer {}", in_words(&self.replay.room, answer))

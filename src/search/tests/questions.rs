@@ -441,7 +441,7 @@ fn a_leader_has_to_last_and_to_be_replaced_more_than_a_few_times() {
     let counting = "fn on_timer() { if this.changes <= 6 && this.last != this.highest() { this.changes += 1; this.last = this.highest(); }";
     let tires = replaced(&tires, "fn on_timer() {", counting);
     assert!(
-        finished_search(&tires, Faults::parse("freeze").unwrap(), 60)
+        finished_search(&tires, Faults::parse("freeze,crash").unwrap(), 60)
             .bug
             .is_some()
     );

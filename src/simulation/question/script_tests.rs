@@ -341,7 +341,10 @@ fn requests_that_make_no_sense_are_refused() {
         (
             &SET.replace("\"set\"", "\"sett\""),
             "requests 1/s",
-            r#"requests need a question: QUESTION is "sett", but has to be "members", "set", "sum", "same", "average", "max" or "leader"; did you mean "set"? (line"#,
+            concat!(
+                r#"requests need a question: QUESTION is "sett", but has to be "members", "set", "sum", "same", "#,
+                r#""average", "max" or "leader"; did you mean "set"? (line"#
+            ),
         ),
         (
             &SET.replace("QUESTION", "Queston"),

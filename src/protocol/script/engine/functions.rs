@@ -127,7 +127,6 @@ pub(super) fn new_engine(
     register_print(&mut engine, call_state.clone(), meter.clone());
     register_take_sent(&mut engine, call_state.clone(), meter.clone());
     register_expect(&mut engine, call_state.clone(), meter.clone());
-    engine.register_fn("parse_int", |number: i64| number);
     engine.register_fn("parse_int", |text: &str| parse_int(text, 10));
     engine.register_fn("parse_int", parse_int);
     let refuse_sleep =

@@ -10,10 +10,12 @@ use crate::protocol::script::tokens::Tokens;
 use matcher::Match;
 use types::{Type, type_before};
 
-pub(crate) use advice::{Change, all_safe_changes, has_safe_advice};
+pub(crate) use advice::{all_safe_changes, has_safe_advice};
+pub(crate) use change::Change;
 pub(super) use structure::is_literal_brace;
 
 mod advice;
+mod change;
 mod conditions;
 mod guards;
 mod matcher;

@@ -224,7 +224,7 @@ fn check_lasting_leader(run: &Simulation) -> Result<(), RoomFailure> {
 
     let sentence = format!(
         "when the time is over, all have named the same leader for only {}, and it has to last {ROUNDS_MIN} rounds. \
-         Does the leader change although it runs?",
+         Do they agree too late, or does the leader change although it runs?",
         format_seconds(lasted)
     );
     Err(RoomFailure::broken_rule(sentence, None))

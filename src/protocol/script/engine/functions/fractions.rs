@@ -7,8 +7,9 @@ use std::cmp::Ordering;
 use rhai::Engine;
 
 use crate::protocol::script::engine::RhaiResult;
+use crate::protocol::script::json::exactly_whole;
 use crate::protocol::script::tokens::Tokens;
-use crate::protocol::script::values::{compare_numbers, exactly_whole};
+use crate::protocol::script::values::compare_numbers;
 
 /// Beyond so many digits, rounding changes no fraction that is worth showing.
 const DIGITS_MAX: i64 = 15;
@@ -28,11 +29,13 @@ const COMPARISONS: [Comparison; 6] = [
 /// A function that makes a fraction whole, and its name.
 type Rounding = (&'static str, fn(f64) -> f64);
 
-const ROUNDINGS: [Rounding; 4] = [
+const ROUNDINGS: [Rounding; 5] = [
     ("round", libm::round),
     ("floor", libm::floor),
     ("ceil", libm::ceil),
     ("to_int", libm::trunc),
+    // *Apply* makes this of Python's `int`.
+    ("parse_int", libm::trunc),
 ];
 
 /// Adds the functions to an engine.
@@ -41,7 +44,7 @@ pub(super) fn register(engine: &mut Engine) {
         engine.register_fn(name, |number: i64| number);
         engine.register_fn(name, move |number: f64| -> RhaiResult<i64> {
             let refusal =
-                || format!("the function {name} cannot make a whole number of {number:?}").into();
+                || format!("the function {name} cannot make a whole number of {number:e}").into();
             exactly_whole(rounding(number)).ok_or_else(refusal)
         });
     }
@@ -56,11 +59,6 @@ pub(super) fn register(engine: &mut Engine) {
     }
     engine.register_fn("sqrt", libm::sqrt);
     engine.register_fn("sqrt", |number: i64| libm::sqrt(number as f64));
-    engine.register_fn("parse_int", |_: f64| {
-        RhaiResult::<()>::Err(
-            "the function parse_int reads a text; to_int drops the fraction of a number".into(),
-        )
-    });
 }
 
 /// Replaces Rhai's operators, if a script can make a fraction. Rhai looks for replacements only without its fast operators, which takes
@@ -155,6 +153,7 @@ mod tests {
             ),
             ("{ let xs = [1.0]; let x = 1; x in xs }", "true"),
             ("{ let x = 1; x += 0.5; x **= 2; x }", "2.25"),
+            ("parse_int(-2.7)", "-2"),
             (
                 "round(1.0 / 0)",
                 "the function round cannot make a whole number of inf",

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use super::change::Change;
 use super::conditions::holds;
 use super::matcher::Match;
 use super::notes;
@@ -26,35 +27,6 @@ pub(crate) struct Advice {
     pub(crate) parts: Vec<String>,
     /// One change for each place, or none if there is no safe replacement. Each applies to the result of those before it.
     pub(crate) changes: Vec<Change>,
-}
-
-/// A replacement in the text of a script.
-pub(crate) struct Change {
-    /// As JavaScript counts.
-    pub(crate) utf16_offset: usize,
-    pub(crate) old: String,
-    pub(crate) new: String,
-    /// Whether it only adds a [note](notes). Those come last.
-    pub(crate) is_note: bool,
-    #[cfg(all(test, not(target_arch = "wasm32")))]
-    pub(super) row_index: usize,
-}
-
-impl Change {
-    /// Replaces some bytes of a text.
-    pub(super) fn make(text: &mut String, range: Range<usize>, new: String) -> Self {
-        let utf16_offset = text[..range.start].encode_utf16().count();
-        let old = text[range.clone()].to_owned();
-        text.replace_range(range, &new);
-        Self {
-            utf16_offset,
-            old,
-            new,
-            is_note: false,
-            #[cfg(all(test, not(target_arch = "wasm32")))]
-            row_index: 0,
-        }
-    }
 }
 
 impl Diagnostic {

@@ -77,7 +77,7 @@ impl Match<'_> {
                 let token = unmatched_token(self.tokens)?;
                 let sign = token.text.trim_start_matches('#').chars().next()?;
                 Some(format!(
-                    "the ‹{sign}› in line {} has no partner, or a ‹//› hides it",
+                    "the ‹{sign}› in line {} has no partner, or a ‹//› hides it, which begins a comment here; divide with ‹/›",
                     token.place.line
                 ))
             })

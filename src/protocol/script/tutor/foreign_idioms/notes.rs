@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::advice::Change;
+use super::change::Change;
 use super::matcher::Match;
 use super::sharing::shared_change;
 use super::structure::{function_body, functions, language_keyword};
