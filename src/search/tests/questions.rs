@@ -391,7 +391,7 @@ fn plain_push_sum_is_right_until_a_message_takes_its_share_along() {
 }
 
 #[test]
-fn the_search_crashes_whoever_leads() {
+fn the_search_crashes_the_current_leader() {
     // It falls back to the first node, so only the second crash of a leader shows that it is wrong.
     let once = replaced(
         LEADER,

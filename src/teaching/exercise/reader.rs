@@ -579,7 +579,7 @@ impl Reader {
         // Rooms crash fixed nodes, so some constant passes them all.
         if self.question == Some(Question::Leader) && self.graded_search.is_none() {
             return Err(
-                "only a search crashes whoever leads, so a fixed leader would pass; \
+                "only a search crashes the current leader, so a fixed leader would pass; \
                 add # graded search: Rooms in which the leader crashes, all right within 60 s -> cut 10m"
                     .to_owned(),
             );
