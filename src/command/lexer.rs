@@ -88,11 +88,11 @@ fn opens(c: char, is_exact: bool) -> bool {
 }
 
 /// Splits a statement into tokens. If `is_exact`, the line was written by Watercooler itself, and no other spellings are accepted.
-/// `is_own` recognises the words of the language, which may stand before `=`.
+/// `is_keyword` recognises the words of the language, which may stand before `=`.
 pub(super) fn lex(
     line: &str,
     is_exact: bool,
-    is_own: fn(&str) -> bool,
+    is_keyword: fn(&str) -> bool,
 ) -> Result<Cut, SyntaxError> {
     let mut tokens: Vec<Placed> = Vec::new();
     let mut notes = Vec::new();
@@ -183,7 +183,7 @@ pub(super) fn lex(
             _ => {
                 let mut length = word_length(rest, is_exact);
                 if !is_exact && let Some(at) = rest[..length].find('=') {
-                    let is_named = is_set(&tokens) || is_own(&rest[..at]);
+                    let is_named = is_set(&tokens) || is_keyword(&rest[..at]);
                     length = if at > 0 && is_named { at } else { length };
                 }
                 let word = &rest[..length];
@@ -401,7 +401,7 @@ mod tests {
     use super::*;
 
     fn tokens(line: &str) -> Vec<Token> {
-        let (placed, _) = lex(line, false, crate::command::parse::is_own)
+        let (placed, _) = lex(line, false, crate::command::parse::is_keyword)
             .unwrap_or_else(|e| panic!("{line}: {e:?}"));
         for p in &placed {
             assert!(p.start < p.end && p.end <= line.len(), "{p:?} in {line:?}");
@@ -456,11 +456,11 @@ mod tests {
     #[test]
     fn unfinished_and_misspelt_texts_are_refused() {
         assert_eq!(
-            lex("book a \"x", false, crate::command::parse::is_own).map(|_| ()),
+            lex("book a \"x", false, crate::command::parse::is_keyword).map(|_| ()),
             Err(SyntaxError::unclosed(7, 9, "a closing quote is missing"))
         );
         assert!(
-            lex(r#"book a "\q""#, false, crate::command::parse::is_own).is_err(),
+            lex(r#"book a "\q""#, false, crate::command::parse::is_keyword).is_err(),
             "\\q is not an escape"
         );
     }

@@ -94,7 +94,7 @@ fn read(line: &str, is_exact: bool) -> Result<Option<Parsed>, ParseError> {
         let why = format!("the line is longer than {limit} kB, the limit");
         return Err(to_parse_error(SyntaxError::new(0, line.len(), why)));
     }
-    let (tokens, notes) = lex(line, is_exact, is_own).map_err(|error| {
+    let (tokens, notes) = lex(line, is_exact, is_keyword).map_err(|error| {
         // After a command of another tool, errors in the rest of the line do not matter.
         let word = line.split_whitespace().next().unwrap_or_default();
         match elsewhere(word).filter(|_| !is_exact) {
@@ -192,7 +192,7 @@ fn unknown(kind: &str, word: &str, known: impl Iterator<Item = &'static str>) ->
 }
 
 /// Returns whether a word belongs to the language. Dashes before it are ignored, as in command-line options.
-pub(super) fn is_own(word: &str) -> bool {
+pub(super) fn is_keyword(word: &str) -> bool {
     let word = word.trim_start_matches('-').to_lowercase();
     word == "port" || GRAMMAR.iter().any(|form| form.verb == word)
 }

@@ -108,14 +108,14 @@ pub(crate) struct CutTitle {
     pub(crate) is_refused: bool,
 }
 
-/// Returns the cut titles of a text. `is_own` recognises the words of a prompt that are no commands.
-pub(crate) fn cut_titles(text: &str, is_own: impl Fn(&str) -> bool) -> Vec<CutTitle> {
+/// Returns the cut titles of a text. `is_prompt_word` recognises the words of a prompt that are no commands.
+pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<CutTitle> {
     // Commands are in small letters, and what follows a semicolon in a title is often not.
     let is_command = |text: &str| {
         let word = text.split_whitespace().next().unwrap_or("#");
         let is_verb =
             GRAMMAR.iter().any(|form| form.verb == word) || with_usual_verb(text, &[]).is_some();
-        is_own(word)
+        is_prompt_word(word)
             || word.starts_with('#')
             || !word.starts_with(char::is_uppercase) && (is_verb || is_readable(text))
     };

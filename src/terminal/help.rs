@@ -3,7 +3,7 @@
 use clap::{Arg, CommandFactory as _};
 
 use super::arguments::Arguments;
-use super::interactive_run::{OWN_VERBS, OWN_WORDS};
+use super::interactive_run::{PROMPT_HELP, PROMPT_VERBS};
 use super::output::{print, print_by};
 use crate::base::text::nearest;
 use crate::command::{GRAMMAR, help};
@@ -43,8 +43,8 @@ pub(super) fn explain(topic: Option<&str>) -> Result<bool, String> {
         print(&help(None).unwrap_or_default());
         return Ok(true);
     }
-    if OWN_VERBS.contains(&topic) {
-        print(OWN_WORDS);
+    if PROMPT_VERBS.contains(&topic) {
+        print(PROMPT_HELP);
         return Ok(true);
     }
     let of_language = help(Some(topic));

@@ -53,22 +53,22 @@ pub(super) enum Answer {
 }
 
 /// The words that only the terminal understands.
-pub(super) const OWN_VERBS: [&str; 8] =
+pub(super) const PROMPT_VERBS: [&str; 8] =
     ["open", "save", "show", "step", "log", "why", "undo", "quit"];
 
 /// Returns whether a word is one of those, or another spelling of one.
-pub(super) fn is_own(word: &str) -> bool {
-    OWN_VERBS
+pub(super) fn is_prompt_word(word: &str) -> bool {
+    PROMPT_VERBS
         .iter()
         .chain(&QUIT)
         .chain(&SHOW)
-        .any(|own| *own == word.trim_end_matches('?'))
+        .any(|verb| *verb == word.trim_end_matches('?'))
 }
 
 const QUIT: [&str; 4] = ["quit", "exit", "q", "bye"];
 const SHOW: [&str; 5] = ["show", "ls", "list", "status", "nodes"];
 /// Their meaning.
-pub(super) const OWN_WORDS: &str = "\
+pub(super) const PROMPT_HELP: &str = "\
 In the terminal also:
 open FILE
     adds the nodes and links of a graph; a .rhai file is a script for all nodes
@@ -142,7 +142,7 @@ impl InteractiveRun {
             self.run = self.earlier.pop().ok_or("there is nothing to undo")?;
             return Ok(Answer::Room);
         }
-        self.weigh_cuts(&cut_titles(line, is_own))?;
+        self.weigh_cuts(&cut_titles(line, is_prompt_word))?;
 
         let before = self.run.clone();
         let mut answer = Answer::Nothing;
@@ -280,7 +280,7 @@ impl InteractiveRun {
                     .to_owned(),
             ),
             (Statement::Help(verb), _) => {
-                let prompt_words = if verb.is_none() { OWN_WORDS } else { "" };
+                let prompt_words = if verb.is_none() { PROMPT_HELP } else { "" };
                 Ok(Answer::Text(help(verb).unwrap_or_default() + prompt_words))
             }
         }

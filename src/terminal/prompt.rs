@@ -14,7 +14,7 @@ use rustyline::{Context, Editor, Helper};
 use super::arguments::unknown;
 use super::help::explain;
 use super::input;
-use super::interactive_run::{Answer, InteractiveRun, OWN_VERBS, is_own};
+use super::interactive_run::{Answer, InteractiveRun, PROMPT_VERBS, is_prompt_word};
 use super::knowledge_table::{Screen, wrapped};
 use super::output::{VERSION, print, print_coloured, say};
 use crate::base::text::printable;
@@ -33,7 +33,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
     if !first.is_empty() {
         let line = line_of(first);
         if parse(&room.simulation().usual_line(&line)?.line).is_err()
-            && !OWN_VERBS.contains(&first[0].as_str())
+            && !PROMPT_VERBS.contains(&first[0].as_str())
             && let Some(why) = unknown(&first[0])
         {
             return Err(why);
@@ -75,7 +75,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
     if first.is_empty() && script.trim().is_empty() {
         return explain(None);
     }
-    let cuts = cut_titles(&script, is_own);
+    let cuts = cut_titles(&script, is_prompt_word);
     for piece in statements(&script) {
         let here = cuts
             .iter()
@@ -190,7 +190,7 @@ impl Completer for Words {
             files.retain(|file| printable(&file.replacement) == file.replacement);
             return Ok((start, files));
         }
-        let verbs = OWN_VERBS.into_iter();
+        let verbs = PROMPT_VERBS.into_iter();
         let verbs = verbs.filter(|verb| !line.is_empty() && verb.starts_with(line));
         let verbs = verbs.map(|verb| Pair {
             display: verb.to_owned(),
