@@ -186,6 +186,7 @@ impl Configuration {
             if is_harmless {
                 self.others.push(name);
             } else {
+                self.others.retain(|other| *other != name);
                 self.unknown.push(Unknown {
                     name,
                     line,
@@ -197,15 +198,16 @@ impl Configuration {
 
     /// Returns both pools of a product as one configuration. The first one leads, unless only the second has settings.
     pub(super) fn with_pool(mut self, mut other: Self, is_first: bool, is_chosen: bool) -> Self {
+        let is_member = self.is_in_pool() || other.is_in_pool();
         let is_swapped = if is_first {
-            self.readings.is_empty() && other.is_configured()
+            self.readings.is_empty() && other.is_configured(is_member)
         } else {
-            other.is_configured() || !self.is_configured()
+            other.is_configured(is_member) || !self.is_configured(is_member)
         };
         if is_swapped && !is_chosen {
             std::mem::swap(&mut self, &mut other);
         }
-        if other.is_configured() || other.system.vendor.is_in_pool(&other) {
+        if other.is_configured(is_member) || other.is_in_pool() {
             let entries = other.readings.iter().filter_map(|it| other.entry_of(it));
             let names: BTreeSet<&str> = entries.map(|entry| &*entry.name).collect();
             self.others.retain(|name| !names.contains(&**name));
@@ -217,11 +219,16 @@ impl Configuration {
         self
     }
 
-    /// Returns whether the text has settings that are clearly those of this pool.
-    fn is_configured(&self) -> bool {
+    fn is_in_pool(&self) -> bool {
+        self.system.vendor.is_in_pool(self)
+    }
+
+    /// Returns whether the text has settings that are clearly those of this pool. If it says which pools it joins, no default counts.
+    fn is_configured(&self, is_member: bool) -> bool {
         let code = self.document.code.to_lowercase().replace(['_', '-'], "");
         let is_in_section = |name: Name| code.contains(&name.sections().replace('_', ""));
-        let is_read = |name: &Name| self.readings_of(name.key).next().is_some();
+        let counts = |it: &Found| !is_member || it.value != Amount::read(self.default_of(it.key));
+        let is_read = |name: &Name| self.readings_of(name.key).any(counts);
         self.system.names().filter(is_read).any(is_in_section)
     }
 

@@ -137,8 +137,8 @@ impl Configuration {
 
     /// Returns the doubts that leave all defaults in doubt.
     fn doubts_about_whole(&self) -> Vec<Doubt> {
-        const UNKNOWN: &str = "stands among the settings of the cluster, and no model here reads it; check its spelling, or test it in a \
-            real cluster";
+        const UNKNOWN: &str =
+            "among the settings of the cluster; check its spelling, or test it in a real cluster";
         if let Some(why) = self
             .why_no_configuration()
             .filter(|_| !self.has(&DOUBTFUL_SYSTEM))
@@ -164,12 +164,15 @@ impl Configuration {
         let mut all: Vec<Doubt> = sentences.map(|it| Doubt::new(None, it)).collect();
         let unknown = || self.unknown.iter().filter(|it| it.near.is_none());
         for Unknown { name, line, .. } in unknown() {
-            let sentence = format!("{name} in line {line} {UNKNOWN}");
+            let sentence = format!("no model here reads {name} in line {line}, which is {UNKNOWN}");
             all.push(Doubt::new(Some((name, *line)), sentence));
         }
         // A link does not have the name.
         if self.has(&UNKNOWN_SETTING) && unknown().count() == 0 {
-            all.push(Doubt::new(None, format!("an unknown setting {UNKNOWN}")));
+            all.push(Doubt::new(
+                None,
+                format!("a name that no model here reads is {UNKNOWN}"),
+            ));
         }
         all
     }

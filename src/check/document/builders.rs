@@ -15,12 +15,13 @@ fn is_of_word(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 
-/// Returns the calls on the builders that begin with one of the `openers`, like `Builder::default`, in their order.
+/// Returns the calls on the builders that begin with one of the `openers`, like `Builder::default`, in their order. A function that
+/// gets a builder as an argument counts as such a call.
 pub(crate) fn setters<'a>(code: &'a str, openers: &[&str]) -> Vec<Call<'a>> {
     let (mut variables, mut calls) = (std::collections::BTreeSet::new(), Vec::new());
     let (mut at, mut line, mut statement) = (0, 1, 0);
-    // The brackets that are open, and the depths of those that hold the arguments of a call in a chain.
-    let (mut depth, mut paused) = (0_usize, Vec::new());
+    // The word before each bracket that is open, and the depths of those that hold the arguments of a call in a chain.
+    let (mut open, mut paused) = (Vec::new(), Vec::new());
     let (mut is_in_chain, mut is_in_text) = (false, false);
 
     while let Some(next) = code[at..].chars().next() {
@@ -29,19 +30,36 @@ pub(crate) fn setters<'a>(code: &'a str, openers: &[&str]) -> Vec<Call<'a>> {
             .next()
             .unwrap_or_default();
         let (before, end) = (&code[..at], at + word.len().max(next.len_utf8()));
+        let is_argument = is_in_chain && !is_in_text && ",)".contains(next);
+        if is_argument
+            && let Some(name) = open.last().copied().filter(|name: &&str| !name.is_empty())
+        {
+            calls.push(Call { name, line });
+        }
+
         match next {
             '\n' => (line, is_in_text) = (line + 1, false),
             '"' => is_in_text ^= !before.ends_with('\\'),
             _ if is_in_text || next.is_whitespace() || ".?".contains(next) => {}
             '(' => {
-                depth += 1;
-                paused.extend(std::mem::take(&mut is_in_chain).then_some(depth));
+                open.push(before.rsplit(|c| !is_of_word(c)).next().unwrap_or_default());
+                paused.extend(std::mem::take(&mut is_in_chain).then_some(open.len()));
             }
             ')' => {
-                is_in_chain = paused.pop_if(|it| *it == depth).is_some();
-                depth = depth.saturating_sub(1);
+                is_in_chain = paused.pop_if(|it| *it == open.len()).is_some();
+                open.pop();
             }
-            ';' | '{' | '}' if paused.is_empty() => (statement, is_in_chain) = (end, false),
+            ';' | '{' | '}' => {
+                if next == '{' {
+                    open.push("");
+                } else if next == '}' {
+                    open.pop();
+                }
+                if paused.is_empty() {
+                    statement = end;
+                }
+                is_in_chain = false;
+            }
             _ if word.is_empty() => is_in_chain = false,
             _ if before.trim_end().ends_with('.') => {
                 let is_last = is_in_chain && LAST.contains(&word);
@@ -99,13 +117,21 @@ mod tests {
             ),
             (
                 "let mut b: Builder = Builder::new();\nif x { b.a(\")\"); }\nother.c(b.d(1));\nb.build();",
-                "a 2, d 3",
+                "a 2, d 3, c 3",
             ),
             (
                 "let c = Builder::new().a(|m| { m.hash() }).b(2).build().unwrap();\nc.getter();",
                 "a 1, b 1",
             ),
-            ("run(Builder::new().a(1)).other();", "a 1"),
+            ("run(Builder::new().a(1)).other();", "a 1, run 1"),
+            (
+                "let mut b = Builder::new();\ntune(&mut b, 3);\nuse_it(b.build(), 3);",
+                "tune 2",
+            ),
+            (
+                "run(|| { let b = Builder::new(); match x { 1 => b.a(), _ => b } })",
+                "a 1",
+            ),
         ] {
             let found = setters(code, &["Builder::new"])
                 .into_iter()

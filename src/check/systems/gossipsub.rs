@@ -76,6 +76,10 @@ const JS: &[Row] = keys! {
     Harmless "opportunisticGraftTicks" = "60", "graft-ticks";
 };
 
+/// The options of JavaScript that can keep a message from its receivers, and have no model.
+const UNMODELLED_IN_JS: &str = "scoreParams scoreThresholds asyncValidation messageCache allowedTopics dataTransform \
+    maxOutboundBufferSize maxInboundDataLength decodeRpcLimits maxInboundStreams maxOutboundStreams";
+
 const ETHEREUM: &[Row] = keys! {
     Modelled "D, network.gossipsubD" = "8", "D";
     Modelled "D_low, network.gossipsubDLow" = "6", "D_low";
@@ -261,7 +265,12 @@ impl Vendor for Gossipsub {
                 all.extend(options(code, ".with_peer_score"));
                 all
             }
-            Self::Js | Self::Ethereum | Self::Lotus => Vec::new(),
+            Self::Js => Vec::from_iter(
+                UNMODELLED_IN_JS
+                    .split_whitespace()
+                    .flat_map(|name| options(code, name)),
+            ),
+            Self::Ethereum | Self::Lotus => Vec::new(),
         }
     }
 

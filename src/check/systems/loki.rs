@@ -94,7 +94,7 @@ const LIVE_STORE: Fact = fact("has-a-live-store", Holds(has_live_store));
 const COMMON_RING: Fact = fact("has-a-common-ring", Holds(has_common_ring));
 #[rustfmt::skip]
 const SHARED_FACTS: &[Fact] = &[
-    LOKI, MIMIR, TEMPO, LIVE_STORE, COMMON_RING, rings::SHORTEST_TIMEOUT,
+    LOKI, MIMIR, TEMPO, LIVE_STORE, COMMON_RING, rings::NAMES_TARGET, rings::SHORTEST_TIMEOUT,
     fact("does-not-gossip", NoCluster(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not \
         gossip; check a configuration with the store memberlist")),
     fact("has-no-peer", NoCluster(has_no_peer, "without join_members no instance has a peer to join or to join again; \
@@ -160,10 +160,7 @@ impl Vendor for Loki {
             values.positive("push-pull")?;
         }
 
-        let scope = match (ring.members, values.config.profile()) {
-            ("ingesters", "tempo3") => "in the ring of the live-stores".to_owned(),
-            (members, _) => format!("in the ring of the {members}"),
-        };
+        let scope = format!("in the ring of the {}", ring.members_in(values.config));
         let mut setup = Setup::new(values, model, &format!("marked unhealthy {scope}"));
         setup.flaw = rings::paused_in_unlisted_ring(values);
         setup.doubt = ring.doubt(values);

@@ -7,7 +7,7 @@ use crate::check::words::limit;
 
 /// The ring of a component.
 pub(super) struct Ring {
-    /// Holds if the text runs only this component.
+    /// Holds if the text runs only this component, or configures only its ring.
     pub(super) target: Fact,
     /// Its instances, in the plural.
     pub(super) members: &'static str,
@@ -37,7 +37,7 @@ macro_rules! ring {
 /// The ring that takes the writes. Its settings have no section of their own, since each product keeps them elsewhere.
 static INGESTERS: Ring = Ring {
     target: fact("target-is-ingester", Holds(takes_writes)),
-    ..ring!("ingester", "", "")
+    ..ring!("ingester", "", "loki mimir tempo tempo3")
 };
 
 static OTHERS: [Ring; 8] = [
@@ -59,6 +59,11 @@ static OTHERS: [Ring; 8] = [
     ),
 ];
 
+/// Holds if the text says which component runs. Without that, a process is in all rings, whichever of them the text configures.
+pub(super) const NAMES_TARGET: Fact = fact(
+    "names-a-target",
+    Holds(|text| targets(text).next().is_some()),
+);
 /// The shortest timeout of any ring, also of those that are not listed here.
 pub(super) const SHORTEST_TIMEOUT: Fact = fact("ring-timeout", Number(&["ring.heartbeat_timeout"]));
 /// The default timeout of the rings that are not listed here, in milliseconds.
@@ -72,12 +77,20 @@ pub(super) fn all() -> impl Iterator<Item = &'static Ring> {
     std::iter::once(&INGESTERS).chain(&OTHERS)
 }
 
+fn targets<'a>(text: &'a Text<'_>) -> impl Iterator<Item = &'a Entry> {
+    text.all("target")
+        .filter(|it| it.name == "target" && !it.value.contains('/'))
+}
+
+/// Returns whether the process is in no other ring than that of its target.
+fn is_in_one_ring(config: &Configuration) -> bool {
+    config.has(&NAMES_TARGET) && all().any(|ring| config.has(&ring.target))
+}
+
 /// Returns whether the text names a target, and no other. A text without any names the only component whose ring has a section in it.
 pub(super) fn is_target(text: &Text<'_>, name: &str) -> bool {
-    let is_option = |it: &&Entry| it.name == "target" && !it.value.contains('/');
-    let targets = Vec::from_iter(text.all("target").filter(is_option));
-    if !targets.is_empty() {
-        return targets.iter().all(|it| it.value == name);
+    if targets(text).next().is_some() {
+        return targets(text).all(|it| it.value == name);
     }
 
     let sections = || text.entries().filter(|it| it.is_section);
@@ -136,6 +149,14 @@ impl Ring {
         })
     }
 
+    /// Returns its instances, in the plural, as the product calls them.
+    pub(super) fn members_in(&self, config: &Configuration) -> &'static str {
+        match (self.members, config.profile()) {
+            ("ingesters", "tempo3") => "live-stores",
+            (members, _) => members,
+        }
+    }
+
     /// Returns how its heartbeats spread.
     pub(super) fn updates(&self, values: &Values<'_>) -> Updates {
         let [period, _] = self.settings(values);
@@ -174,7 +195,7 @@ impl Ring {
     /// Returns why the verdict on this ring may not hold for the process that pauses: no target is named, and another ring is too quick.
     pub(super) fn doubt(&self, values: &Values<'_>) -> Option<String> {
         let config = values.config;
-        if config.has(&PIECE) || all().any(|ring| config.has(&ring.target)) {
+        if config.has(&PIECE) || is_in_one_ring(config) {
             return None;
         }
 
@@ -183,11 +204,12 @@ impl Ring {
         } else {
             config.profile()
         };
-        let mut others = OTHERS
-            .iter()
-            .filter(|ring| has_word(ring.products, product));
+        let mut others = all().filter(|ring| has_word(ring.products, product));
         let quick = others.find(|ring| ring.timers != self.timers && !ring.survives(values))?;
-        let (members, longest) = (quick.members, limit(quick.patience(values).max(0.0)));
+        let (members, longest) = (
+            quick.members_in(config),
+            limit(quick.patience(values).max(0.0)),
+        );
         Some(format!(
             "the ring of the {members} survives a pause of only {longest}, and other rings may be as quick; name the component that \
             pauses, like target: ingester"
@@ -203,9 +225,8 @@ pub(super) fn paused_in_unlisted_ring(values: &Values<'_>) -> Option<String> {
         .iter()
         .any(|it| it.value == Amount::Time(timeout));
     let is_short = timeout < values.given.pause.as_secs_f64() * 1e3 && timeout != USUAL_TIMEOUT;
-    let has_target = all().any(|ring| config.has(&ring.target));
     let flaw = "the heartbeat_timeout of another ring is shorter than the pause, so a paused instance is unhealthy there";
-    (is_short && !is_listed && !has_target).then(|| flaw.to_owned())
+    (is_short && !is_listed && !is_in_one_ring(config)).then(|| flaw.to_owned())
 }
 
 /// Returns whether a ring that is not listed here can time out between two heartbeats.
