@@ -163,8 +163,10 @@ impl Reader<'_> {
         Some(match first_copy {
             Some(first) if is_duplicate => format!("seen before: {first}"),
             None if is_duplicate => "seen before".to_owned(),
-            // The protocol does not keep uuids.
-            _ if !knew_it && !knows_it => return None,
+            Some(first) if !knew_it && !knows_it => {
+                format!("came {first}, but this protocol does not go by uuids")
+            }
+            None if !knew_it && !knows_it => return None,
             Some(first) => format!("came {first}, but was forgotten"),
             None => "not seen before".to_owned(),
         })

@@ -87,6 +87,21 @@ fn news_replaces_a_row_and_is_passed_on() {
 }
 
 #[test]
+fn a_second_copy_that_is_no_duplicate_says_why() {
+    for protocol in ["infect-and-die", "gossipsub"] {
+        let lines = format!(
+            "protocol {protocol}\nlatency 100ms\nduplicate 100%\nnew ada\nnew bob\nlink ada bob\nrun 5s\nbook ada Emma\nrun 150ms"
+        );
+        let view = latest(&lines, "Ada → Bob");
+        assert!(
+            meanings(&view)[0].ends_with("does not go by uuids"),
+            "{protocol}: {:?}",
+            meanings(&view)
+        );
+    }
+}
+
+#[test]
 fn a_second_copy_names_the_first() {
     let view = latest(&format!("{TRIANGLE}\ngossip ada\nrun 1s"), "Cat → Bob");
 
