@@ -1,7 +1,9 @@
 //! Rewrites a line that was typed at a prompt into the usual command. Files and links are never rewritten.
 
-use super::{Command, GRAMMAR, Known, NodeRef, Piece, Statement, Until, parse, quote, statements};
-use crate::base::text::printable;
+use super::{
+    Command, GRAMMAR, Known, Nemesis, NodeRef, Piece, Statement, Until, parse, quote, statements,
+};
+use crate::base::text::{nearest, printable};
 
 /// The most words before a title: a verb with a list of nodes.
 const WORDS_BEFORE_TITLE_MAX: usize = 30;
@@ -29,7 +31,10 @@ pub(crate) fn usual_line(
     let mut line = typed.to_owned();
     if !is_readable(typed) {
         line = with_usual_verb(typed, names).unwrap_or(line);
-        line = with_quoted_title(&line, names)?.unwrap_or(line);
+        if let Some(quoted) = with_quoted_title(&line, names)? {
+            refuse_command_in_title(&quoted)?;
+            line = quoted;
+        }
     }
 
     let mut advice = advice_on_comment(&line);
@@ -53,6 +58,50 @@ pub(crate) fn usual_line(
         _ => line = respelt,
     }
     Ok(UsualLine { line, advice })
+}
+
+/// Refuses a line whose title got its quotes from us, and has a command after a semicolon.
+fn refuse_command_in_title(line: &str) -> Result<(), String> {
+    let title = title_in(line).unwrap_or_default();
+    let mut splits = title
+        .match_indices(';')
+        .map(|(at, _)| (&title[..at], title[at + 1..].trim()));
+    let Some((short, command)) = splits.find(|(_, rest)| is_command(rest)) else {
+        return Ok(());
+    };
+
+    let first = line.replacen(&quote(&title), &quote(short), 1);
+    Err(both_readings(command, line, &format!("{first}; {command}")))
+}
+
+fn both_readings(end: &str, whole: &str, other: &str) -> String {
+    let [end, whole, other] = [end, whole, other].map(printable);
+    format!("{end} may or may not belong to the title; write {whole}, or {other}")
+}
+
+fn no_introducer(node: &str, whole: &str) -> String {
+    let [node, whole] = [node, whole].map(printable);
+    format!("there is no node named {node}; if that belongs to the title, write {whole}")
+}
+
+/// Returns whether a text after a semicolon is meant as a command, even with a mistake. Commands are in small letters, and what follows a
+/// semicolon in a title is often not.
+fn is_command(text: &str) -> bool {
+    let Some(word) = text
+        .split_whitespace()
+        .next()
+        .filter(|word| !word.starts_with(char::is_uppercase))
+    else {
+        return false;
+    };
+
+    let verbs = || GRAMMAR.iter().map(|form| form.verb);
+    let is_misspelt =
+        nearest(word, verbs()).is_some_and(|verb| is_readable(&text.replacen(word, verb, 1)));
+    verbs().any(|verb| verb == word)
+        || is_misspelt
+        || with_usual_verb(text, &[]).is_some()
+        || is_readable(text)
 }
 
 /// Returns the part of a line before its title, if the line ends with a title without quotes.
@@ -92,10 +141,9 @@ fn why_stranger(line: &str, names: &[&str]) -> Option<String> {
         line[at + "join".len()..].trim(),
     );
     let whole = format!("{before}{}", quote(line[before.len()..].trim_end()));
-    let [node_shown, whole] = [node, &whole].map(printable);
-    let why =
-        format!("there is no node named {node_shown}; if that belongs to the title, write {whole}");
-    known_nodes(node, names).is_none().then_some(why)
+    known_nodes(node, names)
+        .is_none()
+        .then(|| no_introducer(node, &whole))
 }
 
 /// A title without quotes that `;` seems to cut.
@@ -110,23 +158,20 @@ pub(crate) struct CutTitle {
 
 /// Returns the cut titles of a text. `is_prompt_word` recognises the words of a prompt that are no commands.
 pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<CutTitle> {
-    // Commands are in small letters, and what follows a semicolon in a title is often not.
-    let is_command = |text: &str| {
+    let ends_title = |text: &str| {
         let word = text.split_whitespace().next().unwrap_or("#");
-        let is_verb =
-            GRAMMAR.iter().any(|form| form.verb == word) || with_usual_verb(text, &[]).is_some();
-        is_prompt_word(word)
-            || word.starts_with('#')
-            || !word.starts_with(char::is_uppercase) && (is_verb || is_readable(text))
+        word.starts_with('#')
+            || !word.starts_with(char::is_uppercase) && is_prompt_word(word)
+            || is_command(text)
     };
     let pieces = Vec::from_iter(statements(text));
     let in_line = |pieces: &[Piece<'_>]| {
-        let is_cut = |at: &usize| !is_command(pieces[*at].text);
+        let is_cut = |at: &usize| !ends_title(pieces[*at].text);
         let start = (1..pieces.len()).find(is_cut)?;
         let rest = pieces[start..]
             .iter()
             .map(|piece| piece.text.trim())
-            .take_while(|text| !is_command(text));
+            .take_while(|text| !ends_title(text));
         let (typed, rest) = (pieces[start - 1].text.trim(), Vec::from_iter(rest));
 
         let quoted = with_quoted_title(&format!("{typed} …"), &[]).ok()??;
@@ -194,7 +239,7 @@ fn with_usual_verb(line: &str, names: &[&str]) -> Option<String> {
 /// Puts quotes around a title of several words, or closes them; `None` unless that is all that the line lacks.
 ///
 /// # Errors
-/// One sentence with both readings, if the end of the title can also be a clause.
+/// One sentence with the line to type, if the end of the title can also be a clause, or if the title begins with a quotation.
 fn with_quoted_title(line: &str, names: &[&str]) -> Result<Option<String>, String> {
     if is_readable(line) {
         return Ok(None);
@@ -209,14 +254,25 @@ fn with_quoted_title(line: &str, names: &[&str]) -> Result<Option<String>, Strin
     let quoted = |start: usize, end: usize| {
         let title = line.get(start..end)?.trim_end();
         let quoted = format!("{}{} {}", &line[..start], quote(title), &line[end..]);
-        let has_own_quotes = title.starts_with(['"', '“', '„']);
-        (!has_own_quotes && title_in(&quoted)? == title).then(|| quoted.trim_end().to_owned())
+        (title_in(&quoted)? == title).then(|| quoted.trim_end().to_owned())
     };
     let mut starts = words.iter().take(WORDS_BEFORE_TITLE_MAX).map(|(at, _)| *at);
     let Some((start, whole)) = starts.find_map(|start| Some((start, quoted(start, line.len())?)))
     else {
         return Ok(None);
     };
+
+    if let Some(after) = line[start..].strip_prefix(['"', '“', '„']) {
+        // Small letters after the quotation are more likely a clause, whose mistake the parser knows.
+        let (_, rest) = after.split_once(['"', '”', '“']).unwrap_or_default();
+        if !rest.trim_start().starts_with(char::is_uppercase) {
+            return Ok(None);
+        }
+        return Err(format!(
+            "more follows the closing quote; if that belongs to the title, write {}",
+            printable(&whole)
+        ));
+    }
 
     let last_words = words
         .iter()
@@ -230,20 +286,21 @@ fn with_quoted_title(line: &str, names: &[&str]) -> Result<Option<String>, Strin
             "at" if is_readable(&format!("{clause} {short}")) => format!("at {after} {short}"),
             "#" => format!("{short} {clause}"),
             "join" => match (known_nodes(after, names).as_deref(), quoted(start, end)) {
-                (None, _) => continue,
-                // The introducer of a new node.
-                (Some([_]), Some(joined)) => return Ok(Some(joined)),
+                (None, Some(_)) => return Err(no_introducer(after, &whole)),
+                (None, None) => continue,
+                // The introducer of a new node. With a capital letter, it looks like a word of the title.
+                (Some([_]), Some(joined)) if word != "Join" => return Ok(Some(joined)),
                 (Some([first, ..]), _) if is_readable(&format!("{short} join {first}")) => {
                     format!("{short} join {first}")
                 }
                 _ => short,
             },
+            // The time after the title of `poison`.
+            _ if let Some(timed) = quoted(start, end) => timed,
             _ => continue,
         };
-        let [clause, whole, other] = [clause, &whole, &other].map(printable);
-        return Err(format!(
-            "{clause} may or may not belong to the title; write {whole}, or {other}"
-        ));
+        let [whole, other] = [&whole, &other].map(|line| with_known_names(line, names));
+        return Err(both_readings(clause, &whole, &other));
     }
     Ok(Some(whole))
 }
@@ -261,11 +318,21 @@ fn known_nodes<'a>(list: &'a str, names: &[&str]) -> Option<Vec<&'a str>> {
     (!nodes.is_empty() && nodes.iter().all(is_known)).then_some(nodes)
 }
 
-/// Returns the favourite that a line gives to a node.
+/// Returns the title in a line that changes the room.
 fn title_in(line: &str) -> Option<String> {
     match parse(line).ok()??.line.statement {
-        Statement::Do(Command::Book { title, .. }) => Some(title),
-        Statement::Do(Command::New { book, .. }) => book,
+        Statement::Do(command) => title_of(command),
+        _ => None,
+    }
+}
+
+fn title_of(command: Command) -> Option<String> {
+    match command {
+        Command::Book { title, .. } | Command::Nemesis(Nemesis::Poison { title, .. }) => {
+            Some(title)
+        }
+        Command::New { book, .. } => book,
+        Command::Nemesis(Nemesis::Every { command, .. }) => title_of(*command),
         _ => None,
     }
 }
@@ -335,9 +402,14 @@ mod tests {
                 "book ada \"Breakfast at Tiffany's\"",
             ),
             ("book ada Dinner at 8", "book ada \"Dinner at 8\""),
+            ("poison Moby Dick", "poison \"Moby Dick\""),
             (
-                "new bob book How to join us",
-                "new bob book \"How to join us\"",
+                "every 1s book ada Moby Dick",
+                "every 1s book ada \"Moby Dick\"",
+            ),
+            (
+                "book ada The 12\" Single; Side A",
+                "book ada \"The 12\\\" Single; Side A\"",
             ),
             (
                 "new bob book Moby Dick JOIN ada",
@@ -398,6 +470,7 @@ mod tests {
     fn a_line_that_may_mean_something_else_stays_and_gets_advice() {
         for (typed, other) in [
             ("at 2s kill Ada", "at 2s kill ada"),
+            ("poison The #1 Ladies", "poison \"The #1 Ladies\""),
             (
                 "book ada The #1 Ladies Agency",
                 "book ada \"The #1 Ladies Agency\"",
@@ -422,6 +495,35 @@ mod tests {
     #[test]
     fn a_title_that_ends_like_a_clause_is_refused_with_both_readings() {
         for (typed, both) in [
+            ("book Ada Death at 5s", "or at 5s book ada \"Death\""),
+            (
+                "poison Moby Dick 5s",
+                "poison \"Moby Dick 5s\", or poison \"Moby Dick\" 5s",
+            ),
+            (
+                "book ada 'Salem's Lot; kill tod",
+                "or book ada \"'Salem's Lot\"; kill tod",
+            ),
+            (
+                "book ada Emma;kill tod",
+                "book ada \"Emma;kill tod\", or book ada \"Emma\"; kill tod",
+            ),
+            (
+                "book ada \"Moby Dick; kill tod",
+                "or book ada \"Moby Dick\"; kill tod",
+            ),
+            (
+                "book ada \"A\" Is for Alibi",
+                "write book ada \"\\\"A\\\" Is for Alibi\"",
+            ),
+            (
+                "new bob book Why We Join Ada",
+                "or new bob book \"Why We\" join ada",
+            ),
+            (
+                "new bob book Moby Dick join adda",
+                "no node named adda; if that belongs to the title, write new bob book \"Moby Dick join adda\"",
+            ),
             (
                 "book ada Dune at 5s",
                 "book ada \"Dune at 5s\", or at 5s book ada \"Dune\"",
@@ -454,8 +556,13 @@ mod tests {
 
     #[test]
     fn a_semicolon_in_a_title_gets_the_advice_to_use_quotes() {
-        let cuts = |text| cut_titles(text, |word| word == "show");
+        let cuts = |text| cut_titles(text, |word| word.eq_ignore_ascii_case("show"));
         for (text, is_refused, whole) in [
+            (
+                "new ada\nbook ada Catch; Show",
+                true,
+                "book ada \"Catch; Show\"",
+            ),
             (
                 "new ada\nbook ada Moby Dick; or, The Whale; run 1s",
                 true,
@@ -494,6 +601,7 @@ mod tests {
             "book ada Dune; run 5x",
             "book ada Dune; add bob",
             "book ada Dune; show",
+            "book ada Moby Dick; kil tod",
             "book ada \"Dune\"; or",
             "book ada Dune\nor",
             "kill ada; or",

@@ -138,7 +138,7 @@ impl InteractiveRun {
     /// # Errors
     /// One sentence; the room is as it was before the line.
     pub(super) fn follow(&mut self, line: &str) -> Result<Answer, String> {
-        if line.trim() == "undo" {
+        if line.trim().eq_ignore_ascii_case("undo") {
             self.run = self.earlier.pop().ok_or("there is nothing to undo")?;
             return Ok(Answer::Room);
         }
@@ -516,7 +516,7 @@ mod tests {
             assert_eq!(room.simulation().fingerprint(), before, "{line}");
             assert_eq!(room.simulation().coverage().up(), 2, "{line}");
         }
-        assert_eq!(room.follow("undo"), Ok(Answer::Room));
+        assert_eq!(room.follow("Undo"), Ok(Answer::Room));
         assert!(
             room.simulation().members().is_empty(),
             "one line is undone as a whole"

@@ -92,6 +92,7 @@ impl Model {
         let is_said = |text: &String| !text.is_empty() && !text.starts_with('#');
         self.bar.queue = pieces.filter(is_said).collect();
         self.bar.together = None;
+        self.bar.advice.clear();
         match self.bar.queue.pop_front() {
             Some(first) if self.bar.queue.is_empty() => self.apply(&first),
             Some(first) => self.apply_one_of_many(&first),
@@ -124,7 +125,17 @@ impl Model {
             .bar
             .together
             .filter(|batch| batch.until.commands == before);
+        if !self.bar.queue.is_empty()
+            && let Ok(usual) = self.session.run().usual_line(line)
+        {
+            self.bar.advice.extend(usual.advice);
+        }
         self.apply(line);
+        self.texts
+            .notes
+            .retain(|note| !self.bar.advice.contains(note));
+        self.texts.notes.extend_from_slice(&self.bar.advice);
+
         let until = self.revision();
         let count = already.map_or(0, |batch| batch.count) + until.commands.saturating_sub(before);
         self.bar.together = Some(Batch { until, count });

@@ -244,3 +244,19 @@ fn a_ttl_of_one_is_one_link() {
         caption(&tab)
     );
 }
+
+#[test]
+fn the_advice_on_a_command_outlasts_the_next_one_in_its_line() {
+    let mut tab = open("?explore");
+    enter(
+        &mut tab,
+        "at 90s kill Grace; book edsger Emma; book ada Kim",
+    );
+    let [note] = &tab.model.texts.notes[..] else {
+        panic!("{:?}", tab.model.texts.notes)
+    };
+    assert!(note.ends_with("write at 90s kill grace"), "{note}");
+
+    enter(&mut tab, "book edsger Kim; book ada Emma");
+    assert_eq!(tab.model.texts.notes, [""; 0]);
+}
