@@ -51,6 +51,15 @@ impl Runner {
         })
     }
 
+    /// Returns the title as the subject of a sentence. A long one has quotes, or its words would blend with the others.
+    fn subject(&self) -> String {
+        if self.title.split(' ').count() > 2 {
+            format!("“{}”", self.title)
+        } else {
+            self.title.clone()
+        }
+    }
+
     /// Returns the number who have heard: "22 of 30".
     pub(crate) fn count(&self) -> String {
         let audience = &self.followed.audience;
@@ -82,7 +91,7 @@ impl Race {
         let [a, b] = &self.sides;
         let (first, second) = if rank(b) < rank(a) { (b, a) } else { (a, b) };
 
-        let title = &first.title;
+        let title = first.subject();
         let standing = match (first.finish(), second.finish()) {
             (Some(at), _) if rank(a) == rank(b) => {
                 format!("Both have reached everyone at {}.", tenths(at))
@@ -110,7 +119,7 @@ impl Race {
             return String::new();
         }
 
-        let title = &dear.title;
+        let title = dear.subject();
         match (dear.messages * 10 + cheap.messages / 2).checked_div(cheap.messages) {
             None => format!("Only {title} has sent messages."),
             Some(10) => "Both have sent about as many messages.".to_owned(),
