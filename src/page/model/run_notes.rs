@@ -151,3 +151,27 @@ impl Model {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::model::tests::browser::Browser;
+    use crate::scenario::storage::backend::Refusal;
+    use crate::scenario::storage::backend::tests::Memory;
+
+    #[test]
+    fn notes_that_cannot_be_renewed_are_deleted() {
+        let note = Browser::default()
+            .open("?explore")
+            .model
+            .run_note(false)
+            .expect("a note");
+        let (mut notes, storage) = (RunNotes::default(), Memory::default());
+        notes.add(note.clone(), &storage);
+        assert_eq!(RunNotes::read(&storage).0.len(), 1);
+
+        storage.refusal.set(Some(Refusal::Full));
+        notes.add(note, &storage);
+        assert_eq!(RunNotes::read(&storage).0.len(), 0);
+    }
+}

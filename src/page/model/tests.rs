@@ -8,6 +8,7 @@ use browser::{Browser, Tab};
 
 pub(crate) mod browser;
 mod first_minute;
+mod keys;
 mod navigation;
 mod offers;
 mod race;
@@ -15,6 +16,7 @@ mod runs;
 mod stage;
 mod visitor;
 mod walk;
+mod write;
 
 const UNDO: Action = Action::Time(TimeAction::Undo);
 fn open(address: &str) -> Tab {

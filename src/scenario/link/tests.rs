@@ -438,3 +438,8 @@ fn a_link_can_be_written_by_hand() {
         assert_eq!(commands(link), None, "{link}");
     }
 }
+
+#[test]
+fn letters_and_digits_stay_readable_in_an_option() {
+    assert_eq!(percent_encoded("Catch 22&é"), "Catch%2022%26%C3%A9");
+}

@@ -86,9 +86,6 @@ impl Explainer<'_> {
     /// Narrates how an answer has become wrong, and returns the last sentence.
     pub(super) fn explain_late_answer(&mut self, waited: Span) -> String {
         let Some(wrong) = self.wrong_answer() else {
-            if self.replay.room.news_question() == Question::Leader {
-                return format!("The nodes have no lasting leader {waited} after the last fault.");
-            }
             let state = if self.replay.room.news_question().has_truth() {
                 "are wrong"
             } else {

@@ -446,3 +446,9 @@ fn a_leader_has_to_last_and_to_be_replaced_more_than_a_few_times() {
             .is_some()
     );
 }
+
+#[test]
+fn a_drawn_room_whose_members_are_not_all_peers_is_not_judged() {
+    let (_, verdict) = run_as_random(HEARTBEATS, "set topology line; set peers 0; new 3");
+    assert!(matches!(verdict, Verdict::Unjudged), "{verdict:?}");
+}

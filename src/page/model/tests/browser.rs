@@ -124,6 +124,11 @@ impl Tab {
         tab
     }
 
+    /// Returns the address from `#` on.
+    pub(crate) fn hash(&self) -> String {
+        self.window.location().hash
+    }
+
     pub(crate) fn send(&mut self, event: Event) {
         self.model.update(event);
         self.carry_out();

@@ -160,3 +160,19 @@ fn going_on_in_another_tab_keeps_the_steps() {
         caption(&second)
     );
 }
+
+#[test]
+fn a_room_that_has_hardly_grown_has_no_lesson_about_growth() {
+    for (line, has_lesson) in [("run 1s", true), ("new 35", false)] {
+        let mut tab = open("");
+        tab.give(line);
+        tab.act(Step::Grow.action());
+        tab.wait(30_000);
+        assert_eq!(
+            caption(&tab).contains("times the people"),
+            has_lesson,
+            "{}",
+            caption(&tab)
+        );
+    }
+}

@@ -213,3 +213,69 @@ fn moves_that_were_only_watched_earn_nothing() {
     tab.back();
     assert!(!tab.model.screens.lesson.puzzle_view.is_won);
 }
+
+#[test]
+fn a_link_plays_if_its_address_says_so() {
+    assert!(open("?autoplay=1#new 3").model.session.is_moving());
+    assert!(!open("?autoplay=0#new 3").model.session.is_moving());
+}
+
+#[test]
+fn a_scenario_after_a_lesson_plays_unless_the_user_wants_no_motion() {
+    for is_still in [false, true] {
+        let mut tab = open("?learn");
+        tab.model.appearance.is_still = is_still;
+        tab.act(Action::Lesson(LessonAction::Open(0)));
+        tab.act(scenario("first-rumor"));
+        assert_eq!(tab.model.session.is_moving(), !is_still);
+    }
+}
+
+#[test]
+fn back_writes_the_present_run_into_the_earlier_entry() {
+    let mut tab = open("?explore");
+    tab.act(Action::Go(Place::Check));
+    tab.act(Action::Go(Place::Playground));
+    tab.give("kill ada");
+    tab.wait(2_000);
+    let hash = tab.hash();
+
+    assert!(tab.back() && tab.back());
+    assert!(!hash.is_empty());
+    assert_eq!(tab.hash(), hash);
+}
+
+#[test]
+fn a_reload_puts_no_link_into_the_address_of_a_greeting_or_a_lesson() {
+    for address in ["", "?lesson=race"] {
+        let mut tab = open(address);
+        tab.wait(2_000);
+        tab.reload();
+        assert_eq!(tab.hash(), "", "{address}");
+    }
+}
+
+#[test]
+fn a_try_in_a_lesson_is_compared_with_the_number_at_the_answer() {
+    let mut tab = open("?learn");
+    tab.act(Action::Lesson(LessonAction::Open(0)));
+    tab.act(Action::Lesson(LessonAction::Guess(0)));
+    for _ in 0..10 {
+        tab.wait(30_000);
+        if tab.model.screens.lesson.view.tries.is_empty() {
+            tab.act(Action::Lesson(LessonAction::Next));
+        }
+    }
+    let (number, _) = tab
+        .model
+        .screens
+        .lesson
+        .view
+        .count
+        .clone()
+        .expect("a number");
+
+    tab.act(Action::Lesson(LessonAction::Try(0)));
+    tab.wait(30_000);
+    assert_eq!(tab.model.screens.lesson.view.before, Some(number));
+}

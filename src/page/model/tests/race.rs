@@ -127,3 +127,24 @@ fn the_lesson_races_at_every_stop_and_takes_its_race_to_the_playground() {
     );
     assert_eq!(titles(&tab), ["Push-pull", "Pull"]);
 }
+
+#[test]
+fn the_race_and_the_list_of_runs_belong_to_compare() {
+    let mut tab = open("?explore");
+    tab.give("run 3s; book ada Kim; run 1s");
+    compare(&mut tab, "at 2s kill grace");
+    assert_eq!(tab.model.inspector.panel.runs.len(), 2);
+    assert!(tab.model.story.room.race.is_some());
+
+    tab.act(Action::View(View::Both));
+    assert_eq!(tab.model.story.room.race, None);
+}
+
+#[test]
+fn a_title_that_is_a_command_has_quotes_in_a_sentence() {
+    let mut tab = open("?explore");
+    tab.give("run 3s; book ada Kim; run 40s");
+    compare(&mut tab, "at 2s new 3");
+    let [_, cost] = race(&tab).verdict();
+    assert!(cost.starts_with("“New 3 at 2 s” has sent"), "{cost}");
+}

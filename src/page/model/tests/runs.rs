@@ -2,8 +2,7 @@
 
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
-use crate::page::action::LessonAction;
-use crate::page::action::{Action, Dialog, RunAction};
+use crate::page::action::{Action, Dialog, LessonAction, RunAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::scenario::storage::PREFIX;
 use crate::scenario::storage::backend::Storage as _;
@@ -246,4 +245,16 @@ fn a_reload_keeps_the_title_of_a_lessons_room() {
 
     tab.reload();
     assert_eq!(tab.model.session.title, "How far it goes");
+}
+
+#[test]
+fn each_command_reaches_the_address_while_time_runs() {
+    let mut tab = open("?explore");
+    tab.act(Action::Time(TimeAction::Play));
+    for line in ["kill ada", "kill grace"] {
+        let before = tab.hash();
+        tab.give(line);
+        tab.wait(2_000);
+        assert_ne!(tab.hash(), before, "{line}");
+    }
 }
