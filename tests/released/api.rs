@@ -137,3 +137,7 @@ mod v0_7_0;
 #[rustfmt::skip]
 #[path = "api/e0d5deb.rs"]
 mod v1_0_0;
+
+#[rustfmt::skip]
+#[path = "api/a183744.rs"]
+mod v1_1_0;

@@ -160,6 +160,20 @@ mod tests {
     use crate::scenario::storage::backend::tests::Memory;
 
     #[test]
+    fn released_notes_are_read() {
+        let storage = Memory::default();
+        let json = include_str!("../../../tests/released/a183744/run-notes.json");
+        storage.set("watercooler.run-notes.1", json).expect("room");
+
+        let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
+        assert_eq!(
+            (&*note.title, note.batch, note.view),
+            ("Five friends", Some((3, 2)), View::Compare)
+        );
+        assert_eq!(note.path.expect("the first minute").title(), "Kim");
+    }
+
+    #[test]
     fn notes_that_cannot_be_renewed_are_deleted() {
         let note = Browser::default()
             .open("?explore")

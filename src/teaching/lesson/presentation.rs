@@ -146,3 +146,16 @@ impl LessonPresentation {
         presentation
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_released_lesson_keeps_its_race() {
+        let lessons = Lesson::read_all(include_str!("../../../tests/released/a183744/race.txt"))
+            .expect("a lesson");
+        let rival = LessonPresentation::of(&lessons[0]).rival.expect("a race");
+        assert!(rival.contains("pull over everyone"), "{rival}");
+    }
+}

@@ -206,3 +206,13 @@ fn a_graded_search_still_begins_with_its_extreme_rooms() {
         assert!(said.contains(part), "{said}");
     }
 }
+
+#[test]
+fn a_room_keeps_its_limit_of_bytes() {
+    let said = printed(
+        COMMAND,
+        "a183744",
+        "run whole.rhai --exercise exercise.txt".split(' '),
+    );
+    assert!(said.contains("used up its 60,000 bytes"), "{said}");
+}
