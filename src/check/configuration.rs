@@ -9,7 +9,7 @@ use std::sync::Arc;
 use crate::base::sort;
 use crate::base::text::printable;
 use crate::check::amount::Amount;
-use crate::check::document::{Call, Document, Entry, Form};
+use crate::check::document::{Call, Document, Entry, Form, OtherCode};
 
 pub(crate) use account::Doubt;
 use facts::{STATED, Text};
@@ -18,7 +18,7 @@ pub use mistakes::Warning;
 use mistakes::{BadValue, Severity};
 use names::{Fit, Name};
 pub(crate) use paste::Paste;
-use values::{Gap, LEFT_EMPTY};
+use values::{Gap, LEFT_EMPTY, Notation};
 pub use vendor::System;
 
 mod account;
@@ -76,6 +76,7 @@ pub struct Configuration {
     pub unknown: Vec<Unknown>,
     /// The names of the other settings, which do not concern gossip.
     pub others: Vec<String>,
+    other_code: Vec<OtherCode>,
     /// The [facts] that hold, each with its number if it has one.
     facts: BTreeMap<&'static str, Option<f64>>,
     /// Every place that sets or mentions a setting outside comments, in the order of the file.
@@ -117,11 +118,15 @@ impl Found {
 impl Configuration {
     /// Reads the settings of one system, or of one pool.
     pub(super) fn of(document: &Arc<Document>, recognised: Recognised<'_>) -> Self {
+        let info = &recognised.system.info;
         let mut config = Self {
             system: recognised.system,
             found: Vec::new(),
             unknown: Vec::new(),
             others: Vec::new(),
+            other_code: info
+                .handover
+                .other_code(&document.code, info.notation == Notation::Rust),
             facts: BTreeMap::new(),
             readings: Vec::new(),
             rival: recognised.rival,
@@ -177,7 +182,8 @@ impl Configuration {
 
     /// Sorts the calls on a builder that are not known settings into unknown settings and others.
     fn sort_setters(&mut self) {
-        let (system, mut seen) = (self.system, BTreeSet::new());
+        let system = self.system;
+        let mut seen = BTreeSet::from_iter(self.other_code.iter().map(|it| &*it.name));
         for Call { name, line } in system.vendor.setters(&self.document.code) {
             if system.names().any(|it| it.leaf == name) || !seen.insert(name) {
                 continue;

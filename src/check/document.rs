@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 
 mod builders;
 mod comments;
+mod handover;
+mod outline;
 mod programs;
 mod statements;
 mod templates;
@@ -15,6 +17,7 @@ mod words;
 mod yaml;
 
 pub(crate) use builders::{Call, options, setters};
+pub(crate) use handover::{Handover, OtherCode};
 pub(crate) use programs::{calls, written_names};
 pub(crate) use words::is_variable_name;
 

@@ -66,7 +66,7 @@ mod prelude {
     pub(super) use crate::check::configuration::values::{EMPTY, Gap, NOT_SHARED, Notation};
     pub(super) use crate::check::configuration::vendor::{Example, Info, Vendor};
     pub(super) use crate::check::configuration::{Configuration, Found, Key};
-    pub(super) use crate::check::document::{Call, Document, Entry, Form};
+    pub(super) use crate::check::document::{Call, Document, Entry, Form, Handover};
     pub(super) use crate::check::figure::{Bases, Basis, Figure, TRAFFIC_OF_NEWS};
     pub(super) use crate::check::models::{Deadline, Model, Probes, Room, Sizes, Updates};
     pub(super) use crate::check::words::time;

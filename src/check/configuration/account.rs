@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::facts::{DOUBTFUL_SYSTEM, PIECE, STATED, Test, UNKNOWN_SETTING};
+use super::facts::{DOUBTFUL_SYSTEM, OTHER_CODE, PIECE, STATED, Test, UNKNOWN_SETTING};
 use super::keys::{Quirk, Role, accepted, ends};
 use super::mistakes::Severity;
 use super::names::{Fit, Name};
@@ -11,7 +11,7 @@ use super::{Configuration, Found, Key, System, Unknown};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::check::amount::{Amount, write_time};
-use crate::check::document::{Form, written_names};
+use crate::check::document::{Form, OtherCode, written_names};
 
 /// A reason why a configuration cannot be called safe, whatever the model says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -174,7 +174,31 @@ impl Configuration {
                 format!("a name that no model here reads is {UNKNOWN}"),
             ));
         }
+        all.extend(self.doubts_about_other_code());
         all
+    }
+
+    fn doubts_about_other_code(&self) -> Vec<Doubt> {
+        // A link does not have the names.
+        if self.has(&OTHER_CODE) && self.other_code.is_empty() {
+            let sentence = "its settings are made or changed by code that it does not include; paste that code too";
+            return vec![Doubt::new(None, sentence)];
+        }
+
+        let doubt = |OtherCode { name, line, gets }: &OtherCode| {
+            let sentence = match gets {
+                Some(variable) => format!(
+                    "line {line} passes {variable} to {name}, which may change the settings; paste that function \
+                    too, or remove the call if it changes no timer"
+                ),
+                None => format!(
+                    "line {line} takes settings from {name}, and the text does not show what they are; paste the code that \
+                    makes them"
+                ),
+            };
+            Doubt::new(Some((name, *line)), sentence)
+        };
+        self.other_code.iter().map(doubt).collect()
     }
 
     fn doubts_about(&self, key: &Key) -> Vec<Doubt> {

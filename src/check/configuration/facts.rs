@@ -48,6 +48,10 @@ use Test::{Doubt, Holds, NoCluster, Number, Obstacle, Retired};
 
 pub(super) const DOUBTFUL_SYSTEM: Fact = fact("system-is-doubtful", Holds(is_doubtful));
 pub(super) const UNKNOWN_SETTING: Fact = fact("has-an-unknown-setting", Holds(has_unknown));
+pub(super) const OTHER_CODE: Fact = fact(
+    "uses-other-code",
+    Holds(|text| !text.config.other_code.is_empty()),
+);
 const MENTION: Fact = fact("only-mentions-the-system", Holds(is_mention));
 /// What the text leaves out may be set elsewhere.
 pub(crate) const PIECE: Fact = fact("is-a-piece", Holds(is_piece));
@@ -56,8 +60,8 @@ pub(crate) const DEFAULTS: Fact = fact("has-the-defaults", Holds(has_defaults));
 
 /// The facts of all systems.
 #[rustfmt::skip]
-static COMMON: [Fact; 8] = [
-    DOUBTFUL_SYSTEM, UNKNOWN_SETTING, MENTION, PIECE, DEFAULTS,
+static COMMON: [Fact; 9] = [
+    DOUBTFUL_SYSTEM, UNKNOWN_SETTING, OTHER_CODE, MENTION, PIECE, DEFAULTS,
     fact("is-empty", Doubt(|text| !text.code().contains(char::is_alphanumeric), "it is empty, so the figures are those of the defaults; \
         paste your configuration")),
     fact("uses-another-file", Doubt(uses_another_file, "it mounts or includes another configuration file, which can change the \

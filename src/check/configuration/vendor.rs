@@ -13,7 +13,7 @@ use super::paste::{Change, Program};
 use super::setup::{Ladder, Setup, Values};
 use super::values::Notation;
 use crate::check::amount::Amount;
-use crate::check::document::{Call, Document, Entry, Form};
+use crate::check::document::{Call, Document, Entry, Form, Handover};
 use crate::check::figure::Bases;
 
 /// The description of a system. A text that lists words separates them by spaces.
@@ -42,6 +42,7 @@ pub(crate) struct Info {
     pub(crate) sections: &'static str,
     /// The other names there, and the [setters](Vendor::setters), that change no figure; `*` is any ending.
     pub(crate) harmless: &'static str,
+    pub(crate) handover: Handover,
     pub(crate) facts: &'static [Fact],
     pub(crate) rules: &'static [Rule],
     /// The words, in small letters, of which a deployment needs one to give a node a peer. Empty if there are other ways.

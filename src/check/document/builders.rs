@@ -11,7 +11,7 @@ pub(crate) struct Call<'a> {
 /// The calls that end a chain: what follows them is called on something else.
 const LAST: [&str; 2] = ["build", "spawn"];
 
-fn is_of_word(c: char) -> bool {
+pub(super) fn is_of_word(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 

@@ -52,6 +52,11 @@ impl Vendor for Foca {
             protocol: "mail over swim",
             marks,
             keys: KEYS,
+            handover: Handover {
+                makers: "Config::simple Config::new_lan Config::new_wan Config",
+                takers: &[("Foca::new", 1..2), ("Foca::with_custom_broadcast", 1..2)],
+                fields: "",
+            },
             facts: FACTS,
             rules: &[late_probe],
             form: Form::Code,

@@ -157,6 +157,15 @@ impl Vendor for Gossipsub {
                     WithMessageSign* WithStrictSignatureVerification WithMessageAuthor WithMessageIdFn WithTopicMessageIdFn WithNoAuthor \
                     WithEventTracer WithRawTracer WithLogger WithRPCLogger WithPeerScoreInspect WithProtocolMatchFn WithReadiness \
                     WithSeenMessagesStrategy WithValidatorInline WithValidatorData WithSecretKeyAndPeerId",
+                handover: Handover {
+                    makers: "DefaultGossipSubParams GossipSubParams",
+                    takers: &[
+                        ("NewGossipSub", 2..usize::MAX),
+                        ("NewGossipSubWithRouter", 2..usize::MAX),
+                        ("WithGossipSubParams", 0..1),
+                    ],
+                    fields: "",
+                },
                 facts: &[UNCHECKED, ZEROED],
                 notation: Notation::Go,
                 ..common
@@ -170,6 +179,15 @@ impl Vendor for Gossipsub {
                 harmless: "validation_mode message_id_fn fast_message_id_fn protocol_id* support_floodsub do_px prune_peers \
                     graft_flood_threshold opportunistic_graft_peers allow_self_origin published_message_ids_cache_time \
                     idontwant_on_publish max_transmit_size_for_topic set_topic_max_transmit_size clone",
+                handover: Handover {
+                    makers: "ConfigBuilder::* Config::default GossipsubConfig::default",
+                    takers: &[
+                        ("gossipsub::Behaviour::new*", 1..2),
+                        ("Gossipsub::new*", 1..2),
+                        ("ConfigBuilder::from", 0..1),
+                    ],
+                    fields: "",
+                },
                 facts: &[MIXED_MESHES],
                 notation: Notation::Rust,
                 ..common
@@ -181,6 +199,11 @@ impl Vendor for Gossipsub {
                 marks: "gossipsub(, @chainsafe/libp2p-gossipsub, @libp2p/gossipsub, allowPublishToZeroTopicPeers, fallbackToFloodsub, \
                     globalSignaturePolicy",
                 keys: JS,
+                handover: Handover {
+                    makers: "",
+                    takers: &[("gossipsub", 0..1), ("GossipSub", 1..2)],
+                    fields: "",
+                },
                 facts: RETIRED,
                 ..common
             },

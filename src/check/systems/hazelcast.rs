@@ -39,6 +39,15 @@ impl Vendor for Hazelcast {
             keys: KEYS,
             sections: "hazelcast.heartbeat. hazelcast.max.no. hazelcast.merge. hazelcast.mastership. hazelcast.partial.member. \
                 hazelcast.connection.monitor.",
+            handover: Handover {
+                makers: "Config",
+                takers: &[
+                    ("newHazelcastInstance", 0..1),
+                    ("getOrCreateHazelcastInstance", 0..1),
+                    ("setProperties", 0..1),
+                ],
+                fields: "",
+            },
             facts: FACTS,
             rules: &[one_heartbeat],
             files: "hazelcast.xml hazelcast.yaml",

@@ -36,6 +36,11 @@ impl Vendor for Iroh {
             marks: "iroh_gossip, Gossip::builder, HyparviewConfig, PlumtreeConfig, ~iroh",
             keys: KEYS,
             harmless: "membership_config broadcast_config alpn clone",
+            handover: Handover {
+                makers: "HyparviewConfig* PlumtreeConfig*",
+                takers: &[("membership_config", 0..1), ("broadcast_config", 0..1)],
+                fields: "",
+            },
             rules: &[small_messages],
             form: Form::Code,
             notation: Notation::Rust,

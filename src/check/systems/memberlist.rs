@@ -71,6 +71,11 @@ impl Vendor for Memberlist {
             measured_against: Some("Serf's memberlist"),
             marks: "memberlist.Config, DefaultLANConfig, DefaultWANConfig, DefaultLocalConfig, memberlist.Create, ~hashicorp/memberlist",
             keys: KEYS,
+            handover: Handover {
+                makers: "DefaultLANConfig DefaultWANConfig DefaultLocalConfig memberlist.Config",
+                takers: &[("memberlist.Create", 0..1)],
+                fields: "",
+            },
             facts: &[JOINS, ZEROED, EMBEDDED],
             rules: &[late_probe],
             form: Form::Code,

@@ -41,6 +41,11 @@ impl Vendor for Quickwit {
             marks: "peer_seeds, ChitchatConfig, FailureDetectorConfig, metastore_uri, gossip_listen_port, quickwit/quickwit, QW_, \
                 ~quickwit, ~chitchat, ~searcher, ~cluster_id, ~node_id",
             keys: KEYS,
+            handover: Handover {
+                makers: "ChitchatConfig* FailureDetectorConfig*",
+                takers: &[("spawn_chitchat", 0..1)],
+                fields: "failure_detector_config",
+            },
             facts: FACTS,
             rules: &[unknown_key],
             peers: "peer_seeds",

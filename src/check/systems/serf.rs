@@ -29,6 +29,11 @@ impl Vendor for Serf {
                 \"profile\": \"lan\", \"profile\": \"wan\", \"profile\": \"local\", \"profile\":\"lan\", \"profile\":\"wan\", \
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
+            handover: Handover {
+                makers: "serf.DefaultConfig serf.Config",
+                takers: &[("serf.Create", 0..1)],
+                fields: "MemberlistConfig",
+            },
             peers: "join discover",
             port: (7946, "tcp udp"),
             announced: &["advertise"],
