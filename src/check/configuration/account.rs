@@ -188,8 +188,8 @@ impl Configuration {
         let doubt = |OtherCode { name, line, gets }: &OtherCode| {
             let sentence = match gets {
                 Some(variable) => format!(
-                    "line {line} passes {variable} to {name}, which may change the settings; paste that function \
-                    too, or remove the call if it changes no timer"
+                    "line {line} passes {variable} to {name}, which may change the settings; replace the call with what it \
+                    sets, or remove it if it changes no timer"
                 ),
                 None => format!(
                     "line {line} takes settings from {name}, and the text does not show what they are; paste the code that \
