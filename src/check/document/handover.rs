@@ -20,9 +20,9 @@ const READERS: &str =
 pub(crate) struct Handover {
     /// The constructors and types that make settings, separated by spaces.
     pub(crate) makers: &'static str,
-    /// The functions of the library that take settings, each with the positions of those arguments.
+    /// The functions of the library that take settings, each with the positions of those arguments. A dot begins a method of settings.
     pub(crate) takers: &'static [(&'static str, Range<usize>)],
-    /// The fields that hold further settings.
+    /// The fields that hold further settings, each after a dot.
     pub(crate) fields: &'static str,
 }
 
@@ -124,15 +124,28 @@ impl<'a> Search<'a> {
             }
         }
 
+        for field in handover.fields.split_whitespace() {
+            search.hold(outline.variable(field, 0));
+        }
+
         for call in &outline.calls {
             let mut takers = handover.takers.iter();
-            if let Some((_, positions)) = takers.find(|(it, _)| is_named(call.name, it)) {
+            if let Some((_, positions)) = takers.find(|(it, _)| search.is_call_of(*call, it)) {
                 let arguments = outline.items(*call).into_iter().take(positions.end);
                 search.open.extend(arguments.skip(positions.start));
                 search.packages.extend(owner(call.name));
             }
         }
         search
+    }
+
+    fn is_call_of(&self, call: Value<'a>, taker: &str) -> bool {
+        if !taker.starts_with('.') {
+            return is_named(call.name, taker);
+        }
+
+        let receiver = call.name.strip_suffix(taker);
+        receiver.is_some_and(|it| self.holders.contains(&self.outline.variable(it, call.at)))
     }
 
     /// Notes that a variable holds settings. So do its copies, and all their values are settings.
@@ -160,7 +173,7 @@ impl<'a> Search<'a> {
             for item in self.outline.items(value) {
                 if item.before.starts_with("..") {
                     self.open.push(item);
-                } else if is_one_of(self.handover.fields, item.name) {
+                } else if is_one_of(self.handover.fields, &format!(".{}", item.name)) {
                     self.open.push(self.outline.content(item));
                 }
             }

@@ -1,6 +1,7 @@
 //! Hazelcast: the master looks at the age of each member's heartbeat whenever it sends its own (`ClusterHeartbeatManager.java`).
 
 use super::prelude::*;
+use crate::check::document::options;
 
 const KEYS: &[Row] = keys! {
     ["hazelcast."]
@@ -40,11 +41,12 @@ impl Vendor for Hazelcast {
             sections: "hazelcast.heartbeat. hazelcast.max.no. hazelcast.merge. hazelcast.mastership. hazelcast.partial.member. \
                 hazelcast.connection.monitor.",
             handover: Handover {
-                makers: "Config",
+                makers: "Config ClusterProperty.* GroupProperty.*",
                 takers: &[
                     ("newHazelcastInstance", 0..1),
                     ("getOrCreateHazelcastInstance", 0..1),
-                    ("setProperties", 0..1),
+                    (".setProperties", 0..1),
+                    (".setProperty", 0..1),
                 ],
                 fields: "",
             },
@@ -94,6 +96,11 @@ impl Vendor for Hazelcast {
     fn ladders(&self, values: &Values<'_>, _: bool) -> Vec<Ladder> {
         let timeouts = times("failure-timeout", 3e3);
         vec![values.keep(timeouts, "heartbeat-interval", 1.0 / 3.0, 1e3)]
+    }
+
+    fn setters<'a>(&self, code: &'a str) -> Vec<Call<'a>> {
+        let in_bulk = ["getProperties().putAll", "getProperties().load"];
+        Vec::from_iter(in_bulk.into_iter().flat_map(|it| options(code, it)))
     }
 
     fn form(&self, config: &Configuration) -> Form {

@@ -44,7 +44,7 @@ impl Vendor for Quickwit {
             handover: Handover {
                 makers: "ChitchatConfig* FailureDetectorConfig*",
                 takers: &[("spawn_chitchat", 0..1)],
-                fields: "failure_detector_config",
+                fields: ".failure_detector_config",
             },
             facts: FACTS,
             rules: &[unknown_key],

@@ -30,9 +30,9 @@ impl Vendor for Serf {
                 \"profile\":\"local\", ~serf, ~profile, ~retry_join, ~start_join, ~discover",
             keys: KEYS,
             handover: Handover {
-                makers: "serf.DefaultConfig serf.Config",
+                makers: "serf.DefaultConfig serf.Config memberlist.Default*",
                 takers: &[("serf.Create", 0..1)],
-                fields: "MemberlistConfig",
+                fields: ".MemberlistConfig",
             },
             peers: "join discover",
             port: (7946, "tcp udp"),

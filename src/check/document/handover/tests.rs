@@ -2,8 +2,12 @@ use super::*;
 
 const LIBRARY: Handover = Handover {
     makers: "lib.Default lib::Config::new Config",
-    takers: &[("lib.Start", 1..usize::MAX), ("Node::new*", 0..1)],
-    fields: "detector",
+    takers: &[
+        ("lib.Start", 1..usize::MAX),
+        ("Node::new*", 0..1),
+        (".set", 0..1),
+    ],
+    fields: ".detector",
 };
 
 /// Asserts the places of each program, like `tune(c) 2` for a call and `load 3` for a source.
@@ -58,6 +62,7 @@ fn the_source_of_the_settings_has_to_be_in_the_text() {
     assert_places(false, &[
         ("lib.Start(host, lib.Default(), nil, lib.WithX(x),\n)", ""),
         ("lib.Start(host, c)", "c 1"),
+        ("c := lib.Default()\nc.set(\"a\", b)\nother.set(key, 1)\nc.set(name, 1)", "name 4"),
         ("s := server()\nlib.Start(host, s.Option, s.load())", "s.Option 2, s.load 2"),
         ("function mine() {\nrun(x => { return id })\nreturn {} }\nlib.Start(h, mine())", ""),
         ("c, err := load()\nlib.Start(host, c", "load 1"),
@@ -88,6 +93,7 @@ fn rust_changes_settings_only_through_a_mutable_reference() {
         ("fn a(c: B) {\nlet c = c.build();\nNode::new(c) }", "c.build 2"),
         ("fn a() { let c = lib::Config::new(); Self::b(c) }\nfn b(c: Config) { Node::new(c) }", ""),
         ("let a = args();\nNode::new(a.conf);\nNode::new(match x { _ => load() })", "a.conf 2, match 3"),
+        ("c.detector = mine();\ntune(&mut c.detector);\nuse_it(&mut c.name);", "mine 1, tune(c.detector) 2"),
         ("Config { a, detector, ..Default::default() };\nConfig { detector: args.d, ..base }", "detector 1, args.d 2, base 2"),
         ("fn tune(&self, p: &mut Config) {\nmore(&mut p) }\nfn a() { let c = Config {}; self.tune(&mut c) }", "more(p) 2"),
     ]);
