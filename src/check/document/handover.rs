@@ -24,6 +24,8 @@ pub(crate) struct Handover {
     pub(crate) takers: &'static [(&'static str, Range<usize>)],
     /// The fields that hold further settings, each after a dot.
     pub(crate) fields: &'static str,
+    /// Whether the settings are structures of Rust without setters, so that a method can only come from the program.
+    pub(crate) is_plain: bool,
 }
 
 /// A place where code that is not in the text can set anything.
@@ -144,8 +146,12 @@ impl<'a> Search<'a> {
             return is_named(call.name, taker);
         }
 
-        let receiver = call.name.strip_suffix(taker);
-        receiver.is_some_and(|it| self.holders.contains(&self.outline.variable(it, call.at)))
+        call.name.ends_with(taker) && self.holder_of(call).is_some()
+    }
+
+    /// Returns the receiver of a call, if it holds settings.
+    fn holder_of(&self, call: Value<'a>) -> Option<&'a str> {
+        owner(call.name).filter(|it| self.holders.contains(&self.outline.variable(it, call.at)))
     }
 
     /// Notes that a variable holds settings. So do its copies, and all their values are settings.
@@ -177,6 +183,8 @@ impl<'a> Search<'a> {
                     self.open.push(self.outline.content(item));
                 }
             }
+            let method = self.outline.method_after(value);
+            self.open.extend(method.filter(|_| self.handover.is_plain));
             return true;
         }
 
@@ -209,6 +217,11 @@ impl<'a> Search<'a> {
             || call.name.split('.').any(|part| is_one_of(READERS, part));
         if is_known || !call.after.starts_with('(') {
             return None;
+        }
+
+        let is_setter = self.handover.is_plain && function != "clone";
+        if is_setter && let Some(receiver) = self.holder_of(call) {
+            return Some(receiver);
         }
 
         let is_settings = |it: &Value<'a>| {

@@ -63,6 +63,8 @@ pub(super) struct Outline<'a> {
     functions: BTreeMap<&'a str, Function<'a>>,
     /// The places of the items after each opening bracket.
     items: BTreeMap<usize, Vec<usize>>,
+    /// The place of the closing bracket of each opening one.
+    ends: BTreeMap<usize, usize>,
     /// The places of the functions.
     scopes: BTreeSet<usize>,
     /// The declared variables, by their name and the place from which it means them.
@@ -132,7 +134,9 @@ impl<'a> Outline<'a> {
         } else if is_named && group.is_round {
             self.add_function(&group, end);
         }
-        self.items.insert(group.items[0] - 1, group.items);
+        let bracket = group.items[0] - 1;
+        self.ends.insert(bracket, end);
+        self.items.insert(bracket, group.items);
     }
 
     fn add_function(&mut self, head: &Group<'a>, end: usize) {
@@ -238,6 +242,13 @@ impl<'a> Outline<'a> {
     pub(super) fn content(&self, field: Value<'a>) -> Value<'a> {
         let content = field.after.strip_prefix(':');
         content.map_or(field, |it| self.value(self.code.len() - it.len()))
+    }
+
+    /// Returns the method that is called on the result of a call or a literal.
+    pub(super) fn method_after(&self, call: Value<'a>) -> Option<Value<'a>> {
+        let end = self.ends.get(&(self.code.len() - call.after.len()))? + 1;
+        let has_dot = self.code.get(end..)?.trim_start().starts_with('.');
+        has_dot.then(|| self.value(end)).filter(|it| it.is_call())
     }
 
     /// Returns the arguments of a call, or the items of a literal.

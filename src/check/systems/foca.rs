@@ -56,6 +56,7 @@ impl Vendor for Foca {
                 makers: "Config::simple Config::new_lan Config::new_wan Config",
                 takers: &[("Foca::new", 1..2), ("Foca::with_custom_broadcast", 1..2)],
                 fields: "",
+                is_plain: true,
             },
             facts: FACTS,
             rules: &[late_probe],

@@ -165,6 +165,7 @@ impl Vendor for Gossipsub {
                         ("WithGossipSubParams", 0..1),
                     ],
                     fields: "",
+                    is_plain: false,
                 },
                 facts: &[UNCHECKED, ZEROED],
                 notation: Notation::Go,
@@ -187,6 +188,7 @@ impl Vendor for Gossipsub {
                         ("ConfigBuilder::from", 0..1),
                     ],
                     fields: "",
+                    is_plain: false,
                 },
                 facts: &[MIXED_MESHES],
                 notation: Notation::Rust,
@@ -203,6 +205,7 @@ impl Vendor for Gossipsub {
                     makers: "",
                     takers: &[("gossipsub", 0..1), ("GossipSub", 1..2)],
                     fields: "",
+                    is_plain: false,
                 },
                 facts: RETIRED,
                 ..common

@@ -49,6 +49,7 @@ impl Vendor for Hazelcast {
                     (".setProperty", 0..1),
                 ],
                 fields: "",
+                is_plain: false,
             },
             facts: FACTS,
             rules: &[one_heartbeat],

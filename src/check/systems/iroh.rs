@@ -40,6 +40,7 @@ impl Vendor for Iroh {
                 makers: "HyparviewConfig* PlumtreeConfig*",
                 takers: &[("membership_config", 0..1), ("broadcast_config", 0..1)],
                 fields: "",
+                is_plain: true,
             },
             rules: &[small_messages],
             form: Form::Code,

@@ -75,6 +75,7 @@ impl Vendor for Memberlist {
                 makers: "DefaultLANConfig DefaultWANConfig DefaultLocalConfig memberlist.Config",
                 takers: &[("memberlist.Create", 0..1)],
                 fields: "",
+                is_plain: false,
             },
             facts: &[JOINS, ZEROED, EMBEDDED],
             rules: &[late_probe],

@@ -45,6 +45,7 @@ impl Vendor for Quickwit {
                 makers: "ChitchatConfig* FailureDetectorConfig*",
                 takers: &[("spawn_chitchat", 0..1)],
                 fields: ".failure_detector_config",
+                is_plain: true,
             },
             facts: FACTS,
             rules: &[unknown_key],

@@ -33,6 +33,7 @@ impl Vendor for Serf {
                 makers: "serf.DefaultConfig serf.Config memberlist.Default*",
                 takers: &[("serf.Create", 0..1)],
                 fields: ".MemberlistConfig",
+                is_plain: false,
             },
             peers: "join discover",
             port: (7946, "tcp udp"),

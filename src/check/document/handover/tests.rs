@@ -8,6 +8,7 @@ const LIBRARY: Handover = Handover {
         (".set", 0..1),
     ],
     fields: ".detector",
+    is_plain: true,
 };
 
 /// Asserts the places of each program, like `tune(c) 2` for a call and `load 3` for a source.
@@ -85,18 +86,36 @@ fn rust_changes_settings_only_through_a_mutable_reference() {
     assert_places(true, &[
         ("let mut c: lib::Config =\n  lib::Config::new();\nshow(&c);\ntune(&mut c);\nrun(c);", "tune(c) 4"),
         ("let c = lib::Config::new();\nlet d = tune(c);\nNode::new_with(d, rng);", "tune 2"),
-        ("let b = lib::Config::new();\nlet c = b.build()?;\nNode::new(c.clone(), rng);", ""),
+        ("let b = lib::Config::new();\nlet c = b.clone();\nNode::new(c.clone(), rng);", ""),
         ("let c = if wan { lib::Config::new() } else { Config { a } };\nNode::new(c);", ""),
         ("fn mine() -> Config { lib::Config::new() }\nfn a() { Node::new(mine()) }", ""),
         ("fn mine() -> Config { load() }\nfn a() { Node::new(mine()) }", "mine 2"),
         ("fn new(p: P) { let c = lib::Config::new(); Node::new(c); Other::new(load()); let c = other(); }", ""),
-        ("fn a(c: B) {\nlet c = c.build();\nNode::new(c) }", "c.build 2"),
+        ("fn a(c: B) {\nlet c = c.clone();\nNode::new(c) }", "c.clone 2"),
         ("fn a() { let c = lib::Config::new(); Self::b(c) }\nfn b(c: Config) { Node::new(c) }", ""),
         ("let a = args();\nNode::new(a.conf);\nNode::new(match x { _ => load() })", "a.conf 2, match 3"),
         ("c.detector = mine();\ntune(&mut c.detector);\nuse_it(&mut c.name);", "mine 1, tune(c.detector) 2"),
         ("Config { a, detector, ..Default::default() };\nConfig { detector: args.d, ..base }", "detector 1, args.d 2, base 2"),
         ("fn tune(&self, p: &mut Config) {\nmore(&mut p) }\nfn a() { let c = Config {}; self.tune(&mut c) }", "more(p) 2"),
     ]);
+}
+
+#[test]
+fn a_method_of_plain_settings_has_to_be_in_the_text() {
+    #[rustfmt::skip]
+    assert_places(true, &[
+        ("let mut c = lib::Config::new();\nc.tune();\nc.period.take();\nother.tune();\nNode::new(c.clone());", "c.tune(c) 2"),
+        ("let c = lib::Config::new()\n  .tuned();", "tuned 2"),
+        ("let period = lib::Config::new().period;", ""),
+        ("fn tune(&mut self) {}\nfn a() { let mut c = lib::Config::new(); c.tune(); }", ""),
+    ]);
+
+    let with_methods = Handover {
+        is_plain: false,
+        ..LIBRARY
+    };
+    let code = "let b = lib::Config::new().size(3);\nb.verbose();";
+    assert_eq!(with_methods.other_code(code, true), []);
 }
 
 #[test]
