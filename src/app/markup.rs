@@ -75,11 +75,7 @@ impl App {
         let is_on_stage = model.is_on_stage();
         let is_bare = is_on_stage && !model.stage.shows_more;
         let words = model.caption_with_notes();
-        let story = model
-            .story
-            .teller
-            .shown()
-            .filter(|_| words.buttons.is_empty() && !words.text.is_empty());
+        let story = model.story_in(&words);
         let untold = Story::default();
         let has_strong_caption = words.primary.is_some()
             || path.is_some()

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::display::exchange::view::ExchangeView;
 use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
-use crate::display::snapshot::{CutLinks, keep_if_equal};
+use crate::display::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::race::Race;
 use crate::page::room::following::{Choice, Followed};
@@ -101,7 +101,36 @@ pub(crate) struct NamedCard {
     pub is_newcomer: bool,
 }
 
+/// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.
+pub(crate) struct HeardCount<'a> {
+    pub heard: usize,
+    pub alive: usize,
+    pub title: &'a str,
+}
+
 impl RoomContext {
+    /// Returns the count for the news in the picture. An exchange has its own news.
+    pub(crate) fn heard_count(&self, snapshot: &Snapshot) -> Option<HeardCount<'_>> {
+        if let Some(exchange) = &self.exchange
+            && let Some((_, has_heard)) = &exchange.hearers
+        {
+            let nodes = has_heard.iter().zip(snapshot.nodes.iter());
+            let living = nodes.filter(|(_, node)| node.status != Status::Dead);
+            return Some(HeardCount {
+                heard: living.clone().filter(|(has, _)| **has).count(),
+                alive: living.count(),
+                title: &exchange.title,
+            });
+        }
+
+        let audience = &self.followed_news.as_ref()?.audience;
+        Some(HeardCount {
+            heard: audience.heard,
+            alive: audience.alive,
+            title: &audience.title,
+        })
+    }
+
     /// Returns the parts of the page that a node's menu may lead to.
     pub(crate) fn features(&self) -> Features {
         Features {

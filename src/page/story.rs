@@ -15,6 +15,7 @@ use crate::display::question::QuestionView;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::notices::Words;
 use crate::page::room::prospect::{Prospects, Stop};
 use crate::recording::TimedCommand;
 use crate::scenario::showcase::Showcase;
@@ -120,8 +121,16 @@ impl Story {
         headlines
     }
 
+    /// Returns the bold and the plain part of a caption. A story with a lead takes the place of the caption's own text.
+    pub(crate) fn in_caption(&self, words: &Words) -> (String, String) {
+        if self.lead.is_empty() {
+            return (String::new(), words.text.clone());
+        }
+        self.lead_and_rest()
+    }
+
     /// Returns its text in two parts. The second begins with the space between them.
-    pub(crate) fn lead_and_rest(&self) -> (String, String) {
+    fn lead_and_rest(&self) -> (String, String) {
         let state = self.outcome.as_ref().unwrap_or(&self.progress);
         let mut parts = vec![&*self.lead, state, &self.left_out];
         parts.retain(|part| !part.is_empty());

@@ -89,11 +89,7 @@ pub(super) fn caption_with(
     story: &Story,
     next_steps: Html,
 ) -> Html {
-    let (lead, rest) = if story.lead.is_empty() {
-        (String::new(), content.text.clone())
-    } else {
-        story.lead_and_rest()
-    };
+    let (lead, rest) = story.in_caption(content);
 
     html! {
         <div class="caption">

@@ -14,6 +14,7 @@ mod offers;
 mod race;
 mod runs;
 mod stage;
+mod transcripts;
 mod visitor;
 mod walk;
 mod write;

@@ -98,6 +98,12 @@ impl Model {
         words
     }
 
+    /// Returns the story that a caption tells, unless the caption is empty or has buttons of its own.
+    pub(crate) fn story_in(&self, words: &Words) -> Option<&Story> {
+        let story = self.story.teller.shown();
+        story.filter(|_| words.buttons.is_empty() && !words.text.is_empty())
+    }
+
     /// Replaces the caption at once.
     pub(super) fn caption(&mut self, text: String) {
         self.show_story(Story::plain(text));

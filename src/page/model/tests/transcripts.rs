@@ -1,0 +1,237 @@
+//! Plays every scenario as a visitor would, and compares what the page says with `tests/transcripts/`.
+//!
+//! A line has the run's time, the meter, the caption and its `[buttons]`. Below it, `|` marks a new second line of the caption. `>` marks
+//! what the visitor does. Of lines that differ only in their numbers, the first and the last are kept.
+
+use super::browser::Tab;
+use super::{open, scenario};
+use crate::base::english::percent;
+use crate::base::time::tenths;
+use crate::page::action::{Action, TimeAction};
+use crate::page::model::Model;
+use crate::page::story::path::Step;
+use crate::scenario::file::{SCENARIOS, Scenario};
+use crate::test_support::played;
+
+const PLAY: Action = Action::Time(TimeAction::Play);
+
+/// What the page says at one moment.
+#[derive(Default, PartialEq)]
+struct Reading {
+    meter: String,
+    caption: String,
+    aside: String,
+}
+
+impl Reading {
+    fn of(model: &Model) -> Self {
+        let words = model.caption_with_notes();
+        let story = model.story_in(&words).cloned().unwrap_or_default();
+        let (lead, rest) = story.in_caption(&words);
+
+        let own = words.buttons.iter().map(|(label, _)| label.as_str());
+        let labels = own
+            .chain(story.offer.iter().map(|offer| offer.label.as_str()))
+            .chain(story.leads_to_puzzles.then_some("Try the puzzles"));
+        let buttons = Vec::from_iter(labels.map(|label| format!(" [{label}]")));
+
+        Self {
+            meter: meter(model),
+            caption: lead + &rest + &buttons.concat(),
+            aside: format!("{} {}", story.aside, words.notes.join(" ")),
+        }
+    }
+
+    fn without_numbers(&self) -> String {
+        [&*self.meter, &self.caption, &self.aside]
+            .concat()
+            .replace(char::is_numeric, "")
+    }
+}
+
+fn meter(model: &Model) -> String {
+    let room = &model.story.room;
+    if let Some(question) = model.snapshotter.cards().question() {
+        question.meter.to_string()
+    } else if let Some(standing) = &room.standing {
+        format!("{} {}", standing.figures, standing.counted)
+    } else if let Some(count) = room.heard_count(&model.snapshot) {
+        format!("{} of {} heard", count.heard, count.alive)
+    } else {
+        format!("{} known", percent(model.snapshot.summary.coverage))
+    }
+}
+
+/// A visit, and what the page has said during it.
+struct Transcript {
+    tab: Tab,
+    lines: Vec<String>,
+    latest: Reading,
+    /// The last line differs from the one before only in its numbers.
+    is_counting: bool,
+}
+
+impl Transcript {
+    fn at(address: &str) -> Self {
+        Self {
+            tab: open(address),
+            lines: Vec::new(),
+            latest: Reading::default(),
+            is_counting: false,
+        }
+    }
+
+    fn read(&mut self) {
+        let reading = Reading::of(&self.tab.model);
+        if reading == self.latest {
+            return;
+        }
+
+        let is_counting = reading.without_numbers() == self.latest.without_numbers();
+        if is_counting && self.is_counting {
+            self.lines.pop();
+        }
+
+        let time = tenths(self.tab.model.snapshot.now);
+        self.lines.push(format!(
+            "{time:>7}  {:<15}  {}",
+            reading.meter, reading.caption
+        ));
+        if !is_counting && reading.aside != self.latest.aside && !reading.aside.trim().is_empty() {
+            self.lines
+                .push(format!("{:>25} {}", "|", reading.aside.trim()));
+        }
+        (self.latest, self.is_counting) = (reading, is_counting);
+    }
+
+    /// Notes what the visitor has done, and what the page says then.
+    fn note(&mut self, deed: &str) {
+        assert_eq!(self.tab.model.bar.echo.refused(), None, "{deed}");
+        self.lines.push(format!("\n> {deed}"));
+        self.latest = Reading::default();
+        self.read();
+    }
+
+    fn press(&mut self, label: &str, action: Action) {
+        self.tab.act(action);
+        self.note(label);
+    }
+
+    fn accept_offer(&mut self) {
+        let story = self.tab.model.story.teller.shown().expect("a story");
+        let offer = story.offer.clone().expect("an offer");
+        self.press(&offer.label, offer.action);
+    }
+
+    fn give(&mut self, line: &str) {
+        self.tab.give(line);
+        self.note(&format!("watercooler {line}"));
+    }
+
+    /// Watches for some seconds of the run's time.
+    fn watch(&mut self, seconds: u64) {
+        let now = |tab: &Tab| tab.model.session.run().now().as_micros();
+        let end = now(&self.tab) + seconds * 1_000_000;
+        while now(&self.tab) < end {
+            if !self.tab.model.session.is_moving() {
+                self.press("Play", PLAY);
+            }
+            assert!(self.tab.now_ms < 1e6, "time stands still");
+
+            self.tab.frame();
+            self.read();
+        }
+    }
+
+    /// Returns the first difference from its file; `BLESS=1` updates that.
+    fn difference(&self, name: &str) -> Option<String> {
+        let file = format!("tests/transcripts/{name}.txt");
+        let actual = format!("{}\n", self.lines.join("\n").trim_start());
+        let expected = std::fs::read_to_string(&file).unwrap_or_default();
+        if std::env::var_os("BLESS").is_some() {
+            std::fs::write(&file, &actual).expect("the file can be written");
+            return None;
+        }
+
+        (actual != expected).then(|| {
+            let mut pairs = expected.lines().zip(actual.lines());
+            let (old, new) = pairs.find(|(old, new)| old != new).unwrap_or_default();
+            format!("{file} is out of date; BLESS=1 updates it\n-{old}\n+{new}")
+        })
+    }
+}
+
+fn play(room: &Scenario) -> Transcript {
+    let mut visit = Transcript::at("?explore");
+    visit.press(&room.title(), scenario(room.slug));
+    visit.watch(played(room.text).now().as_micros() / 1_000_000 + 6);
+
+    if let Some(task) = visit.tab.model.task_offer() {
+        visit.press(&task.label, task.action);
+        visit.watch(25);
+    } else {
+        assert_eq!(room.task(), None, "{} does not offer its task", room.slug);
+    }
+    visit
+}
+
+#[test]
+fn every_scenario() {
+    let differences = SCENARIOS
+        .iter()
+        .filter_map(|room| play(room).difference(room.slug));
+    let differences = Vec::from_iter(differences);
+    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+}
+
+#[test]
+fn the_first_minute() {
+    let mut visit = Transcript::at("");
+    visit.note("The first visit");
+    visit.watch(8);
+    visit.accept_offer();
+    visit.watch(14);
+
+    // The first attempt leaves a way open.
+    for block in ["freeze leslie", "cut edsger <-> barbara"] {
+        visit.accept_offer();
+        visit.give(block);
+        visit.accept_offer();
+        visit.watch(16);
+    }
+
+    visit.accept_offer();
+    visit.watch(28);
+
+    visit.tab.act(Step::Crowd.action());
+    visit.tab.back();
+    visit.note("Next: a crowd, and Back");
+    visit.watch(6);
+
+    assert_eq!(visit.difference("visit-first-minute"), None);
+}
+
+#[test]
+fn the_exercise_by_hand() {
+    let mut visit = Transcript::at("?explore");
+    visit.press("Empty room", scenario("empty-room"));
+    for line in [
+        "new jimmy:81",
+        "new tod:82",
+        "join tod 81",
+        "book jimmy gatsby",
+        "freeze tod",
+        "book jimmy dune",
+        "thaw tod",
+        "freeze all",
+        "thaw all",
+        "kill jimmy",
+        "book tod emma",
+        "kill all",
+    ] {
+        visit.give(line);
+        visit.watch(9);
+    }
+
+    assert_eq!(visit.difference("visit-exercise"), None);
+}
