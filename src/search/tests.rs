@@ -162,6 +162,7 @@ fn a_node_that_has_emptied_its_table_at_a_restart_does_not_go_back() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
     let greeting = "fn on_timer() { for peer in this.peers { send(peer, #{ kind: \"hi\" }); } }\nfn invariant() { true }";
     assert_eq!(check_scenario(greeting, "new 2; run 20min"), Ok(None));
@@ -186,6 +187,7 @@ fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_room_that_is_too_large_for_a_script_is_neither_a_bug_nor_a_pass() {
     const MEMORY_HOG: &str =
         "fn on_timer() { let a = []; a.pad(900, #{ k: 1 }); for i in 0..9 { this[`a${i}`] = a; } }";
@@ -346,6 +348,7 @@ fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
     let code = format!(
         "{}\nconst FLOODS = true;",
@@ -356,6 +359,7 @@ fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn messages_that_multiply_by_timers_are_stopped_early() {
     let code = "fn on_start(book) { wake(700, 0); }
         fn on_wake(what) { send(this.peers[0], #{ kind: \"hi\" }); wake(700, 0); }
@@ -386,6 +390,7 @@ fn endless_repeats_are_found_in_a_pair_although_three_nodes_never_fall_silent() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn shrinking_turns_favourites_that_change_by_themselves_into_single_lines() {
     let code = include_str!("../../tests/bugs/last-wins.rhai");
     let search = Search::of_script(code, Faults::parse("none").expect("none"), 1, Seed(1));

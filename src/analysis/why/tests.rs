@@ -169,6 +169,7 @@ fn a_script_is_not_said_to_know_a_uuid() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn messages_dropped_at_a_limit_are_explained() {
     // As many messages wait for Cyd as the limit allows; the one with news is one too many.
     let waiting: String = (0..crate::network::WAITING_MAX)

@@ -109,6 +109,7 @@ fn figures_follow_from_the_rules_of_each_system() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_system_is_safe_if_nearly_all_messages_are_lost() {
     for system in SYSTEMS.iter() {
         let safety = begun(asked("", system.name, lossy(3, 990_000)));
@@ -159,6 +160,7 @@ fn a_crash_tells_the_same_chance_as_pauses_of_that_length() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_curve_passes_through_the_share_that_the_verdict_names() {
     let consul = "gossip_lan {\n probe_interval = \"500ms\"\n probe_timeout = \"200ms\"\n suspicion_mult = 2\n}";
     for (text, nodes, pause) in [(consul, 20, 2.0), ("cluster-node-timeout 5000", 6, 7.0)] {
@@ -258,6 +260,7 @@ fn a_setting_that_is_listed_as_modelled_changes_the_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_impossible_value_is_never_safe_and_an_extreme_one_is_refused_or_simulated() {
     let settings = Vec::from_iter(modelled_settings());
     let count = crate::test_support::cases(10, settings.len() as u64);

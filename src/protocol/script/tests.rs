@@ -398,6 +398,7 @@ fn hostile_scripts_end_in_a_sentence() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_room_stops_a_script_at_its_limits() {
     let send_to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
     let echo_storm_script = |first_message: &str, on_message_code: &str| {

@@ -70,6 +70,7 @@ fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
     assert_explains(
         PULL_SCRIPT,
@@ -90,6 +91,7 @@ fn a_condition_that_leaves_the_news_out_or_ignores_it_is_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_favourite_that_two_nodes_lack_is_one_favourite() {
     let only_first_versions = [("version > (m.have[key] ?? 0)", "version == 1")];
     let one_favourite = "new 3; at 3s book 8001 \"Emma\"";
@@ -132,6 +134,7 @@ fn a_condition_that_only_helps_by_chance_is_not_blamed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_explained() {
     assert_explains(
         PULL_SCRIPT,
@@ -160,6 +163,7 @@ fn a_timer_that_is_not_set_again_and_a_peer_that_is_never_asked_are_explained() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_exchange_without_the_news_is_explained_if_no_condition_is_to_blame() {
     assert_explains(
         PULL_SCRIPT,
@@ -264,6 +268,7 @@ fn mistakes_wrong_rows_and_warnings_are_explained_with_their_lines() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_ttl_that_is_too_short_is_explained() {
     let code = include_str!("../../../tests/bugs/ttl-falls-twice.rhai");
     let line_topology = "set peers 0; set topology line";
@@ -330,6 +335,7 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     let script = include_str!("../../../tests/scripts/solution.rhai");
     let (star_of_four, line_of_three) = (

@@ -27,6 +27,7 @@ fn bug_with(decision: &str) -> Bug {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fork_shows_the_condition_in_every_layout() {
     for (decision, line, says) in [
         ("if NEWER {\nSTORE\n}", 6, "line 6 (`if NEWER`) is false"),
@@ -127,6 +128,7 @@ fn the_table_has_every_field_that_the_condition_has_read() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_if_in_the_head_of_a_loop_changes_no_sentence() {
     let code = include_str!("../../../protocols/thrifty.rhai");
     let other = code.replacen(

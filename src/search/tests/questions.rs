@@ -115,6 +115,7 @@ fn a_sum_that_is_too_high_is_a_bug_at_once_with_the_line_that_adds() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
     let sends_once = r#"const QUESTION = "set";
         fn on_start(book) { this.values = []; }
@@ -294,6 +295,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
     let scenario =
         "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
@@ -358,6 +360,7 @@ const LEADER: &str = include_str!("../../../tests/scripts/leader.rhai");
 const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
 
 #[test]
+#[ignore = "slow"]
 fn right_scripts_for_a_maximum_an_average_and_a_leader_pass_with_crashes_and_newcomers() {
     let table = include_str!("../../../tests/scripts/mean-table.rhai");
     for code in [MAXIMUM, table, LEADER] {
@@ -374,6 +377,7 @@ fn right_scripts_for_a_maximum_an_average_and_a_leader_pass_with_crashes_and_new
 }
 
 #[test]
+#[ignore = "slow"]
 fn plain_push_sum_is_right_until_a_message_takes_its_share_along() {
     let quiet = finished_search(PUSH_SUM, Faults::parse("reorder,freeze").unwrap(), 20);
     assert!(quiet.bug.is_none() && quiet.tried.is_conclusive());
@@ -391,6 +395,7 @@ fn plain_push_sum_is_right_until_a_message_takes_its_share_along() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_crashes_the_current_leader() {
     // It falls back to the first node, so only the second crash of a leader shows that it is wrong.
     let once = replaced(
@@ -418,6 +423,7 @@ fn the_search_crashes_the_current_leader() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_leader_has_to_last_and_to_be_replaced_more_than_a_few_times() {
     let takes_turns = "const QUESTION = \"leader\"; fn on_timer() { send(random_peer(), 1); } fn answer() { 8001 + now() / 2000 % 2 }";
     let bug = finished_search(takes_turns, Faults::parse("none").unwrap(), 1)

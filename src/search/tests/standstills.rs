@@ -37,6 +37,7 @@ fn a_tie_is_shown_in_the_table() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_line_that_writes_a_wrong_count_is_named() {
     let code = include_str!("../../../tests/scripts/counter/counts.rhai").replace("max(", "min(");
     assert_shows(

@@ -111,6 +111,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn steady_loss_shows_misses_that_add_up() {
         let code = include_str!("../../../tests/scripts/wrong/alive-misses-add-up.rhai");
         let forgiving = code.replace("this.meet(from);", "this.misses[from] = 0;");

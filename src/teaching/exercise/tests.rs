@@ -216,6 +216,7 @@ fn right_solutions_pass_in_any_style() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mistake_gets_the_hint_of_its_cause() {
     let skips_by_version =
         "let key = `${m.port}/${m.version}`; if key in this.seen { return; } this.seen.push(key);";

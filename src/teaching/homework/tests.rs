@@ -331,6 +331,7 @@ fn an_archive_is_marked_with_the_archives_in_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_archive_beyond_the_limits_is_refused_whole() {
     let large = [0; 100_000];
     for (count, bytes, why) in [

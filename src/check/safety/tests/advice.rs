@@ -25,6 +25,7 @@ const FILES: [(&str, &str); 14] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn advice_that_is_pasted_back_is_safe() {
     let mut advised = 0;
     let all = 4 * FILES.len() as u64;

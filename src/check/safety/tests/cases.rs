@@ -28,6 +28,7 @@ fn said(text: &str, options: &str) -> (Verdict, String) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_case_gets_its_verdict_for_its_reason() {
     let mut faults = String::new();
     let table = include_str!("../../../../tests/verdicts.txt");

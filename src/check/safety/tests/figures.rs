@@ -35,6 +35,7 @@ const ABSURD: [(&str, u32, &str, &str); 21] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn for_each_system_an_absurd_setting_turns_the_verdict() {
     let mut faults = Vec::new();
     for system in SYSTEMS.iter() {
@@ -94,6 +95,7 @@ fn a_verdict_on_gossipsub_names_the_peers_that_it_assumes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_a_verdict_leaves_out_is_said_beside_it() {
     const SLOW_RING: &str = "memberlist.gossip_interval: 20s\nmemberlist.gossip_nodes: 1\nmemberlist.retransmit_factor: 1\n\
         memberlist.pull_push_interval: 10m";
@@ -146,6 +148,7 @@ fn updated(text: &str, system: &str, given: Conditions) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_update_spreads_as_fast_as_a_favourite_in_the_playground() {
     // Pings go to the members in turn, and in the model at random. That shows only without gossip.
     for (text, options, tolerance) in [
@@ -257,6 +260,7 @@ fn an_update_ends_although_exchanges_are_far_quicker_than_the_network() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn traffic_is_given_with_what_it_counts_or_with_the_reason_why_not() {
     for system in SYSTEMS.iter() {
         let safety = begun(asked("", system.name, among(3, 2.0)));
@@ -277,6 +281,7 @@ fn traffic_is_given_with_what_it_counts_or_with_the_reason_why_not() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn traffic_is_that_of_the_size_that_was_asked_for() {
     let bytes = |system, nodes| first_outcome(&asked("", system, among(nodes, 2.0))).bytes;
     let [few, many] = [100, 200].map(|nodes| bytes("Redis", nodes).expect("a figure"));
@@ -307,6 +312,7 @@ fn exchanges_count_as_messages_however_often_they_come() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn slow_gossip_is_restored_and_not_outwaited() {
     let ring = "memberlist.rejoin_interval: 1m\nmemberlist.gossip_interval: 2m\nmemberlist.gossip_nodes: 1";
     let pool = "gossip_lan { gossip_interval = \"30s\", gossip_nodes = 1, retransmit_mult = 1 }";

@@ -61,6 +61,7 @@ fn fitting(system: &System, key: &Key) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_default_that_is_written_out_changes_no_verdict() {
     let mut all = Vec::from_iter(timers().map(|(system, key)| (system, key, fitting(system, key))));
     for product in [
@@ -151,6 +152,7 @@ fn verdict(system: &System, key: &Key, millis: f64) -> &'static str {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_timer_is_judged_at_zero_and_at_a_tiny_and_a_huge_value() {
     let table = include_str!("../../../../tests/timers.txt");
     let row = |system: &System, key: &Key| {

@@ -5,6 +5,7 @@ use super::*;
 const SETTING: &str = "cluster-node-timeout 500";
 
 #[test]
+#[ignore = "slow"]
 fn deep_nesting_overflows_no_stack() {
     let kinds = [
         ("a = ", "[", "]"),

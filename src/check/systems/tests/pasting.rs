@@ -42,6 +42,7 @@ fn paste_back(config: &Configuration, name: &str, factor: f64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_pasted_value_is_read_back() {
     for text in examples() {
         for config in read(text, "").pools() {

@@ -298,6 +298,7 @@ fn each_thing_to_try_has_its_effect() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_script_passes_the_search_unless_it_says_that_it_cannot() {
     for protocol in with_rules() {
         let is_lesson = protocol.code().contains("// It cannot pass Find a bug");

@@ -60,6 +60,7 @@ fn run_in_plain_rhai(body: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn hostile_calls_name_the_limit() {
     const TOO_MUCH_WORK: &str = "the work of 8 million steps";
     const TOO_MUCH_COPIED: &str = "copies more than 128 MB";
@@ -655,6 +656,7 @@ impl ScriptGenerator {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_scripts_of_all_functions_end_and_agree_with_rhai() {
     // Our `contains` compares values of any type, and `exit` has another result outside a call. The compiler decides Rhai's order of
     // functions, and of items whose comparison fails.

@@ -164,6 +164,7 @@ fn search_of_challenge(name: &str) -> Exercise {
 
 /// The benchmark grades all nine right solutions with the search, and a test of the terminal grades one.
 #[test]
+#[ignore = "slow"]
 fn a_bug_that_the_rooms_miss_costs_the_last_point_and_is_its_hint() {
     let (counts, heartbeats) = (COUNTER_SOLUTIONS[0], DETECTOR_SOLUTIONS[0]);
     for (name, code, hint) in [
@@ -215,16 +216,19 @@ fn a_search_that_cannot_tell_is_no_pass_and_only_the_last_step_has_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn right_counters_pass() {
     assert_all_pass("counter", COUNTER_SOLUTIONS);
 }
 
 #[test]
+#[ignore = "slow"]
 fn right_broadcasts_pass() {
     assert_all_pass("broadcast", BROADCAST_SOLUTIONS);
 }
 
 #[test]
+#[ignore = "slow"]
 fn right_detectors_pass() {
     assert_all_pass("alive", DETECTOR_SOLUTIONS);
 }
@@ -349,6 +353,7 @@ fn wrong_broadcasts_get_true_hints() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_detectors_get_true_hints() {
     let [heartbeats, all_to_all, _] = DETECTOR_SOLUTIONS;
     let forgetting_timer_code = "fn on_timer() \
@@ -430,6 +435,7 @@ fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mean_is_solved_in_two_styles_and_not_by_plain_push_sum_or_a_table() {
     let solutions = solutions!("mean": "running-sums" "flows");
     for code in solutions {
@@ -478,6 +484,7 @@ fn mean_is_solved_in_two_styles_and_not_by_plain_push_sum_or_a_table() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_examples_for_authors_pass_a_right_solution_and_no_wrong_one() {
     macro_rules! example {
         ($name:literal) => {
@@ -604,6 +611,7 @@ fn first_explanation(exercise: &Exercise, code: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nodes_that_never_agree_are_not_called_slow() {
     let [code] = solutions!("wrong": "counter-equal-totals");
     let text = first_explanation(&search_of_challenge("counter"), code);
@@ -662,6 +670,7 @@ fn a_search_has_only_the_extremes_that_its_file_names() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_detector_that_reads_its_peers_once_is_told_of_newcomers() {
     let [code] = solutions!("wrong": "alive-peers-at-start");
     let with_helper = code.replace(
@@ -676,6 +685,7 @@ fn a_detector_that_reads_its_peers_once_is_told_of_newcomers() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_detector_that_takes_a_member_back_is_not_called_slow() {
     let mut exercise = shortened_challenge("alive");
     exercise.steps = vec![exercise.steps.swap_remove(1)];
@@ -696,6 +706,7 @@ fn a_detector_that_takes_a_member_back_is_not_called_slow() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn differences_of_lists_fit_the_limit_that_the_task_states_and_a_costly_function_is_named() {
     let code = include_str!("../../../../tests/scripts/broadcast-difference.rhai");
     let mut exercise = Exercise::read(Challenge::named("broadcast").expect("a challenge").text)

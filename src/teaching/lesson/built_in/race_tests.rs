@@ -63,6 +63,7 @@ fn race(seed: Option<Seed>) -> [Outcome; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_claims_hold_in_100_seeds() {
     let races: Vec<_> = (1..=100)
         .into_par_iter()

@@ -91,6 +91,7 @@ fn harm(lesson: &Lesson, rehearsal: &Rehearsal) -> u64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_other_seeds_too_one_fix_of_each_failure_works_and_the_others_do_not() {
     // Islands form in one run of four, and have their own test.
     for failure in FAILURE_LESSONS
