@@ -20,6 +20,7 @@ pub(crate) use words::Wording;
 
 mod answers;
 mod blocks;
+mod false_rows;
 pub(crate) mod goals;
 mod questions;
 mod remedy;
@@ -68,6 +69,14 @@ pub(crate) enum Cause {
     NoRoom,
     /// The node has another favourite of this origin, whose version is no lower.
     Outranked(NodeId),
+    /// The same, because a liar has forged that version.
+    Forged {
+        origin: NodeId,
+        liar: NodeId,
+        is_other_book: bool,
+    },
+    /// It has heard of a deletion, and got the book back from this node, which has not.
+    Revived(NodeId),
     /// No chain of peers leads there from this node, which has it.
     NoWay(NodeId),
     /// The same, because the membership protocol drops links. It would drop a new one too.
@@ -200,9 +209,12 @@ impl Cause {
     /// Returns whether two causes differ only in their evidence, so that one remedy serves both.
     fn is_same(&self, other: &Self) -> bool {
         match self {
-            Self::TellersDown(_) | Self::Behind(_) | Self::CutOff(_) | Self::NoReply(_) => {
-                self == other
-            }
+            Self::TellersDown(_)
+            | Self::Behind(_)
+            | Self::CutOff(_)
+            | Self::NoReply(_)
+            | Self::Forged { .. }
+            | Self::Revived(_) => self == other,
             _ => discriminant(self) == discriminant(other),
         }
     }

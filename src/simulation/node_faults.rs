@@ -79,6 +79,11 @@ impl Health {
         self.0.as_ref().map_or(&[], |faults| &faults.by_schedules)
     }
 
+    /// Returns whether the node has ever lied about a version or an origin.
+    pub(crate) fn has_forged(&self) -> bool {
+        self.0.as_ref().is_some_and(|faults| faults.lies > 0)
+    }
+
     fn sources(&mut self) -> &mut FaultSources {
         self.0.get_or_insert_default()
     }

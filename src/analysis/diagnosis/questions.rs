@@ -27,6 +27,10 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
 
     let question = Some(run.news_question()).filter(|it| it.has_one_answer())?;
     let poll = run.poll(question);
+    // An error in `answer()` says nothing about what a node has heard.
+    if poll.replies.iter().any(|it| it.mistake.is_some()) {
+        return None;
+    }
 
     let mut diagnosis = Diagnosis::default();
     for node in run.ids_where(|member| member.status == Status::Frozen) {

@@ -9,8 +9,8 @@ use crate::simulation::{Simulation, Status, Ways};
 
 /// The most nodes for which it is harmless if all begin to gossip.
 const GOSSIPING_MAX: usize = 200;
-/// The most versions that a remedy makes up for.
-const RENEWALS_MAX: u64 = 8;
+/// The most versions that a remedy makes up for: one more than a single lie adds.
+const RENEWALS_MAX: u64 = 10;
 
 /// A command that removes a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +23,7 @@ pub(crate) enum Remedy {
     Link(NodeId, NodeId),
     RaiseTtl(u8),
     StartGossip,
+    MakeHonest(NodeId),
     /// Lets a node pick its favourite again, so often that its version is the highest.
     Renew {
         origin: NodeId,
@@ -69,7 +70,14 @@ impl Finding {
             | Cause::Silent { .. }
             | Cause::Unbalanced(_)
             | Cause::UpToScript => None,
-            Cause::Outranked(origin) => wake(run, &[*origin]).or_else(|| renew(run, *origin)),
+            Cause::Forged { liar, .. }
+                if run.members().get(*liar)?.health.by_hand().lie.is_some() =>
+            {
+                Some(Remedy::MakeHonest(*liar))
+            }
+            Cause::Outranked(origin) | Cause::Forged { origin, .. } => {
+                wake(run, &[*origin]).or_else(|| renew(run, *origin))
+            }
             Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.
             _ if is_off
@@ -100,7 +108,7 @@ fn wake(run: &Simulation, nodes: &[NodeId]) -> Option<Remedy> {
     thaw.or_else(|| which(Status::Dead).map(Remedy::Restart))
 }
 
-/// Returns the remedy for an origin that has forgotten the versions that others know.
+/// Returns the remedy for an origin whose version is behind those that others know.
 fn renew(run: &Simulation, origin: NodeId) -> Option<Remedy> {
     let node = &run.members().get(origin)?.node;
     let rows = run
@@ -170,6 +178,7 @@ impl Remedy {
                 };
                 vec![command.to_string(); times as usize].join("; ")
             }
+            Self::MakeHonest(liar) => format!("honest {}", name(liar)),
             Self::RaiseTtl(ttl) => format!("set ttl {ttl}"),
             Self::StartGossip => "set gossip 1s".to_owned(),
             Self::RepairAmongAll => format!("protocol {REPAIRING} over {ALL_KNOWING}"),
@@ -189,6 +198,7 @@ impl Remedy {
             Self::Link(..) => "makes them peers",
             Self::Renew { times: 1, .. } => "gives it a higher version",
             Self::Renew { .. } => "raises its version by one each time",
+            Self::MakeHonest(_) => "ends the lies",
             Self::RaiseTtl(_) => "is enough for everyone",
             Self::StartGossip => "makes the nodes talk",
             Self::RepairAmongAll => "lets all nodes compare what they know",

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use uuid::Uuid;
 
 use super::{
-    Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago,
-    scripts,
+    Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, blocks, false_rows, gap_in_log,
+    is_long_ago, scripts,
 };
 use crate::base::time::SimTime;
 use crate::journal::EventKind;
@@ -298,14 +298,19 @@ impl<'a> Rumor<'a> {
         let gap = || gap_in_log(run, self.born_at);
         let lost = || Cause::Lost(log.lost[at].clone());
         let cause = match &log.arrivals[at] {
+            _ if !is_custom && let Some(cause) = false_rows::forged(run, id, self.origin) => cause,
             // A protocol that repeats makes up for a restart.
             Some(Cause::Forgotten(_)) if is_told && log.has_restarted[at] && !is_custom => {
                 Cause::OnItsWay
             }
-            None | Some(Cause::Refused { .. })
-                if may_reuse_versions && known.is_some_and(|row| row.version >= self.version) =>
-            {
+            Some(cause @ Cause::Forgotten(_)) if is_custom => cause.clone(),
+            _ if may_reuse_versions && known.is_some_and(|row| row.version >= self.version) => {
                 Cause::Outranked(self.origin)
+            }
+            Some(_)
+                if !is_custom && let Some(cause) = false_rows::revived(run, id, self.origin) =>
+            {
+                cause
             }
             Some(arrival) => arrival.clone(),
             None if self.copies.iter().any(|flight| flight.to == id) => Cause::OnItsWay,

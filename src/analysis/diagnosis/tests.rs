@@ -528,3 +528,34 @@ fn news_that_a_script_has_had_no_round_to_send_is_not_called_stuck() {
         Some("news from kiran is stuck: sembene is frozen; thaw sembene lets it go on")
     );
 }
+
+#[test]
+fn a_forged_version_names_its_liar_and_the_remedies_help() {
+    let mut lines = format!("{LINE}new 5\nrun 5s\nlie 8003 version\nrun 5s");
+    let forged = Cause::Forged {
+        origin: FIRST,
+        liar: NodeId(8003),
+        is_other_book: false,
+    };
+
+    // The first remedy ends the lies, and the second overtakes them.
+    for _ in 0..2 {
+        let run = played(&lines);
+        let finding = &diagnose(&run, Lack::Rumor(FIRST)).findings[0];
+        assert_eq!(finding.cause, forged);
+        assert_eq!(finding.nodes, [NodeId(8004), NodeId(8005)]);
+
+        let remedy = finding.remedy(&run).expect("a remedy").line(&run);
+        lines = format!("{lines}; {remedy}; run 5s");
+    }
+    assert_eq!(found(&lines), []);
+}
+
+#[test]
+fn a_handwritten_version_is_neither_forgotten_nor_blamed_on_a_liar() {
+    let message = r#"{"uuid": "x", "address": "127.0.0.1", "port": 8001, "version": 99, "ttl": 9, "payload": "No"}"#;
+    let found = found(&format!(
+        "{LINE}set refute off\nnew 5\nrun 5s\nlie 8003 version\nrun 2s\nhonest 8003\nsend 8002 {message}\nrun 5s"
+    ));
+    assert_eq!((found[0].0, found[0].1), ("does not look newer", 4));
+}

@@ -31,6 +31,8 @@ impl Cause {
             Self::NotForwarded(_) => "reaches only the peers",
             Self::NoRoom => "no room",
             Self::Outranked(_) => "does not look newer",
+            Self::Forged { .. } => "look newer than it is",
+            Self::Revived(_) => "the deleted book is back",
             Self::NoLastingWay(_) => "the membership protocol keeps no chain of peers",
             Self::NoWay(_) => "no chain of peers leads",
             Self::TtlRanOut { .. } => "the TTL ran out",
@@ -145,6 +147,19 @@ impl<'a> Wording<'a> {
             Cause::Outranked(_) => {
                 format!("it {cause} to {who}, who heard the same or a higher version before")
             }
+            Cause::Forged {
+                liar,
+                is_other_book,
+                ..
+            } => format!(
+                "{} made {} {cause}, and {who_are} stuck with that forged version",
+                self.name(*liar),
+                if *is_other_book { "another book" } else { "it" }
+            ),
+            Cause::Revived(keeper) => format!(
+                "{cause}: {} still had it, and {who} had forgotten the deletion",
+                self.name(*keeper)
+            ),
             Cause::NoWay(from) | Cause::NoLastingWay(from) => {
                 format!("{cause} from {} to {who}", self.name(*from))
             }

@@ -88,6 +88,7 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
         }
         Remedy::RaiseTtl(ttl) => format!("Raise the TTL to {ttl}"),
         Remedy::Renew { origin, .. } => format!("Raise {}'s version", situation.name(origin)),
+        Remedy::MakeHonest(liar) => format!("Make {} honest", situation.name(liar)),
         Remedy::StartGossip => "Turn gossip on".to_owned(),
         Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
         Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
