@@ -338,9 +338,13 @@ fn guesses(run: &Simulation, poll: &Poll, truth: f64) -> Option<(Phrase, bool)> 
     let (right, all) = (poll.right(), poll.replies.len());
     let agree = right == all || right == 0 && Answer::Guess(low).is_right(&Answer::Guess(high));
     let (strong, rest) = if right == all {
+        let remark = match run.network().tally().lost {
+            0 => "Nobody had to see all the numbers.",
+            _ => "Messages were lost, but too few or too late to spoil it.",
+        };
         (
             format!("Every guess is within 1% of the true average, {truth:.1}."),
-            "Nobody had to see all the numbers.".to_owned(),
+            remark.to_owned(),
         )
     } else if agree {
         let has_lost_nodes = all < run.members().len() || !run.gone().is_empty();

@@ -109,9 +109,10 @@ pub(crate) struct HeardCount<'a> {
 }
 
 impl RoomContext {
-    /// Returns the count for the news in the picture. An exchange has its own news.
+    /// Returns the count for the news in the caption: that of an exchange while it lasts.
     pub(crate) fn heard_count(&self, snapshot: &Snapshot) -> Option<HeardCount<'_>> {
         if let Some(exchange) = &self.exchange
+            && !exchange.is_over
             && let Some((_, has_heard)) = &exchange.hearers
         {
             let nodes = has_heard.iter().zip(snapshot.nodes.iter());

@@ -17,6 +17,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::Words;
 use crate::page::room::prospect::{Prospects, Stop};
+use crate::protocol::Question;
 use crate::recording::TimedCommand;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
@@ -27,6 +28,7 @@ use crate::simulation::Simulation;
 )]
 pub(crate) use teller::Storyteller;
 
+mod activity;
 mod books;
 mod dare;
 pub(crate) mod exchange;
@@ -56,8 +58,8 @@ pub(crate) struct Story {
     /// Why that is so, in a protocol's own scenario. It stands apart from the [text](Self::text).
     pub aside: String,
     pub offer: Option<Offer>,
-    /// The user has won or lost a dare, and may like more of that kind.
-    pub leads_to_puzzles: bool,
+    /// A second way to go on, after a dare or the first minute.
+    pub other_offer: Option<Offer>,
     /// It is about what the user is trying to do, which outranks whatever else could be said.
     pub is_attempt: bool,
     /// It tells why its offer is needed, which a command's own description would not.
@@ -180,6 +182,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
         return Story::plain("Nobody is here.".to_owned());
     }
     if let Some(QuestionView {
+        question,
         meter,
         caption,
         is_settled,
@@ -196,6 +199,11 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
         let help = blockage
             .as_ref()
             .and_then(|it| left_out::help(situation, it));
+        // A fault changes an average only while the guesses differ.
+        let (early_task, task) = match situation.task.cloned() {
+            task if question == Question::Average => (task.filter(|_| !is_settled), None),
+            task => (None, task),
+        };
         return Story {
             lead: caption.strong,
             figures: Figures::Everywhere,
@@ -205,12 +213,11 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
                 caption.rest.clone()
             },
             outcome: is_settled.then_some(caption.rest),
-            offer: situation
-                .task
-                .cloned()
+            offer: task
                 .or_else(request)
                 .filter(|_| is_settled)
-                .or(help),
+                .or(help)
+                .or(early_task),
             left_out: blockage
                 .map(|it| left_out::blocked(situation, &it))
                 .unwrap_or_default(),
@@ -221,7 +228,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     if let Some(suspicion) = suspicion(run, snapshot) {
         return Story {
             figures: Figures::Everywhere,
-            ..Story::plain(suspicion)
+            ..Story::plain(capital(&suspicion))
         };
     }
     if run.tells_favourites() {
@@ -255,6 +262,10 @@ impl<'a> Situation<'a> {
             return Some(format!("You tried this: {label}."));
         }
         let command = &self.last_command()?.command;
+        if let Some(sentence) = switch::to_own_script(command) {
+            return Some(sentence);
+        }
+
         let several = |verb: &str, nodes: &NodeRef| {
             let ids = self.run.members().ids().iter().copied();
             let meant: Vec<NodeId> = ids.filter(|id| self.run.means(nodes, *id)).collect();

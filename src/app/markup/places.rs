@@ -83,7 +83,7 @@ impl App {
                         { back.label() }
                     </button>
                     <h2>{ page.title }</h2>
-                    if is_on_path { { path_steps(dispatch, Step::Crowd) } }
+                    if is_on_path { { path_steps(dispatch, Step::Crowd, false) } }
                 </div>
                 if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 if page.dialog == Dialog::Contest {

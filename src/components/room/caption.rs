@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, send_on_click};
+use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, BarAction, LessonAction, TimeAction};
+use crate::page::action::{Action, BarAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
@@ -44,7 +44,6 @@ pub fn caption(
 
 /// The [`caption`] with a story's aside and its one thing to try.
 pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story: &Story) -> Html {
-    let puzzles = Action::Lesson(LessonAction::Puzzle(0));
     let class = if story.is_trouble {
         "task primary"
     } else {
@@ -53,10 +52,16 @@ pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story:
     let next_steps = html! {
         <>
             { for story.offer.iter().map(|offer| offer_button(dispatch, class, offer)) }
-            if story.leads_to_puzzles { { button(dispatch, "task inline", "Try the puzzles", puzzles) } }
+            { for other_offer_button(dispatch, story) }
         </>
     };
     caption_with(dispatch, content, story, next_steps)
+}
+
+pub(super) fn other_offer_button(dispatch: &Callback<Action>, story: &Story) -> Option<Html> {
+    let Offer { label, action } = story.other_offer.clone()?;
+    let onclick = send_on_click(dispatch, action);
+    Some(html! { <button type="button" class="task inline" {onclick}>{ label }</button> })
 }
 
 pub(super) fn offer_button(

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::caption::{caption_with, offer_button};
+use super::caption::{caption_with, offer_button, other_offer_button};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{
     field_value, send_on_first_click, send_on_submit, target_value,
@@ -30,7 +30,7 @@ pub(crate) fn headline() -> Html {
 }
 
 /// The steps, as buttons that begin them.
-pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step) -> Html {
+pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step, can_close: bool) -> Html {
     let steps = Step::ALL
         .into_iter()
         .zip(1..)
@@ -50,7 +50,7 @@ pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step) -> Html {
     html! {
         <Toolbar class="path-steps" label="First minute">
             { for steps }
-            if current != Step::Crowd {
+            if can_close {
                 <button
                     type="button"
                     class="inline close"
@@ -96,10 +96,11 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         )
     });
     let onward = props.step.next().action();
-    let is_done = offer.is_some_and(|offer| offer.action == onward);
+    let is_done = props.step == Step::Crowd || offer.is_some_and(|offer| offer.action == onward);
     let next_steps = html! {
         if question.is_none() {
             { for offer.map(|offer| offer_button(dispatch, "primary", offer)) }
+            { for other_offer_button(dispatch, &props.story) }
             if !is_done {
                 <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>
                     { "Skip" }
@@ -121,7 +122,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
 
     html! {
         <>
-            { path_steps(dispatch, props.step) }
+            { path_steps(dispatch, props.step, true) }
             { caption_with(dispatch, &props.words, &props.story, next_steps) }
             <form class="path-field" hidden={question.is_none()} {onsubmit}>
                 // Otherwise the sentence above is about the field.

@@ -68,7 +68,7 @@ impl Model {
             .story
             .path
             .as_ref()
-            .is_some_and(|path| path.step == Step::Grow);
+            .is_some_and(|path| path.step >= Step::Grow);
         let shrinks =
             is_grown && matches!(action, PathAction::Step(index) if *index < Step::Grow as usize);
         if shrinks {
@@ -83,6 +83,7 @@ impl Model {
 
         if *action == PathAction::Step(Step::Crowd as usize) {
             let title = path.title().to_owned();
+            self.tell_choice();
             return self.go(Route::Crowd(title));
         }
 

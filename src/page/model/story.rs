@@ -91,7 +91,7 @@ impl Model {
             _ if self.route.has_lesson() => return,
             RoomAction::Try(line) => return self.try_line(&line),
             RoomAction::NewFavourite(node) => {
-                let line = favourite::command(&self.snapshot, node);
+                let line = favourite::command(run, &self.snapshot, node);
                 return line.map_or((), |line| self.try_line(&line));
             }
             RoomAction::SetFavourite(node, title) => return self.set_favourite(node, title),
@@ -174,7 +174,7 @@ impl Model {
     fn set_favourite(&mut self, node: NodeId, title: Option<String>) {
         let line = match title {
             Some(title) => favourite::typed_command(&self.snapshot, node, title),
-            None => favourite::command(&self.snapshot, node),
+            None => favourite::command(self.session.run(), &self.snapshot, node),
         };
         let Some(line) = line else { return };
 

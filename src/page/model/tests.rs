@@ -7,6 +7,7 @@ use crate::simulation::Status;
 use browser::{Browser, Tab};
 
 pub(crate) mod browser;
+mod captions;
 mod first_minute;
 mod keys;
 mod navigation;

@@ -160,8 +160,17 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
     // What a schedule does may be over in a moment.
     let is_final =
         diagnosis.has_stopped() && (run.schedules().all().is_empty() || audience.is_complete());
-    let is_stalled = diagnosis.findings.first()?.cause != Cause::OnItsWay
-        && is_quiet(run, audience.last_heard_at());
+    let first = diagnosis.findings.first()?;
+    let is_on_its_way = match &first.cause {
+        // The cut is over, and the protocol tries again.
+        Cause::Lost(copies) => {
+            first.outlook == Outlook::Open
+                && !run.choice().about().is_custom
+                && copies.iter().all(|it| it.was_cut)
+        }
+        cause => *cause == Cause::OnItsWay,
+    };
+    let is_stalled = !is_on_its_way && is_quiet(run, audience.last_heard_at());
     if !is_final && !is_stalled {
         return None;
     }

@@ -1,11 +1,12 @@
 //! The story of a room that spreads favourite books: of one piece of news, or of everyone's.
 
 use super::offers::{dare, new_favourite};
-use super::{Figures, Offer, Situation, Story, left_out};
+use super::{Figures, Offer, Situation, Story, activity, left_out};
 use crate::analysis::diagnosis::{Remedy, Wording, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent, whole};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
+use crate::display::caption::YOU;
 use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
@@ -63,21 +64,16 @@ fn latest_change(situation: Situation<'_>) -> Option<Audience> {
 fn of_everything(situation: Situation<'_>) -> Story {
     let (run, summary) = (situation.run, &situation.snapshot.summary);
     let deed = situation.deed();
-    let activity = if run.choice().about().floods {
+    let lead = deed.clone().or_else(|| activity::peculiarity(situation));
+    let plain = if run.choice().about().floods {
         "Everyone passes on what they hear."
     } else {
         "The people are telling their favourites."
     };
     let mut story = Story {
-        lead: deed.clone().unwrap_or_else(|| activity.to_owned()),
-        // After a deed, "they" would be the people that it names.
+        lead: lead.unwrap_or_else(|| plain.to_owned()),
         progress: format!(
-            "{} {} of all favourites.",
-            if deed.is_some() {
-                "The room knows"
-            } else {
-                "They know"
-            },
+            "The room knows {} of all favourites.",
             percent(summary.coverage)
         ),
         named: run.ids_where(|member| member.status != Status::Up),
@@ -97,18 +93,21 @@ fn of_everything(situation: Situation<'_>) -> Story {
         let began = situation
             .last_command()
             .map_or(SimTime::ZERO, |given| given.moment.at);
-        let knows = format!(
-            "{everyone} {}knows everything.",
-            if at > began { "" } else { "still " }
-        );
-        let took = if at > began {
-            format!("It took {}.", duration(at.since(began)))
-        } else {
-            String::new()
+        let (knows, remark) = match activity::unrest(situation) {
+            // The sentence stays for some seconds, and has to be true for as long.
+            Some(unrest) => (
+                format!("{everyone} knew everything at {}.", tenths(at.max(began))),
+                unrest,
+            ),
+            None if at > began => (
+                format!("{everyone} knows everything."),
+                format!("It took {}.", duration(at.since(began))),
+            ),
+            None => (format!("{everyone} still knows everything."), String::new()),
         };
         (story.lead, story.outcome) = match deed {
             Some(deed) => (deed, Some(knows)),
-            None => (knows, Some(took)),
+            None => (knows, Some(remark)),
         };
         story.offer = situation
             .task
@@ -170,6 +169,13 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
     } else if audience.is_complete() {
         story.outcome = Some(if that.is_empty() {
             everyone_heard(audience)
+        } else if let Some(at) =
+            scenario_acted_at(situation).filter(|at| *at < audience.last_heard_at())
+        {
+            format!(
+                "After {}, everyone had heard{that}.",
+                duration(audience.last_heard_at().since(at))
+            )
         } else {
             format!("Everyone has heard{that}.")
         });
@@ -185,6 +191,12 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
         });
     }
     story
+}
+
+/// Returns the time of the last command, unless that is the user's.
+fn scenario_acted_at(situation: Situation<'_>) -> Option<SimTime> {
+    let at = situation.last_command()?.moment.at;
+    ((situation.giver)(situation.run.commands().len() - 1) != YOU).then_some(at)
 }
 
 /// Ends the story of news that has not reached everyone. `that` names the news, unless the lead does.
@@ -204,12 +216,16 @@ fn tell_stop(
             .map(|finding| finding.nodes[0]),
     );
     let remedy = stop.remedy.map(|remedy| left_out::offer(situation, remedy));
-    story.offer = remedy.or_else(|| new_favourite(situation, Some(news.origin)));
+    let task = scenario_acted_at(situation).and(situation.task).cloned();
+    story.offer = remedy
+        .or(task)
+        .or_else(|| new_favourite(situation, Some(news.origin)));
     if stop.has_reached_all_running() {
         let hearers = audience.hearers().map(|(at, _)| ids[at]);
         let hearers: Vec<NodeId> = hearers.filter(|id| *id != news.origin).collect();
         story.outcome = Some(match hearers.len() {
-            0..=3 => format!(
+            0 => format!("Nobody else has heard{that}."),
+            1..=3 => format!(
                 "{} heard{that}.",
                 situation.subject(&hearers, "has", "have")
             ),

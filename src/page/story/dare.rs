@@ -9,7 +9,7 @@ use crate::analysis::diagnosis::Remedy;
 use crate::base::english::listed;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, LessonAction, RoomAction};
 use crate::simulation::Status;
 
 const MEANS: &str =
@@ -69,13 +69,13 @@ impl Dare {
                 teller.as_deref().unwrap_or("you")
             );
             story.aside = self.hint(situation);
-            story.leads_to_puzzles = true;
+            story.other_offer = Some(puzzles());
             story.offer = after_loss;
         } else if let Some(foul) = self.foul(situation) {
             return Some(foul);
         } else if story.outcome.is_some() {
             story.lead = format!("You kept {title} from {name}.");
-            story.leads_to_puzzles = true;
+            story.other_offer = Some(puzzles());
             story.offer = after_win.or(story.offer);
         }
         Some(story)
@@ -159,5 +159,12 @@ fn wake(situation: Situation<'_>, node: NodeId) -> Option<Remedy> {
         Status::Up => None,
         Status::Frozen => Some(Remedy::Thaw(Some(node))),
         Status::Dead => Some(Remedy::Restart(Some(node))),
+    }
+}
+
+fn puzzles() -> Offer {
+    Offer {
+        label: "Try the puzzles".to_owned(),
+        action: Action::Lesson(LessonAction::Puzzle(0)),
     }
 }

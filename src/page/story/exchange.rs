@@ -1,5 +1,6 @@
 //! Decides which exchange is followed, and tells its steps.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::showcase::Progress;
@@ -122,7 +123,13 @@ impl Tracker {
         }
 
         if now < exchange.end() {
-            let steps = exchange.steps_at(now);
+            let mut steps = exchange.steps_at(now);
+            // Many answers of one kind must not crowd out an objection.
+            if steps.len() > SENTENCES_MAX {
+                let mut rules = BTreeSet::new();
+                steps.retain(|step| rules.insert(exchange.rule_of(step)));
+            }
+
             let rule = exchange
                 .rule_of(steps[0])
                 .map(|(number, text)| format!("Rule {number}: {text}"));

@@ -1,35 +1,46 @@
 //! The commands that give a node a new favourite: a typed one, or one from the shelf.
 
+use std::collections::BTreeSet;
+
 use crate::base::names::SHELF;
 use crate::command::{Command, NodeRef, Target};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::joining::called;
+use crate::simulation::Simulation;
 
 /// The title that a node is given first.
 const FIRST_TITLE: &str = "Solaris";
 
-/// Returns the command that gives a node its next favourite: if possible, one that nobody else has.
-pub(crate) fn command(snapshot: &Snapshot, id: NodeId) -> Option<String> {
+/// Returns the command that gives a node its next favourite: if possible, one that nobody has, and that no command has given.
+pub(crate) fn command(run: &Simulation, snapshot: &Snapshot, id: NodeId) -> Option<String> {
     let node = snapshot.node(id)?;
     let place = |title: &str| SHELF.iter().position(|other| *other == title);
     // Going on from its current title, a node does not return to the one before.
-    let start = match node.version {
-        1 => place(FIRST_TITLE),
-        _ => place(&node.favourite),
-    };
+    let start = place(&node.favourite)
+        .filter(|_| node.version > 1)
+        .or_else(|| place(FIRST_TITLE));
     let titles = SHELF
         .iter()
         .cycle()
         .skip(start.unwrap_or(0))
         .take(SHELF.len());
     let mut others = titles.filter(|title| ***title != *node.favourite);
-    let is_free = |title: &&&str| {
-        snapshot
-            .nodes
-            .iter()
-            .all(|other| *other.favourite != ***title)
-    };
+
+    let given = run
+        .commands()
+        .iter()
+        .filter_map(|given| match &given.command {
+            Command::Book { title, .. }
+            | Command::New {
+                book: Some(title), ..
+            } => Some(&**title),
+            _ => None,
+        });
+    let taken =
+        BTreeSet::from_iter(given.chain(snapshot.nodes.iter().map(|other| &*other.favourite)));
+    let is_free = |title: &&&str| !taken.contains(**title);
+
     let title = others.clone().find(is_free).or_else(|| others.next())?;
     Some(format!("book {} \"{title}\"", called(node)))
 }

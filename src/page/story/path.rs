@@ -14,6 +14,7 @@ use crate::command::Command;
 use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, PathAction, RoomAction};
+use crate::scenario::file::SCENARIOS;
 use crate::simulation::{Simulation, Status};
 
 /// The title for a visitor who types none.
@@ -81,7 +82,7 @@ pub(crate) fn action(action: PathAction) -> Action {
 /// A visitor's place on the path.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(crate) struct Path {
-    /// The step in the room. The crowd has a page of its own.
+    /// The step in the room. The crowd has a page of its own, after which the grown room has the ending.
     pub step: Step,
     /// The number of commands that the run had when the room was ready for the step.
     since: usize,
@@ -162,6 +163,9 @@ impl Path {
                 self.step = Step::Grow;
                 self.prepare(rehearsal);
                 self.tell(rehearsal, None);
+            }
+            Some(Step::Crowd) if self.step == Step::Grow => {
+                (self.step, self.since) = (Step::Crowd, rehearsal.run.commands().len());
             }
             Some(Step::Crowd) | None => {}
         }
@@ -274,6 +278,7 @@ impl Path {
 
         let attempt = match self.step {
             Step::Block => self.of_dare(situation),
+            Step::Crowd => return ending(situation, of_room),
             _ => self.of_spread(situation),
         };
         let Some(mut story) = attempt else {
@@ -290,7 +295,7 @@ impl Path {
             } else {
                 story.aside
             },
-            leads_to_puzzles: false,
+            other_offer: None,
             is_attempt: true,
             ..story
         }
@@ -396,6 +401,28 @@ impl Path {
             label: label.to_owned(),
             action: Step::Block.action(),
         }
+    }
+}
+
+/// Returns the story after the last step. The room tells its own again when the visitor does something in it.
+fn ending(situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+    if situation.last_command().is_some() {
+        return of_room();
+    }
+
+    let empty_room = SCENARIOS.iter().position(|it| it.slug == "empty-room");
+    Story {
+        lead: "That is gossip: each tells a few, and a crowd finds out.".to_owned(),
+        offer: Some(Offer {
+            label: "Back to five people".to_owned(),
+            action: Step::Spread.action(),
+        }),
+        other_offer: empty_room.map(|index| Offer {
+            label: "Build your own room".to_owned(),
+            action: Action::Scenario(index),
+        }),
+        is_attempt: true,
+        ..Story::default()
     }
 }
 

@@ -4,6 +4,7 @@ use super::{Situation, Story};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::display::news::News;
+use crate::teaching::exercise::PROTOCOL_NAME;
 
 /// The time for which any story names a switch.
 const RECENT: Span = Span::from_secs(6);
@@ -13,7 +14,7 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
     let (run, commands) = (situation.run, situation.run.commands());
     let switch = commands
         .iter()
-        .rposition(|given| matches!(given.command, Command::Protocol(_)));
+        .rposition(|given| matches!(given.command, Command::Protocol(_) | Command::Script { .. }));
     let Some(index) =
         switch.filter(|index| *index >= situation.opening && situation.tried.is_none())
     else {
@@ -28,14 +29,21 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         story.topic.is_some() && later.next() == story.topic && later.next().is_none();
     let is_told = index + 1 == commands.len() && situation.deed().as_ref() == Some(&story.lead);
     if at > SimTime::ZERO && !is_told && (is_first_news || run.now().since(at) <= RECENT) {
-        let sentence = format!(
-            "Now the protocol is {}. {}",
-            name(situation, index),
-            story.lead
-        );
+        let switch = match &commands[index].command {
+            command if let Some(sentence) = to_own_script(command) => sentence,
+            Command::Script { name, .. } => format!("The room now runs the script “{name}”."),
+            _ => format!("Now the protocol is {}.", name(situation, index)),
+        };
+        let sentence = format!("{switch} {}", story.lead);
         sentence.trim_end().clone_into(&mut story.lead);
     }
     story
+}
+
+/// Returns the sentence for a command that runs the code in the editor.
+pub(super) fn to_own_script(command: &Command) -> Option<String> {
+    let is_own = matches!(command, Command::Script { name, .. } if name == PROTOCOL_NAME);
+    is_own.then(|| "The room now runs your script.".to_owned())
 }
 
 /// Returns the name of the present protocol, to which the command with this index has switched.

@@ -165,7 +165,10 @@ impl Storyteller {
         // What a scenario or a plan does must not wait for the last sentence to end.
         let is_urgent = |given: &TimedCommand| match given.command {
             Command::Protocol(_) => true,
-            Command::Book { .. } => self.follower.goes_by_caption(),
+            Command::Book { .. } | Command::Delete(_) | Command::New { .. } => {
+                let origin = News::changed_by(run, &given.command).map(|news| news.origin);
+                self.follower.goes_by_caption() || origin.is_some() && origin == topic(self)
+            }
             _ => false,
         };
         let has_urgent = run

@@ -30,9 +30,8 @@ impl Reading {
         let (lead, rest) = story.in_caption(&words);
 
         let own = words.buttons.iter().map(|(label, _)| label.as_str());
-        let labels = own
-            .chain(story.offer.iter().map(|offer| offer.label.as_str()))
-            .chain(story.leads_to_puzzles.then_some("Try the puzzles"));
+        let offers = story.offer.iter().chain(&story.other_offer);
+        let labels = own.chain(offers.map(|offer| offer.label.as_str()));
         let buttons = Vec::from_iter(labels.map(|label| format!(" [{label}]")));
 
         Self {
@@ -207,6 +206,7 @@ fn the_first_minute() {
     visit.tab.back();
     visit.note("Next: a crowd, and Back");
     visit.watch(6);
+    visit.accept_offer();
 
     assert_eq!(visit.difference("visit-first-minute"), None);
 }
