@@ -9,6 +9,7 @@ use super::browser::window;
 use super::{App, Msg, browser};
 use crate::page::action::{Action, BarAction};
 use crate::page::lesson::progress;
+use crate::page::model::Model;
 use crate::page::wins::is_of_win;
 
 pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener> {
@@ -52,13 +53,12 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     });
     let mut listeners = vec![composing, escape, keys];
     listeners.extend(listen_for_files(ctx));
-    let link = ctx.link().clone();
-    // Not as a message: Yew may put one off, and the page ends now.
-    listeners.push(EventListener::new(&window(), "pagehide", move |_| {
-        if let Some(app) = link.get_component() {
-            app.model.leave_run_for_reload();
-        }
-    }));
+    listeners.push(call_at_once(ctx, "pagehide", Model::leave_run_for_reload));
+    listeners.push(call_at_once(
+        ctx,
+        "pageshow",
+        Model::forget_run_left_for_reload,
+    ));
     listeners.push(listen_for_wins(ctx));
     let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> Msg| {
         let link = ctx.link().clone();
@@ -95,6 +95,16 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         }
     }
     listeners
+}
+
+/// Calls the model during an event of the window. Yew may put a message off until the page has ended.
+fn call_at_once(ctx: &Context<App>, name: &'static str, call: fn(&Model)) -> EventListener {
+    let link = ctx.link().clone();
+    EventListener::new(&window(), name, move |_| {
+        if let Some(app) = link.get_component() {
+            call(&app.model);
+        }
+    })
 }
 
 /// Draws the page again when another tab has stored a win. Other keys are ignored, or two tabs would keep each other storing their runs.

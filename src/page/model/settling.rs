@@ -87,6 +87,11 @@ impl Model {
         }
     }
 
+    /// Deletes the link that was left for a reload, because the page has come back from the back-forward cache and its run goes on.
+    pub(crate) fn forget_run_left_for_reload(&self) {
+        self.env.tab_storage().remove(RELOAD_KEY);
+    }
+
     /// Passes a link to the current position to the script that shows it if this module stops; returns
     /// it.
     pub(super) fn store_link_for_crash(&mut self) -> String {

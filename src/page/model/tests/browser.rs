@@ -1,14 +1,17 @@
-//! A fake browser around the real model: storage, history, a clock, frames and timers.
+//! A fake browser around the real model: storage, history with a back-forward cache, a clock, frames and timers.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use crate::base::rng::{Seed, mix};
+use crate::base::time::SimTime;
 use crate::experiments::job::AnyJob;
 use crate::history::session::Session;
 use crate::page::action::{Action, BarAction};
 use crate::page::env::{Device, Effect, Env, Location, Visit};
+use crate::page::model::echo::Echo;
 use crate::page::model::{Event, Model};
+use crate::page::notices::Words;
 use crate::scenario::loader::LoadedRun;
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::scenario::storage::backend::Storage;
@@ -22,6 +25,8 @@ const FRAME_MS: f64 = 60.0;
 const LOOK_MS: f64 = 4.0;
 /// More frames than any opening or seek of the tests needs.
 const BUSY_FRAMES_MAX: usize = 5_000;
+/// The longest time for which a page that moves or works may put off rendering.
+const RENDERING_DELAY_MS_MAX: f64 = 1_500.0;
 
 /// What the tabs of one browser share.
 #[derive(Clone, Default)]
@@ -43,8 +48,11 @@ impl Browser {
             visit: Cell::new(Visit::New),
         });
 
+        let model = Model::new(window.clone());
         let mut tab = Tab {
-            model: Model::new(window.clone()),
+            rendering: Rendering::of(&model),
+            rendered_ms: 0.0,
+            model,
             window,
             now_ms: 0.0,
             settles_ms: None,
@@ -105,12 +113,39 @@ impl Env for Window {
     }
 }
 
+/// A sample of what the app takes from the model only when it is told to render.
+#[derive(Debug, PartialEq)]
+pub(super) struct Rendering {
+    title: String,
+    now: SimTime,
+    caption: Words,
+    lesson: String,
+    echo: Echo,
+    asks_before_leaving: bool,
+}
+
+impl Rendering {
+    pub(super) fn of(model: &Model) -> Self {
+        Self {
+            title: model.title(),
+            now: model.snapshot.now,
+            caption: model.caption_with_notes(),
+            lesson: model.screens.lesson.view.text.clone(),
+            echo: model.bar.echo.clone(),
+            asks_before_leaving: model.has_something_to_lose(),
+        }
+    }
+}
+
 pub(crate) struct Tab {
     pub model: Model,
     window: Rc<Window>,
     /// The time of the latest frame.
     pub now_ms: f64,
     settles_ms: Option<f64>,
+    /// The latest rendering.
+    pub(super) rendering: Rendering,
+    rendered_ms: f64,
 }
 
 impl Tab {
@@ -130,8 +165,20 @@ impl Tab {
     }
 
     pub(crate) fn send(&mut self, event: Event) {
-        self.model.update(event);
+        if self.model.update(event) {
+            self.render();
+        }
         self.carry_out();
+    }
+
+    fn render(&mut self) {
+        self.rendering = Rendering::of(&self.model);
+        self.rendered_ms = self.now_ms;
+    }
+
+    /// Returns whether a change may still wait for a later frame.
+    pub(super) fn may_render_later(&mut self) -> bool {
+        self.model.needs_frame() && self.now_ms - self.rendered_ms < RENDERING_DELAY_MS_MAX
     }
 
     /// Sends an action, and waits until the room has followed it.
@@ -186,8 +233,24 @@ impl Tab {
         self.window.visit.set(Visit::Reload);
         self.model = Model::new(self.window.clone());
         self.settles_ms = None;
+        self.render();
         self.carry_out();
         self.rest();
+    }
+
+    /// Opens another page in this tab, and presses Back. The page waits in the back-forward cache meanwhile.
+    pub(super) fn leave_and_return(&mut self) {
+        // As the app's listeners report pagehide and visibilitychange.
+        self.model.leave_run_for_reload();
+        self.send(Event::Settle);
+        self.window
+            .history
+            .borrow_mut()
+            .truncate(self.window.at.get() + 1);
+
+        // And then visibilitychange and pageshow.
+        self.send(Event::Settle);
+        self.model.forget_run_left_for_reload();
     }
 
     /// Presses Back, and returns whether there was an entry to go to.
@@ -199,9 +262,14 @@ impl Tab {
         self.traverse(1)
     }
 
-    fn traverse(&mut self, by: isize) -> bool {
+    /// Returns the index of the entry at a distance from the current one, if there is one.
+    pub(super) fn entry_at(&self, by: isize) -> Option<usize> {
         let to = self.window.at.get().checked_add_signed(by);
-        let Some(to) = to.filter(|to| *to < self.window.history.borrow().len()) else {
+        to.filter(|to| *to < self.window.history.borrow().len())
+    }
+
+    fn traverse(&mut self, by: isize) -> bool {
+        let Some(to) = self.entry_at(by) else {
             return false;
         };
 

@@ -119,6 +119,34 @@ fn the_run_waits_behind_a_lesson_that_was_reloaded() {
 }
 
 #[test]
+fn a_reload_keeps_a_scenario_that_was_chosen_after_the_back_forward_cache() {
+    let mut tab = open("?explore");
+    tab.give("book ada One");
+    tab.leave_and_return();
+    tab.act(scenario("ten-cities"));
+
+    tab.reload();
+    assert_eq!(tab.model.session.title, "Ten cities");
+}
+
+#[test]
+fn a_reload_in_a_lesson_keeps_commands_that_were_given_after_the_back_forward_cache() {
+    let mut tab = open("?explore");
+    tab.give("kill 8002");
+    tab.leave_and_return();
+    tab.give("kill 8003");
+    tab.act(Action::Lesson(LessonAction::Open(0)));
+
+    tab.reload();
+    assert!(tab.model.route.has_lesson());
+    tab.act(Action::Go(Place::Playground));
+    assert_eq!(
+        [8002, 8003].map(|port| status(&tab, port)),
+        [Status::Dead; 2]
+    );
+}
+
+#[test]
 fn back_leads_to_a_lesson_whose_room_is_no_longer_in_memory() {
     let mut tab = open("?explore");
     tab.give("kill 8003");
