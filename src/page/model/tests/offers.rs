@@ -2,17 +2,23 @@
 
 use super::scenario;
 use crate::base::time::SimTime;
+use crate::check::safety::{Conditions, Fault, Question};
+use crate::check::systems::SYSTEMS;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, DraftsAction, FormAction, HomeworkAction, LessonAction,
-    MenuAt, PathAction, Place, RoomAction, SweepAction, Tab, TimeAction, View, WriteAction,
+    Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FileKind, FormAction,
+    HomeworkAction, LessonAction, MenuAt, PathAction, Place, RoomAction, SafetyAction, SweepAction,
+    Tab, TimeAction, View, WriteAction,
 };
 use crate::page::model::Model;
 use crate::page::route::Route;
 use crate::page::story::path::{self, Step};
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
+use crate::protocol::guide::entries;
 use crate::scenario::link::Extent;
+use crate::scenario::showcase::Showcase;
+use crate::teaching::lesson::puzzle::game::Outcome;
 
 /// Small rooms of several kinds.
 const SCENARIO_SLUGS: [&str; 4] = [
@@ -39,15 +45,26 @@ const LINES: [&str; 12] = [
 
 /// Returns the buttons that are in sight and enabled.
 pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
-    if model.overlays.dialog.is_some() {
-        return vec![vec![Action::Dialog(None)]];
+    if let Some(dialog) = model.overlays.dialog {
+        let mut groups = vec![vec![Action::Dialog(None)], of_dialog(model, dialog)];
+        groups.retain(|group| !group.is_empty());
+        return groups;
     }
 
     let places = Place::ALL.map(Action::Go).to_vec();
-    let mut header = vec![Action::Dialog(Some(model.share_dialog())), Action::Present];
+    let dialogs = [model.share_dialog(), Dialog::Help(None), Dialog::Display];
+    let dialogs = dialogs
+        .into_iter()
+        .chain(model.mode.is_presenting.then_some(Dialog::Code));
+    let mut header: Vec<_> = dialogs.map(Some).map(Action::Dialog).collect();
+    header.extend([Action::Present, Action::Present]);
     header.extend(model.way_back().map(|(_, action)| action));
 
     let mut groups = vec![places, header];
+    if let Some(plan) = model.route.plan() {
+        let parts = (0..plan.parts.len()).map(LessonAction::Open);
+        groups.push(parts.map(Action::Lesson).collect());
+    }
     if model.route.has_lesson() {
         // Lessons take many presses.
         groups.extend(std::iter::repeat_n(of_lesson(model), 6));
@@ -107,6 +124,9 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
                 .to_vec(),
         );
     }
+    if model.place() == Place::Check {
+        groups.push(vec![question(""), question("no configuration {")]);
+    }
     if matches!(model.route, Route::Homework(_, None)) {
         groups.push(
             ["Ann", "Cyd", ""]
@@ -115,6 +135,114 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
         );
     }
     groups
+}
+
+/// Returns a move that wins the open puzzle by itself, unless the visitor has begun to play or is watching moves.
+pub(super) fn winning_move(model: &Model) -> Option<LessonAction> {
+    let lesson = &model.screens.lesson;
+    let puzzle = lesson.puzzle.as_ref()?;
+    if model.overlays.dialog.is_some()
+        || lesson.puzzle_view.can_undo
+        || puzzle.play_so_far().is_none()
+    {
+        return None;
+    }
+
+    let game = puzzle.game();
+    let wins = |option| game.played_out(&[option]).outcome() == Some(&Outcome::Won);
+    game.options().position(wins).map(LessonAction::Move)
+}
+
+/// The buttons of a dialog, except *Close*.
+fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
+    let all_commands = Action::Dialog(Some(Dialog::Commands));
+    let copy = Action::Copy(model.overlays.shared.address.clone());
+    let share = |extent| Action::Dialog(Some(Dialog::Share(extent)));
+    let display = model.appearance.display;
+
+    match dialog {
+        Dialog::Share(_) | Dialog::Code if model.own_solution().is_some() => {
+            vec![
+                copy,
+                share(Extent::Commands),
+                Action::Dialog(Some(Dialog::Code)),
+            ]
+        }
+        Dialog::Share(_) if model.place().has_room() => vec![
+            copy,
+            share(Extent::Setup),
+            share(Extent::Moment),
+            Action::Download(FileKind::Recording),
+            Action::Download(FileKind::Scenario),
+        ],
+        Dialog::Share(_) | Dialog::Code => vec![copy],
+        Dialog::Help(None) => vec![all_commands, path::action(PathAction::Open)],
+        Dialog::Help(Some(_)) => vec![all_commands],
+        Dialog::Display => vec![
+            Action::Display(Display {
+                still: !display.still,
+                ..display
+            }),
+            Action::Display(Display {
+                text: 150,
+                ..display
+            }),
+        ],
+        Dialog::Protocol => of_protocols(model),
+        _ => Vec::new(),
+    }
+}
+
+fn of_protocols(model: &Model) -> Vec<Action> {
+    let running = model.snapshot.choice;
+    let mut actions = vec![Action::Go(Place::Write)];
+    for entry in entries() {
+        let config = entry.offered_in(running);
+        if config != running && config.conflict().is_none() {
+            actions.push(Action::Command(format!("protocol {config}")));
+        }
+        actions.push(Action::Scenario(Showcase::of(&entry).index));
+    }
+    actions
+}
+
+/// The examples, for a cluster that is quick to check, and the buttons of the answer.
+fn of_check(model: &Model) -> Vec<Action> {
+    let examples = SYSTEMS
+        .iter()
+        .filter_map(|system| system.info.example.as_ref());
+    let mut actions: Vec<_> = examples.map(|example| question(example.text)).collect();
+    let Some(job) = &model.screens.check.page.job else {
+        return actions;
+    };
+
+    let fault = if job.work.is_about_news {
+        Fault::Outage
+    } else {
+        Fault::Pause
+    };
+    let watchable = job
+        .work
+        .report()
+        .pools
+        .into_iter()
+        .filter_map(|pool| pool.watch);
+    // Few examples, so that the other buttons get their turn.
+    actions.truncate(1);
+    actions.extend(watchable.map(|point| Action::Safety(SafetyAction::Open(point, fault))));
+    actions.extend((!job.is_over()).then_some(Action::Safety(SafetyAction::Run(!job.is_running))));
+    actions
+}
+
+fn question(text: &str) -> Action {
+    Action::Safety(SafetyAction::Begin(Question {
+        text: text.to_owned(),
+        system: None,
+        given: Conditions {
+            nodes: 3,
+            ..Conditions::default()
+        },
+    }))
 }
 
 fn of_lesson(model: &Model) -> Vec<Action> {
@@ -197,6 +325,7 @@ fn of_room(model: &Model) -> Vec<Action> {
     actions.extend([View::Both, View::Matrix, View::Lanes, View::Tree].map(Action::View));
     actions.extend([PathAction::Open, PathAction::Close].map(path::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
+    actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
     actions.extend(model.has_inspector().then_some(Action::Tab(Tab::Log)));
     actions
 }
@@ -272,6 +401,7 @@ fn of_place(model: &Model) -> Vec<Action> {
                 .chain([Action::Dialog(Some(Dialog::Crowd))])
                 .collect()
         }
+        Route::Place(Place::Check) => of_check(model),
         Route::Place(Place::Experiments) => vec![
             Action::Dialog(Some(Dialog::Sweep)),
             Action::Dialog(Some(Dialog::Bugs)),

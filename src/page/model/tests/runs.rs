@@ -116,6 +116,20 @@ fn two_tabs_store_a_run_each() {
 }
 
 #[test]
+fn a_stored_run_offers_no_task_that_its_room_would_refuse() {
+    for (line, is_offered) in [("freeze grace", true), ("freeze ada", false)] {
+        let browser = Browser::default();
+        let mut first = browser.open("?explore");
+        first.give(line);
+        first.wait(1_000);
+
+        let mut second = browser.open("?explore");
+        second.act(Action::OpenKept);
+        assert_eq!(second.model.open_task().is_some(), is_offered, "{line}");
+    }
+}
+
+#[test]
 fn a_damaged_stored_run_is_reported_and_deleted() {
     let browser = Browser::default();
     browser

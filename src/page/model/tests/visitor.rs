@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::browser::{Browser, Tab};
-use super::offers::{buttons, typings};
+use super::browser::{Browser, Rendering, Tab};
+use super::offers::{buttons, typings, winning_move};
 use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
-    Action, BarAction, DraftAction, FormAction, PathAction, Place, RoomAction, View, WriteAction,
+    Action, BarAction, Dialog, DraftAction, FormAction, LessonAction, PathAction, Place,
+    RoomAction, View, WriteAction,
 };
 use crate::page::model::Model;
 use crate::page::room_context::TypedTitles;
@@ -17,6 +18,12 @@ use crate::page::wins::is_of_win;
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::storage::backend::{Refusal, Storage as _};
 
+use checklist::{Checklist, Fault, panel_of};
+
+pub(super) mod checklist;
+
+pub(super) const HOMEWORK: &str = "?lesson=bridge,narrow&homework=week-3";
+pub(super) const PLAN: &str = "?lesson=ttl,swim,bridge,write";
 const ADDRESSES: [&str; 9] = [
     "",
     "",
@@ -24,9 +31,9 @@ const ADDRESSES: [&str; 9] = [
     "?check",
     "?write",
     "?scenario=lossy-room",
-    "?lesson=bridge,narrow&homework=week-3",
-    "?lesson=bridge,narrow&homework=week-3",
-    "?lesson=ttl,swim,bridge,write",
+    HOMEWORK,
+    HOMEWORK,
+    PLAN,
 ];
 const TABS_MAX: usize = 3;
 
@@ -38,35 +45,18 @@ pub(super) enum Step {
     Switch(usize),
     Press(Action),
     Type(Action),
+    /// Wins a puzzle that takes one move. Random moves hardly ever do.
+    Win,
     /// Lets so many milliseconds pass.
     Wait(u64),
     Reload,
     Back,
     Forward,
     BackAndForward,
+    /// Opens another page, and comes back through the back-forward cache.
+    LeaveAndReturn,
     /// The shared storage is full from now on, or no longer.
     Fill(bool),
-}
-
-/// A promise that was broken.
-#[derive(Debug)]
-pub(super) struct Fault {
-    pub promise: &'static str,
-    pub evidence: String,
-}
-
-fn same<T: PartialEq + std::fmt::Debug>(
-    promise: &'static str,
-    before: T,
-    after: T,
-) -> Result<(), Fault> {
-    if before == after {
-        return Ok(());
-    }
-    Err(Fault {
-        promise,
-        evidence: format!("{before:?} became {after:?}"),
-    })
 }
 
 #[derive(Default)]
@@ -77,10 +67,11 @@ pub(super) struct Visitor {
     at: usize,
     /// The indices of the tabs in which code was typed.
     editors: BTreeSet<usize>,
+    pub checklist: Checklist,
 }
 
 impl Visitor {
-    /// Picks a step that can be taken now.
+    /// Picks a step, which may not be offered now.
     pub(super) fn choose(&self, dice: Stream) -> Step {
         let draw = |nth, below: usize| dice.draw(nth).below(below as u32) as usize;
         let pick = |groups: Vec<Vec<Action>>| {
@@ -93,7 +84,7 @@ impl Visitor {
         };
 
         let wait = Step::Wait([100, 700, 3_000][draw(3, 3)]);
-        match draw(0, 100) {
+        match draw(0, 120) {
             0..3 if self.tabs.len() < TABS_MAX => open,
             0..7 => Step::Switch(draw(1, self.tabs.len())),
             7..9 => Step::Fill(self.browser.storage.refusal.get().is_none() && draw(1, 2) == 0),
@@ -101,13 +92,34 @@ impl Visitor {
             16..22 => Step::Back,
             22..26 => Step::Forward,
             26..30 => Step::BackAndForward,
-            30..40 => wait,
-            40..54 => pick(typings(model)).map_or(wait, Step::Type),
+            30..33 => Step::LeaveAndReturn,
+            33..42 => wait,
+            42..55 => pick(typings(model)).map_or(wait, Step::Type),
+            55..75 => Step::Win,
             _ => pick(buttons(model)).map_or(wait, Step::Press),
         }
     }
 
-    /// Takes a step, unless it is not offered now, and checks the page.
+    /// Returns whether a step can be taken now.
+    pub(super) fn is_offered(&self, step: &Step) -> bool {
+        let Some(tab) = self.tabs.get(self.at) else {
+            return matches!(step, Step::Open(_));
+        };
+
+        match step {
+            Step::Switch(index) => *index < self.tabs.len(),
+            Step::Press(action) => buttons(&tab.model).concat().contains(action),
+            Step::Type(action) => typings(&tab.model).concat().contains(action),
+            Step::Win => winning_move(&tab.model).is_some(),
+            Step::Back | Step::BackAndForward => tab.entry_at(-1).is_some(),
+            Step::Forward => tab.entry_at(1).is_some(),
+            Step::Open(_) | Step::Wait(_) | Step::Reload | Step::LeaveAndReturn | Step::Fill(_) => {
+                true
+            }
+        }
+    }
+
+    /// Takes a step that is offered, and checks the page.
     pub(super) fn take(&mut self, step: &Step) -> Result<(), Fault> {
         let wins = self.stored_wins();
         match *step {
@@ -115,7 +127,7 @@ impl Visitor {
                 self.at = self.tabs.len();
                 self.tabs.push(self.browser.open(address));
             }
-            Step::Switch(index) if index < self.tabs.len() => self.at = index,
+            Step::Switch(index) => self.at = index,
             Step::Fill(is_full) => self
                 .browser
                 .storage
@@ -129,12 +141,25 @@ impl Visitor {
                     is_full: self.browser.storage.refusal.get().is_some(),
                     has_foreign_edits: self.editors.iter().any(|tab| *tab != self.at),
                 };
-                if let Some(tab) = self.tabs.get_mut(self.at) {
-                    take_in_tab(tab, step, shared)?;
-                }
+                take_in_tab(&mut self.tabs[self.at], step, shared, &mut self.checklist)?;
             }
         }
-        same("no win is lost", true, wins.is_subset(&self.stored_wins()))
+
+        let tab = &mut self.tabs[self.at];
+        self.checklist.note_place(&tab.model);
+        if !tab.may_render_later() {
+            self.checklist.same(
+                "every change is rendered",
+                &tab.rendering,
+                &Rendering::of(&tab.model),
+            )?;
+        }
+        if !wins.is_empty() {
+            let are_kept = wins.is_subset(&self.stored_wins());
+            self.checklist
+                .same("no stored win is lost", true, are_kept)?;
+        }
+        Ok(())
     }
 
     fn stored_wins(&self) -> BTreeSet<String> {
@@ -151,50 +176,83 @@ struct Shared {
     has_foreign_edits: bool,
 }
 
-fn take_in_tab(tab: &mut Tab, step: &Step, shared: Shared) -> Result<(), Fault> {
+fn take_in_tab(
+    tab: &mut Tab,
+    step: &Step,
+    shared: Shared,
+    list: &mut Checklist,
+) -> Result<(), Fault> {
     let (route, typed) = (tab.model.route.clone(), Typed::of(&tab.model));
-    let is_offered = |groups: Vec<Vec<Action>>, action| groups.concat().contains(action);
+    let panel = panel_of(&tab.model);
 
     match step {
-        Step::Press(action) if is_offered(buttons(&tab.model), action) => press(tab, action)?,
-        Step::Type(action) if is_offered(typings(&tab.model), action) => tab.act(action.clone()),
+        Step::Press(action) => press(tab, action, list)?,
+        Step::Type(action) => tab.act(action.clone()),
+        Step::Win => win(tab, list)?,
         Step::Wait(ms) => tab.wait(*ms),
-        Step::Reload => return reload(tab, shared),
+        Step::Reload => return reload(tab, shared, list),
         Step::Back => drop(tab.back()),
         Step::Forward => drop(tab.forward()),
-        Step::BackAndForward => back_and_forward(tab)?,
-        _ => return Ok(()),
+        Step::BackAndForward => back_and_forward(tab, list)?,
+        Step::LeaveAndReturn => leave_and_return(tab, list)?,
+        Step::Open(_) | Step::Switch(_) | Step::Fill(_) => unreachable!("a step outside a tab"),
     }
 
-    let (model, overlays) = (&tab.model, &tab.model.overlays);
-    if model.route != route {
-        let open = (overlays.dialog, overlays.menu, overlays.message.is_some());
-        same("no panel outlives its screen", (None, None, false), open)?;
+    let model = &tab.model;
+    if model.route != route && panel.or(panel_of(model)).is_some() {
+        list.same("no panel outlives its screen", None, panel_of(model))?;
     }
-    same("no typed text is lost", typed.after(step), Typed::of(model))?;
-    check_win(model)?;
-    check_draft(model, step)
+    list.same("no typed text is lost", typed.after(step), Typed::of(model))?;
+    check_win(model, list)?;
+    check_draft(model, step, list)
 }
 
-fn press(tab: &mut Tab, action: &Action) -> Result<(), Fault> {
+fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
     let failed_plans = |model: &Model| model.session.history.current().refused().len();
     let (before, failed_before) = (tab.model.bar.echo.clone(), failed_plans(&tab.model));
+    let was_in_write = tab.model.place() == Place::Write;
+
+    // "Use it in my room" sends two actions.
+    if tab.model.overlays.dialog == Some(Dialog::Protocol) && matches!(action, Action::Command(_)) {
+        tab.act(Action::Dialog(None));
+    }
     tab.act(action.clone());
 
-    // Leaving Write warns of a draft that is not stored, and time stops at a planned command that fails.
-    let echo = &tab.model.bar.echo;
-    // An earlier refusal may get the warning that the storage is full.
-    let refusals = echo.refused().zip(before.refused());
-    if refusals.is_some_and(|(new, old)| new.starts_with(old))
-        || tab.model.has_something_to_lose()
-        || failed_plans(&tab.model) > failed_before
-    {
-        return Ok(());
-    }
-    same("an offered button is not refused", None, echo.refused())
+    let model = &tab.model;
+    let has_left_write = was_in_write && model.place() != Place::Write;
+    let unsaved = model
+        .screens
+        .write
+        .drafts
+        .unsaved_names()
+        .filter(|_| has_left_write);
+    let is_excused = |refusal: &str| {
+        // An earlier refusal may get the warning that the storage is full.
+        let is_old = before.refused().is_some_and(|old| refusal.starts_with(old));
+        let warns_of_draft = unsaved
+            .as_ref()
+            .is_some_and(|names| refusal.starts_with(names));
+        // Time stops at a planned command that fails.
+        is_old || warns_of_draft || failed_plans(model) > failed_before
+    };
+    let refusal = model
+        .bar
+        .echo
+        .refused()
+        .filter(|refusal| !is_excused(refusal));
+    list.same("an offered button is not refused", None, refusal)
 }
 
-fn reload(tab: &mut Tab, shared: Shared) -> Result<(), Fault> {
+fn win(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
+    let winning = winning_move(&tab.model).expect("it is offered");
+    // The last one skips the playback.
+    for action in [winning, LessonAction::Finish, LessonAction::Next] {
+        press(tab, &Action::Lesson(action), list)?;
+    }
+    Ok(())
+}
+
+fn reload(tab: &mut Tab, shared: Shared, list: &mut Checklist) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
     // docs/page.md has these exceptions.
     let has_unstored_runs = shared.is_full || tab.model.stored_runs.is_refused();
@@ -207,54 +265,67 @@ fn reload(tab: &mut Tab, shared: Shared) -> Result<(), Fault> {
 
     tab.reload();
     let after = Sight::of(&tab.model);
-    same("a reload keeps the screen", &before.screen, &after.screen)?;
-    same("a reload keeps the view", before.view, after.view)?;
-    same("a reload keeps the run", &before.run, &after.run)?;
-    same("a reload keeps the first minute", before.step, after.step)?;
-    same(
+    list.same("a reload keeps the screen", before.screen, after.screen)?;
+    list.kept("a reload keeps the view", before.view, after.view)?;
+    list.kept("a reload keeps the run", before.run, after.run)?;
+    list.kept("a reload keeps the first minute", before.step, after.step)?;
+    list.kept(
         "a reload keeps the student",
-        &before.student,
-        &after.student,
+        filled(before.student),
+        filled(after.student),
     )?;
     if before.moves.is_some() {
-        same(
+        list.kept(
             "a reload keeps the moves of a puzzle",
-            &before.moves,
-            &after.moves,
+            filled(before.moves),
+            filled(after.moves),
         )?;
     }
     if !has_unstored_runs && !has_timetable {
-        same("a reload keeps what Undo does", &before.undo, &after.undo)?;
+        list.kept("a reload keeps what Undo does", before.undo, after.undo)?;
     }
     if !has_unstored_draft && !shared.has_foreign_edits && before.code.is_some() {
-        same("a reload keeps the draft", &before.code, &after.code)?;
+        list.kept("a reload keeps the draft", before.code, after.code)?;
     }
     Ok(())
 }
 
-fn back_and_forward(tab: &mut Tab) -> Result<(), Fault> {
-    let before = Sight::of(&tab.model);
-    if !tab.back() {
-        return Ok(());
-    }
+fn filled(text: Option<String>) -> Option<String> {
+    text.filter(|text| !text.is_empty())
+}
 
+fn back_and_forward(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
+    let before = Sight::of(&tab.model);
+    tab.back();
     tab.forward();
+
     let after = Sight::of(&tab.model);
-    same(
+    list.same(
         "Back and Forward keep the screen",
-        &before.screen,
-        &after.screen,
+        before.screen,
+        after.screen,
     )?;
-    same("Back and Forward keep the run", &before.run, &after.run)?;
-    same(
+    list.kept("Back and Forward keep the run", before.run, after.run)?;
+    list.kept(
         "Back and Forward keep the first minute",
         before.step,
         after.step,
     )
 }
 
+fn leave_and_return(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
+    let before = Sight::of(&tab.model);
+    tab.leave_and_return();
+
+    list.same(
+        "the back-forward cache keeps everything",
+        before,
+        Sight::of(&tab.model),
+    )
+}
+
 /// A solved puzzle has a win, and that of a homework is stored or guarded.
-fn check_win(model: &Model) -> Result<(), Fault> {
+fn check_win(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
     let solution = model
         .screens
         .lesson
@@ -267,21 +338,20 @@ fn check_win(model: &Model) -> Result<(), Fault> {
 
     let (homework, student) = (&model.screens.homework, model.screens.homework.student());
     let owner = model.route.homework().zip(student.as_ref());
-    same(
-        "no win is lost",
+    list.same(
+        "a solved puzzle has a win",
         solution,
         homework.wins.get(&*model.env.shared_storage(), owner, room),
     )?;
-    let is_at_risk = owner.is_some() && !homework.wins.are_all_stored();
-    same(
-        "no win is lost",
-        false,
-        is_at_risk && !model.has_something_to_lose(),
-    )
+    if owner.is_some() {
+        let is_safe = homework.wins.are_all_stored() || model.has_something_to_lose();
+        list.same("a homework's win is stored or guarded", true, is_safe)?;
+    }
+    Ok(())
 }
 
 /// Code that was just typed is stored or guarded.
-fn check_draft(model: &Model, step: &Step) -> Result<(), Fault> {
+fn check_draft(model: &Model, step: &Step, list: &mut Checklist) -> Result<(), Fault> {
     let Step::Type(Action::Write(WriteAction::Edit(code))) = step else {
         return Ok(());
     };
@@ -292,7 +362,7 @@ fn check_draft(model: &Model, step: &Step) -> Result<(), Fault> {
         .iter()
         .filter_map(|key| storage.get(key))
         .any(|text| text.contains(code));
-    same(
+    list.same(
         "no draft is lost",
         true,
         is_stored || model.has_something_to_lose(),
@@ -300,6 +370,7 @@ fn check_draft(model: &Model, step: &Step) -> Result<(), Fault> {
 }
 
 /// What a visitor would miss.
+#[derive(Debug, PartialEq)]
 struct Sight {
     screen: String,
     /// The link to the run and its moment. Lessons, plans and the greeting begin again.

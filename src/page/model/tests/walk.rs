@@ -5,15 +5,23 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use rayon::prelude::*;
 
-use super::visitor::{Fault, Step, Visitor};
+use super::visitor::checklist::{Checklist, Fault};
+use super::visitor::{HOMEWORK, PLAN, Step, Visitor};
 use super::{UNDO, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, BarAction, LessonAction, Place, RoomAction, TimeAction};
+use crate::page::action::{
+    Action, BarAction, HomeworkAction, LessonAction, Place, RoomAction, TimeAction,
+};
 use crate::test_support::cases;
 
 const STEPS_PER_VISIT: u64 = 40;
+/// A new button changes all visits, and they may then miss a rare promise by chance. So more follow until all is reached, up to this many.
+const EXTRA_VISITS_MAX: u64 = 1_000;
+
+/// The steps of a visit up to its first fault.
+type Failure = (Vec<Step>, Fault);
 
 fn take(visitor: &mut Visitor, step: &Step) -> Result<(), Fault> {
     catch_unwind(AssertUnwindSafe(|| visitor.take(step))).unwrap_or_else(|panic| {
@@ -28,33 +36,87 @@ fn take(visitor: &mut Visitor, step: &Step) -> Result<(), Fault> {
     })
 }
 
-/// Returns the steps of a visit up to its first fault, if it has one.
-fn visit(seed: u64) -> Option<(Vec<Step>, Fault)> {
-    let (mut visitor, mut steps) = (Visitor::default(), Vec::new());
-    for index in 0..STEPS_PER_VISIT {
-        let step = visitor.choose(Stream::new(Seed(seed), Purpose::Name, index));
+/// Returns the first steps of a visit. Some lead to places that random steps rarely reach.
+fn beginning(seed: u64) -> Vec<Step> {
+    let lesson = |action| Step::Press(Action::Lesson(action));
+    let as_student = |action| {
+        vec![
+            Step::Open(HOMEWORK),
+            Step::Type(Action::Homework(HomeworkAction::Name("Ann".to_owned()))),
+            Step::Press(Action::Homework(action)),
+        ]
+    };
+
+    match seed % 25 {
+        0..3 => as_student(HomeworkAction::Play(0)),
+        3 => as_student(HomeworkAction::Mark),
+        4..6 => vec![Step::Open("?lesson=narrow")],
+        6 => vec![
+            Step::Open(PLAN),
+            lesson(LessonAction::Open(3)),
+            lesson(LessonAction::Next),
+        ],
+        _ => Vec::new(),
+    }
+}
+
+fn visit(seed: u64) -> Result<Checklist, Failure> {
+    let mut steps = beginning(seed);
+    let mut visitor = replay(&steps).map_err(|fault| (steps.clone(), fault))?;
+
+    let mut dice = (0..).map(|index| Stream::new(Seed(seed), Purpose::Name, index));
+    for _ in 0..STEPS_PER_VISIT {
+        let mut choices = dice.by_ref().map(|dice| visitor.choose(dice));
+        let step = choices
+            .find(|step| visitor.is_offered(step))
+            .expect("the draws never end");
+
         let outcome = take(&mut visitor, &step);
         steps.push(step);
         if let Err(fault) = outcome {
-            return Some((steps, fault));
+            return Err((steps, fault));
+        }
+    }
+    Ok(visitor.checklist)
+}
+
+/// Takes the steps that are offered, and returns those up to the first fault, if there is one.
+fn replay_offered(steps: Vec<Step>) -> Option<Failure> {
+    let (mut visitor, mut taken) = (Visitor::default(), Vec::new());
+    for step in steps {
+        if visitor.is_offered(&step) {
+            taken.push(step.clone());
+            if let Err(fault) = take(&mut visitor, &step) {
+                return Some((taken, fault));
+            }
         }
     }
     None
 }
 
-fn replay(steps: &[Step]) -> Option<Fault> {
+/// Takes every step of a kept case. One that is no longer offered is a fault, because the case would test nothing.
+fn replay(steps: &[Step]) -> Result<Visitor, Fault> {
     let mut visitor = Visitor::default();
-    steps.iter().find_map(|step| take(&mut visitor, step).err())
+    for (index, step) in steps.iter().enumerate() {
+        if !visitor.is_offered(step) {
+            return Err(Fault {
+                promise: "every step is offered",
+                evidence: format!("{step:?} after {:?}", &steps[..index]),
+            });
+        }
+        take(&mut visitor, step)?;
+    }
+    Ok(visitor)
 }
 
 /// Leaves out ever shorter stretches of steps, as long as the same promise is broken.
-fn shrink(mut steps: Vec<Step>, mut fault: Fault) -> (Vec<Step>, Fault) {
+fn shrink(mut steps: Vec<Step>, mut fault: Fault) -> Failure {
     for length in [8, 3, 1, 1] {
         let mut start = 0;
         while start + length < steps.len() {
             let fewer = [&steps[..start], &steps[start + length..]].concat();
-            match replay(&fewer).filter(|other| other.promise == fault.promise) {
-                Some(other) => (steps, fault) = (fewer, other),
+            match replay_offered(fewer).filter(|(_, other)| other.promise == fault.promise) {
+                Some(shorter) => (steps, fault) = shorter,
                 None => start += length,
             }
         }
@@ -62,12 +124,10 @@ fn shrink(mut steps: Vec<Step>, mut fault: Fault) -> (Vec<Step>, Fault) {
     (steps, fault)
 }
 
-#[test]
-fn random_visits_keep_every_promise() {
+/// Describes the shortest failures of each promise.
+fn report(mut failures: Vec<Failure>) -> String {
     const SHOWN_PER_PROMISE: usize = 3;
 
-    let seeds = (0..cases(75, 2_500)).into_par_iter();
-    let mut failures: Vec<_> = seeds.filter_map(visit).collect();
     sort::sort_by_key(&mut failures, |(steps, _)| steps.len());
     let count = failures.len();
 
@@ -82,7 +142,44 @@ fn random_visits_keep_every_promise() {
         format!("It is not true that {promise}: {evidence}\n  after {steps:?}\n")
     });
     let reports: String = reports.collect();
-    assert!(count == 0, "{count} visits failed: {shown:?}\n{reports}");
+    format!("{count} visits failed: {shown:?}\n{reports}")
+}
+
+#[test]
+fn random_visits_reach_and_keep_every_promise() {
+    let count = cases(75, 2_500);
+    let planned: Vec<_> = (0..count).into_par_iter().map(visit).collect();
+    let (mut checklist, mut failures) = (Checklist::default(), Vec::new());
+    for outcome in planned {
+        match outcome {
+            Ok(reached) => checklist.merge(reached),
+            Err(failure) => failures.push(failure),
+        }
+    }
+    assert!(failures.is_empty(), "{}", report(failures));
+
+    for seed in count..count + EXTRA_VISITS_MAX {
+        if checklist.unreached().is_empty() {
+            break;
+        }
+        checklist.merge(visit(seed).unwrap_or_else(|failure| panic!("{}", report(vec![failure]))));
+    }
+    assert_eq!(checklist.unreached(), [""; 0], "no visit has reached these");
+}
+
+#[test]
+fn a_kept_case_fails_at_a_step_that_is_not_offered() {
+    let edit = Step::Type(Action::Seed("7".to_owned()));
+    for step in [
+        Step::Press(UNDO),
+        edit,
+        Step::Back,
+        Step::Forward,
+        Step::Switch(1),
+    ] {
+        let fault = replay(&[Step::Open("?check"), step]).err().unwrap();
+        assert_eq!(fault.promise, "every step is offered");
+    }
 }
 
 #[test]
@@ -112,15 +209,6 @@ fn visits_that_once_failed_keep_every_promise() {
             Reload,
         ],
         vec![
-            Open("?check"),
-            go(Place::Playground),
-            command("freeze ada"),
-            go(Place::Learn),
-            Open("?explore"),
-            Press(Action::OpenKept),
-            try_line("book ada \"Persuasion\""),
-        ],
-        vec![
             Open(""),
             Press(scenario("empty-room")),
             try_line("new 12"),
@@ -133,6 +221,9 @@ fn visits_that_once_failed_keep_every_promise() {
         ],
     ];
 
-    let faults: Vec<_> = visits.iter().filter_map(|steps| replay(steps)).collect();
+    let faults: Vec<_> = visits
+        .iter()
+        .filter_map(|steps| replay(steps).err())
+        .collect();
     assert!(faults.is_empty(), "{faults:?}");
 }
