@@ -8,7 +8,7 @@ use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
     Action, BarAction, Dialog, DraftAction, FormAction, LessonAction, PathAction, Place,
-    RoomAction, View, WriteAction,
+    RoomAction, TimeAction, View, WriteAction,
 };
 use crate::page::model::Model;
 use crate::page::room_context::TypedTitles;
@@ -16,6 +16,7 @@ use crate::page::route::Route;
 use crate::page::story::path;
 use crate::page::wins::is_of_win;
 use crate::scenario::link::{Extent, Link};
+use crate::scenario::storage::PREFIX;
 use crate::scenario::storage::backend::{Refusal, Storage as _};
 
 use checklist::{Checklist, Fault, panel_of};
@@ -67,6 +68,8 @@ pub(super) struct Visitor {
     at: usize,
     /// The indices of the tabs in which code was typed.
     editors: BTreeSet<usize>,
+    /// The indices of the tabs that have deleted stored runs to make room.
+    deleters: BTreeSet<usize>,
     pub checklist: Checklist,
 }
 
@@ -140,8 +143,14 @@ impl Visitor {
                 let shared = Shared {
                     is_full: self.browser.storage.refusal.get().is_some(),
                     has_foreign_edits: self.editors.iter().any(|tab| *tab != self.at),
+                    has_foreign_deletions: self.deleters.iter().any(|tab| *tab != self.at),
                 };
+
+                let runs = self.stored_runs();
                 take_in_tab(&mut self.tabs[self.at], step, shared, &mut self.checklist)?;
+                if !runs.is_subset(&self.stored_runs()) {
+                    self.deleters.insert(self.at);
+                }
             }
         }
 
@@ -162,6 +171,11 @@ impl Visitor {
         Ok(())
     }
 
+    fn stored_runs(&self) -> BTreeSet<String> {
+        let keys = self.browser.storage.keys(PREFIX).expect("it is allowed");
+        keys.into_iter().collect()
+    }
+
     fn stored_wins(&self) -> BTreeSet<String> {
         let keys = self.browser.storage.keys("").expect("it is allowed");
         keys.into_iter().filter(|key| is_of_win(key)).collect()
@@ -174,6 +188,8 @@ struct Shared {
     is_full: bool,
     /// Another tab has changed a draft.
     has_foreign_edits: bool,
+    /// Another tab has deleted a run, which this one may still offer.
+    has_foreign_deletions: bool,
 }
 
 fn take_in_tab(
@@ -186,6 +202,11 @@ fn take_in_tab(
     let panel = panel_of(&tab.model);
 
     match step {
+        Step::Press(action)
+            if shared.has_foreign_deletions && opens_stored_run(&tab.model, action) =>
+        {
+            tab.act(action.clone());
+        }
         Step::Press(action) => press(tab, action, list)?,
         Step::Type(action) => tab.act(action.clone()),
         Step::Win => win(tab, list)?,
@@ -205,6 +226,11 @@ fn take_in_tab(
     list.same("no typed text is lost", typed.after(step), Typed::of(model))?;
     check_win(model, list)?;
     check_draft(model, step, list)
+}
+
+fn opens_stored_run(model: &Model, action: &Action) -> bool {
+    *action == Action::OpenKept
+        || *action == Action::Time(TimeAction::Undo) && !model.session.history.can_undo()
 }
 
 fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
@@ -297,6 +323,8 @@ fn filled(text: Option<String>) -> Option<String> {
 fn back_and_forward(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
     tab.back();
+    // A protocol in a plan begins again in the playground's room, whose run goes into the storage.
+    let is_run_replaced = tab.model.route.showcase().is_some();
     tab.forward();
 
     let after = Sight::of(&tab.model);
@@ -305,6 +333,10 @@ fn back_and_forward(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
         before.screen,
         after.screen,
     )?;
+    if is_run_replaced {
+        return Ok(());
+    }
+
     list.kept("Back and Forward keep the run", before.run, after.run)?;
     list.kept(
         "Back and Forward keep the first minute",

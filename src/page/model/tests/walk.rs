@@ -192,6 +192,24 @@ fn visits_that_once_failed_keep_every_promise() {
     let to_start = || Press(Action::Time(TimeAction::Seek(SimTime::ZERO)));
     let try_line = |line: &str| Press(Action::Room(RoomAction::Try(line.to_owned())));
     let visits = [
+        vec![
+            Open(PLAN),
+            Press(Action::Lesson(LessonAction::Open(1))),
+            Reload,
+            go(Place::Check),
+            BackAndForward,
+        ],
+        vec![
+            Open("?explore"),
+            paste("new 2"),
+            Press(scenario("first-rumor")),
+            Open("?explore"),
+            Step::Fill(true),
+            paste("new 2"),
+            Step::LeaveAndReturn,
+            Step::Switch(0),
+            Press(UNDO),
+        ],
         vec![Open("?explore"), command("freeze ada"), to_start(), Reload],
         vec![
             Open("?scenario=lossy-room"),
