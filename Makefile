@@ -8,14 +8,14 @@ WASM := --target wasm32-unknown-unknown
 BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites of "make test-all". Each part is a job on GitHub.
 PARTS ?= core page packages
-SUITES_core := test test-native test-idioms test-comparisons fmt lint tools
+SUITES_core := test test-slow test-native test-idioms test-comparisons fmt lint tools
 SUITES_page := test-browser test-wasm doc dist e2e e2e-dev e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := deny lint-benches packages
 # CONTRIBUTING.md says when to run these.
-NOT_IN_CI := test-comparisons e2e-firefox e2e-webkit
+NOT_IN_CI := packages test-comparisons e2e-firefox e2e-webkit
 # The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
 LANE_site := dist e2e e2e-dev packages e2e-firefox e2e-webkit
-LANE_tests := test test-native test-idioms test-browser test-wasm
+LANE_tests := test test-slow test-native test-idioms test-browser test-wasm
 LANE_linters := fmt tools deny lint doc lint-benches test-comparisons
 LINTERS_DIR := --target-dir target/linters
 run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LANE_$(lane)))")
@@ -33,7 +33,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-ci test-all test-native test-idioms test-comparisons packages dev-site e2e e2e-dev e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
+.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
@@ -43,14 +43,14 @@ serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds o
 
 test: ## test the core and the page's logic; needs only Rust. CASES=all gives the property tests all their cases
 	@$(WITH) -- cargo test --lib --quiet
-	@echo 'Left out: the terminal command, golden runs, other implementations, browsers, linters, packages$(if $(filter all,$(CASES)),,$(FEW_CASES)).'
+	@echo 'Left out: the slowest tests, the terminal command, golden runs, other implementations, browsers, linters, packages$(if $(filter all,$(CASES)),,$(FEW_CASES)).'
 	@echo '"make test-all" runs everything.'
 
 test-ci: ## run make test and the other suites that CI runs, and install their tools
 	@$(call run_suites,$(filter-out $(NOT_IN_CI),$(SUITES_core) $(SUITES_page) $(SUITES_packages)))
 
 test-all: export CASES := all
-test-all: ## run all of make test-ci, all property cases, the comparisons, Firefox and WebKit; PARTS picks some of core, page and packages
+test-all: ## run all of make test-ci, all property cases, all screens, the packages, the comparisons, Firefox and WebKit; PARTS picks some of core, page and packages
 	@$(call run_suites,$(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages))))
 
 check: clippy test-core ## lint the core and the page, and run the native tests
@@ -81,7 +81,7 @@ deny: ## check the licences, sources and duplicate versions of the dependencies 
 
 tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/with.test.mjs
-	@$(WITH) node -- node scripts/names.test.mjs
+	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs
 	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs scripts/preview.test.mjs
 
 test-core: ## run the native tests: those of make test and make test-native
@@ -92,6 +92,9 @@ test-native: ## test the library and the terminal command from outside: property
 	@$(WITH) -- cargo build --profile test --examples --test '*'
 	@cargo test --test '*'
 	@cargo test --doc
+
+test-slow: ## run the unit tests that make test leaves out for their time
+	@$(WITH) -- cargo test --lib --quiet -- --ignored --skip proofs_tests
 
 test-idioms: ## compare what Apply makes of Python and JavaScript with the results of those languages
 	@$(WITH) python node -- cargo test --lib --quiet -- --ignored proofs_tests
