@@ -9,12 +9,12 @@ BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites of "make test-all". Each part is a job on GitHub.
 PARTS ?= core page packages
 SUITES_core := test test-slow test-native test-idioms test-comparisons fmt lint tools
-SUITES_page := test-browser test-wasm doc dist e2e e2e-dev e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
+SUITES_page := test-browser test-wasm doc dist e2e e2e-dev screens e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := deny lint-benches packages
 # CONTRIBUTING.md says when to run these.
-NOT_IN_CI := packages test-comparisons e2e-firefox e2e-webkit
+NOT_IN_CI := screens packages test-comparisons e2e-firefox e2e-webkit
 # The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
-LANE_site := dist e2e e2e-dev packages e2e-firefox e2e-webkit
+LANE_site := dist e2e e2e-dev screens packages e2e-firefox e2e-webkit
 LANE_tests := test test-slow test-native test-idioms test-browser test-wasm
 LANE_linters := fmt tools deny lint doc lint-benches test-comparisons
 LINTERS_DIR := --target-dir target/linters
@@ -33,7 +33,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
-.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
+.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
 help: ## list these commands
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
@@ -132,10 +132,13 @@ dev-site:
 	@$(WITH) wasm32 wasm_bindgen node trunk editor -- trunk build --locked --dist target/dev-site
 
 e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium: that of make dist, or with BUILD=dev that of make serve; E2E="words" picks tests by name
-	@BUILD=$(BUILD) SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs $(E2E)
+	@BUILD=$(BUILD) SLOW=$(SLOW) $(WITH) chromium headless_shell e2e -- node e2e/run.mjs "$(E2E)"
 
 e2e-dev: dev-site ## run the random walk and a few tests of each place on the page of make serve
 	@BUILD=dev $(WITH) chromium headless_shell e2e -- node e2e/run.mjs --both-builds
+
+screens: $(if $(filter dev,$(BUILD)),dev-site,dist) ## check every screen in four sizes, and save contact sheets in e2e/out/; BUILD and E2E as for make e2e
+	@BUILD=$(BUILD) $(WITH) chromium headless_shell e2e -- node e2e/all-screens.mjs "$(E2E)"
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)
 	@$(WITH) firefox e2e -- node e2e/other-browsers.mjs firefox

@@ -20,6 +20,7 @@ import {
   step,
   tab,
 } from "./page.mjs";
+import { faultsOfSight } from "./sight.mjs";
 
 const MOMENT = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
 
@@ -88,24 +89,10 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   await frame.getByRole("button", { name: "Pause", exact: true }).click();
   await becomes(() => frame.getByRole("button", { name: "Play", exact: true }).count(), 1);
   await shot(page, "embed-frame");
-  const [overflow, beyond, stage] = await frame.locator("html").evaluate((root) => {
-    const inner = [...document.querySelectorAll("button, input, summary, .badge")].filter(
-      (one) => one.checkVisibility() && !one.closest(".skip, .cards, .unseen"),
-    );
-    const out = inner.filter((one) => {
-      const { left, right, top, bottom } = one.getBoundingClientRect();
-      return left < -1 || right > innerWidth + 1 || top < -1 || bottom > innerHeight + 1;
-    });
-    const { height: high, width: wide } = document.querySelector(".stage").getBoundingClientRect();
-    return [
-      [root.scrollWidth - innerWidth, root.scrollHeight - innerHeight],
-      out.map((one) => one.ariaLabel ?? one.textContent),
-      [wide, high],
-    ];
-  });
-  assert.deepEqual(beyond, []);
-  assert.ok(overflow[0] <= 0 && overflow[1] <= 0, `there is ${overflow} to scroll`);
-  assert.ok(stage[0] > width * 0.9 && stage[1] >= height * 0.25, `the stage is ${stage}`);
+  assert.deepEqual(await faultsOfSight(page.frames()[1]), []);
+  assert.equal(await frame.locator("html").evaluate((root) => root.scrollHeight), height);
+  const stage = await frame.locator(".stage").boundingBox();
+  assert.ok(stage.width > width * 0.9 && stage.height >= height * 0.25, JSON.stringify(stage));
 });
 
 test("embed: a host page hears of the run and gives commands", async ({ newPage, serve }) => {
@@ -177,92 +164,13 @@ const smallTexts = (page, least) =>
     return [...found].map(([what, says]) => `${what}: ${says}`);
   }, least);
 
-/** Returns the elements that are cut off or outside the window. */
-const cutOff = (page) =>
-  page.evaluate(() => {
-    const found = [];
-    if (document.documentElement.scrollWidth > innerWidth || document.documentElement.scrollHeight > innerHeight)
-      found.push("the page scrolls");
-    for (const element of document.querySelectorAll(
-      "button, input, select, summary, h1, label, .caption p, .time, .round, .share, .badge, .run-name, " +
-        "output, .legend span, .card-facts > :first-child, .count",
-    )) {
-      if (
-        !element.checkVisibility() ||
-        element.closest(".unseen, .skip, dialog:not([open]), details:not([open]) > :not(summary), svg")
-      )
-        continue;
-      const { left, right, top, bottom, width } = element.getBoundingClientRect();
-      if (width < 2) continue;
-      const words = (element.ariaLabel ?? (element.textContent || element.id)).trim().slice(0, 30);
-      // Cards may be outside the window, because their list scrolls.
-      if (
-        !element.closest(".cards-room") &&
-        (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1)
-      )
-        found.push(`${words} is out of sight`);
-      if (
-        !element.matches("select, .run-name, .card-name, .changes") &&
-        element.clientWidth > 0 &&
-        element.scrollWidth > element.clientWidth + 1
-      )
-        found.push(`${words} is cut off at the right`);
-      if (
-        !element.matches("select, input, .card-name") &&
-        getComputedStyle(element).display !== "inline" &&
-        element.clientHeight > 0 &&
-        element.scrollHeight > element.clientHeight + 2
-      )
-        found.push(`${words} is cut off below`);
-    }
-    // On a projector, a closed command bar is a button in the row of time controls.
-    const parts = [...document.querySelectorAll(".header, .room-tools, .main, .transport, .command")]
-      .filter((part) => !part.matches("[data-room=projector] .command:not(.open)"))
-      .map((part) => [part.className, part.getBoundingClientRect()]);
-    for (const [at, [name, one]] of parts.entries()) {
-      for (const [other, two] of parts.slice(at + 1))
-        if (Math.min(one.bottom, two.bottom) - Math.max(one.top, two.top) > 1)
-          found.push(`${name} and ${other} overlap`);
-    }
-    for (const row of document.querySelectorAll(".transport, .header, .room-tools, .command-line, .buttons")) {
-      const items = [
-        ...row.children,
-        ...(row.matches(".transport") ? document.querySelectorAll(".command:not(.open) > .to-command") : []),
-      ].filter((one) => one.checkVisibility() && one.getBoundingClientRect().width > 1);
-      for (const [at, one] of items.entries()) {
-        const a = one.getBoundingClientRect();
-        for (const other of items.slice(at + 1)) {
-          const b = other.getBoundingClientRect();
-          if (
-            Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-            Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
-          )
-            found.push(`${one.className || one.ariaLabel} and ${other.className || other.ariaLabel} overlap`);
-        }
-      }
-    }
-    const names = [...document.querySelectorAll(".picture text.name")].map((name) => [
-      name.textContent,
-      name.getBoundingClientRect(),
-    ]);
-    for (const [at, [one, a]] of names.entries()) {
-      for (const [other, b] of names.slice(at + 1))
-        if (
-          Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-          Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
-        )
-          found.push(`the names ${one} and ${other} overlap`);
-    }
-    return found;
-  });
-
 test("present: text is large, whole and light at 1280 x 720", async ({ newPage }) => {
   const page = await open(newPage, { path: "?present=1", colorScheme: "dark" });
   assert.equal(await page.locator("html").getAttribute("data-theme"), "light", "projectors wash dark colours out");
   assert.equal(await page.locator(".inspector").count(), 0);
   const look = async (when) => {
     await shot(page, `present-${when}`);
-    assert.deepEqual(await cutOff(page), [], when);
+    assert.deepEqual(await faultsOfSight(page), [], when);
     // At least a fortieth of the picture's height.
     assert.deepEqual(await smallTexts(page, 18), [], when);
     const low = await page

@@ -110,9 +110,9 @@ function fileOf(dist, path) {
 // ---- The browser ----
 
 /** Starts Chromium with a fresh profile and the flags of the component tests. */
-export async function launch() {
+export async function launch(options = {}) {
   const flags = JSON.parse(readFileSync(here("../webdriver.json"), "utf8"))["goog:chromeOptions"].args;
-  return chromium.launch({ executablePath: browserPath(), args: flags });
+  return chromium.launch({ executablePath: browserPath(), args: flags, ...options });
 }
 
 function browserPath() {
@@ -335,15 +335,15 @@ export function test(name, fn) {
 test.inBothBuilds = (name, fn) => tests.push({ name, fn, isForBothBuilds: true });
 
 /**
- * Runs the tests whose names contain `filter`, in parallel browsers, and returns whether all passed. Each browser runs one test
- * at a time.
+ * Runs the tests whose names contain `filter`, or one of its parts between `|`, in parallel browsers, and returns whether all passed.
+ * Each browser runs one test at a time.
  */
 export async function run(filter = "", { onlyForBothBuilds = false } = {}) {
   if (!existsSync(join(DIST, "index.html"))) throw new Error("dist/ is missing: run 'make dist' first.");
   rmSync(OUT, { recursive: true, force: true });
   mkdirSync(OUT, { recursive: true });
   const wanted = tests
-    .filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase()))
+    .filter(({ name }) => filter.split("|").some((words) => name.toLowerCase().includes(words.toLowerCase())))
     .filter(({ isForBothBuilds }) => isForBothBuilds || !onlyForBothBuilds);
   const began = performance.now();
   const site = await serve();
@@ -372,7 +372,7 @@ async function runOne({ name, fn }, browser, site) {
   const began = performance.now();
   const pages = [];
   const sites = [];
-  let slowed;
+  let slowed, caching;
   const tools = {
     site,
     /** Starts a server for this test only; see `serve`. */
@@ -384,11 +384,23 @@ async function runOne({ name, fn }, browser, site) {
     /**
      * Opens a page in a fresh context. `path` ("" by default, such as "?embed=1#s=...") is opened unless it is null; `site` is
      * the server; `init` is a function that runs in the page before its own scripts; `allow` lists the problems to excuse; `isKept`
-     * lets the page start its service worker. Other options go to Playwright's newContext: viewport, colorScheme,
-     * reducedMotion, forcedColors, ...
+     * lets the page start its service worker; `hasBackForwardCache` lets Back bring it back as it was left. Other options go to
+     * Playwright's newContext: viewport, colorScheme, reducedMotion, forcedColors, ...
      */
-    newPage: async ({ path = "", site: from = site, init, allow = [], isKept = false, ...options } = {}) => {
-      const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, ...options });
+    newPage: async ({
+      path = "",
+      site: from = site,
+      init,
+      allow = [],
+      isKept = false,
+      hasBackForwardCache,
+      ...options
+    } = {}) => {
+      if (hasBackForwardCache) caching ??= await launch({ ignoreDefaultArgs: ["--disable-back-forward-cache"] });
+      const context = await (hasBackForwardCache ? caching : browser).newContext({
+        viewport: { width: 1280, height: 720 },
+        ...options,
+      });
       const page = await context.newPage();
       pages.push(page);
       page.setDefaultTimeout(WAIT_TIMEOUT);
@@ -426,6 +438,7 @@ async function runOne({ name, fn }, browser, site) {
   timer.abort();
   timeout.catch(() => {});
   await Promise.all(pages.map((page) => page.context().close()));
+  await caching?.close();
   for (const served of sites) served.close();
 
   const time = `(${Math.round(performance.now() - began)} ms)`;

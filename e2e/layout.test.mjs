@@ -21,114 +21,7 @@ import {
   toggleInspector,
   view,
 } from "./page.mjs";
-
-/** Describes every fault of the layout. */
-const faults = (page) =>
-  page.evaluate(() => {
-    const found = [];
-    const shown = (selector, within = document) =>
-      [...within.querySelectorAll(selector)].filter((element) => element.checkVisibility());
-    const box = (element) => element.getBoundingClientRect();
-    const overlap = (a, b) =>
-      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
-    const isInside = (inner, outer, by = 1) =>
-      inner.left >= outer.left - by &&
-      inner.right <= outer.right + by &&
-      inner.top >= outer.top - by &&
-      inner.bottom <= outer.bottom + by;
-    const words = (element) =>
-      `"${(element.textContent || element.ariaLabel || element.id).trim().slice(0, 40)}" ` +
-      `(${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""})`;
-
-    if (document.documentElement.scrollWidth > innerWidth)
-      found.push(`the page is ${document.documentElement.scrollWidth} wide`);
-
-    // The main parts of the page.
-    if (innerWidth >= 700) {
-      // Beside the cards, the inspector has the place of the picture.
-      const main = document.querySelector(".inspector-in-room") ? ".cards-room" : ".main";
-      const parts = shown(`.header, .room-tools, ${main}, .inspector, .transport, .command`);
-      // The pane of cards has a padding for their shadows, which reaches into the gaps around it.
-      const area = (part) => {
-        const [{ x, y, width, height }, by] = [box(part), part.matches(".cards-room") ? 3 : 0];
-        return new DOMRect(x + by, y + by, width - 2 * by, height - 2 * by);
-      };
-      for (const [at, part] of parts.entries()) {
-        if (!isInside(box(part), { left: 0, top: 0, right: innerWidth, bottom: innerHeight }))
-          found.push(`${part.className} leaves the window`);
-        for (const other of parts.slice(at + 1))
-          if (overlap(area(part), area(other))) found.push(`${part.className} and ${other.className} overlap`);
-      }
-    }
-    // The items of each row.
-    for (const row of shown(
-      ".header, .room-tools, .transport, .transport .buttons, .command-line, .caption, .caption-buttons, .tabs, .tools, .verbs, .card-top",
-    )) {
-      const items = [...row.children].filter((child) => child.checkVisibility() && box(child).width > 0);
-      for (const [at, item] of items.entries()) {
-        // Absolutely positioned items must be inside their offset parent.
-        if (!isInside(box(item), box(getComputedStyle(item).position === "absolute" ? item.offsetParent : row), 4))
-          found.push(`${words(item)} leaves ${row.className}`);
-        for (const other of items.slice(at + 1))
-          if (overlap(box(item), box(other))) found.push(`${words(item)} covers ${words(other)}`);
-      }
-    }
-    // Texts that must be fully visible. Titles and names may end in an ellipsis, because they appear in full elsewhere.
-    for (const text of shown(
-      "button:not(.card-name, .changes), .caption p, .time, .round, .share, .pace, .count, " +
-        ".card-facts > :first-child, .status-word, .legend span, .total, h1, h2, label",
-    )) {
-      // Labels for screen readers are clipped on purpose.
-      if (text.closest(".unseen, svg") || getComputedStyle(text).clipPath !== "none") continue;
-      if (text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0)
-        found.push(`${words(text)} is cut off at the right`);
-      if (
-        text.scrollHeight > text.clientHeight + 2 &&
-        text.clientHeight > 0 &&
-        getComputedStyle(text).display !== "inline"
-      )
-        found.push(`${words(text)} is cut off below`);
-    }
-    for (const bar of shown("progress, .bar"))
-      if (box(bar).width < 24) found.push(`a bar of ${box(bar).width.toFixed(0)} px: ${words(bar.parentElement)}`);
-    // Cards.
-    for (const one of shown(".cards > .card")) {
-      for (const part of shown("p:not(.scrolls *), .scrolls, .signs, .card-name", one)) {
-        if (!isInside(box(part), box(one)))
-          found.push(`${words(part)} leaves the card of ${one.querySelector(".card-name").title}`);
-      }
-    }
-    // The legend must fit in one line.
-    const bottoms = shown(".legend span").map((span) => Math.round(box(span).bottom));
-    if (new Set(bottoms).size > 1) found.push(`the legend is not in one line: ${bottoms}`);
-    // Names must be inside the picture, and must not cover each other or the discs of other nodes.
-    const room = document.querySelector(".picture-room");
-    if (room) {
-      const nodes = shown("g.node").map((node) => ({
-        node,
-        name: node.querySelector("text.name"),
-        disc: node.querySelector(".segments, .track")?.getBoundingClientRect(),
-      }));
-      const level = nodes.filter(({ name }) => name && !name.getAttribute("transform"));
-      for (const { node, disc } of nodes)
-        if (disc && !isInside(disc, box(room), 0))
-          found.push(`the disc of ${node.querySelector("title").textContent} leaves the picture`);
-      for (const { name } of nodes)
-        if (name && !isInside(box(name), box(room), 0)) found.push(`the name ${words(name)} leaves the picture`);
-      for (const [at, one] of level.entries()) {
-        for (const other of level)
-          if (other !== one && other.disc && overlap(box(one.name), other.disc))
-            found.push(`the name ${words(one.name)} is on the disc of ${words(other.name)}`);
-        for (const other of level.slice(at + 1))
-          if (overlap(box(one.name), box(other.name)))
-            found.push(`the names ${words(one.name)} and ${words(other.name)} overlap`);
-        for (const key of shown(".legend span"))
-          if (overlap(box(one.name), box(key))) found.push(`the name ${words(one.name)} is on the legend`);
-      }
-    }
-    return [...new Set(found)];
-  });
+import { faultsOfSight } from "./sight.mjs";
 
 /** Returns the controls that are too small to hit. */
 const tooSmall = (page) =>
@@ -153,7 +46,7 @@ for (const [width, height, title, count] of [
     if (title !== "First rumor") await scenario(page, title);
     const found = [];
     const look = async (what) => {
-      found.push(...(await faults(page)).map((fault) => `${what}: ${fault}`));
+      found.push(...(await faultsOfSight(page)).map((fault) => `${what}: ${fault}`));
       await shot(page, `layout-${width}-${count}-${what}`, { fullPage: width < 700 });
     };
     await look("at the start");
@@ -263,10 +156,7 @@ test("layout: captions are never cut off, at any size, beside the inspector too"
         [1280, 720],
       ]) {
         await page.setViewportSize({ width, height });
-        const [needed, given, says] = await page
-          .locator(".caption p")
-          .evaluate((one) => [one.scrollHeight, one.clientHeight, one.innerText]);
-        assert.ok(needed <= given + 2, `${width} px wide${withInspector ? ", beside the inspector" : ""}: ${says}`);
+        assert.deepEqual(await faultsOfSight(page), [], `${width} px wide, inspector: ${withInspector}`);
       }
     }
   };
@@ -338,38 +228,13 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
   // On a phone, names do not overlap in rooms of one to twelve.
   await page.setViewportSize({ width: 360, height: 900 });
   await scenario(page, "Empty room");
-  /** Returns the corners of every name, including its rotation. */
-  const corners = () =>
-    page.locator(".picture-room text.name").evaluateAll((names) =>
-      names.map((name) => {
-        const [{ x, y, width, height }, m] = [name.getBBox(), name.getScreenCTM()];
-        const at = (x, y) => [m.a * x + m.c * y + m.e, m.b * x + m.d * y + m.f];
-        return {
-          says: name.textContent,
-          box: [at(x, y), at(x + width, y), at(x + width, y + height), at(x, y + height)],
-        };
-      }),
-    );
-  /** Returns whether a side of either box separates the two. */
-  const areApart = (one, other) =>
-    [one, other].some((box) =>
-      box.some(([x, y], at) => {
-        const [x2, y2] = box[(at + 1) % 4];
-        const along = (corners) => corners.map(([cx, cy]) => cx * (y2 - y) - cy * (x2 - x));
-        const [a, b] = [along(one), along(other)];
-        return Math.max(...a) <= Math.min(...b) || Math.max(...b) <= Math.min(...a);
-      }),
-    );
   for (let count = 1; count <= 12; count += 1) {
     await must(page, "new 1");
     if (count === 1) await view(page, "Picture");
     await becomes(() => page.locator(".picture-room .node").count(), count);
-    const names = await corners();
-    if (count <= 8) assert.equal(names.length, count, "every node in a small room has a visible name");
-    for (const [at, { says, box }] of names.entries()) {
-      for (const other of names.slice(0, at))
-        assert.ok(areApart(box, other.box), `of ${count}, ${says} overlaps ${other.says}`);
-    }
+    const names = await page.locator(".picture-room text.name").count();
+    if (count <= 8) assert.equal(names, count, "every node in a small room has a visible name");
+    assert.deepEqual(await faultsOfSight(page), [], `${count} nodes`);
   }
 });
 

@@ -2,73 +2,51 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { axe, drawn, saveScreenshot, shot, test } from "./harness.mjs";
-import { becomes, button, choose, open, place, rest } from "./page.mjs";
+import { axe, saveScreenshot, shot, test } from "./harness.mjs";
+import { becomes, button, choose, open, place } from "./page.mjs";
+import { playLesson, playPuzzle, press } from "./playing.mjs";
 import { faultsOfSight } from "./sight.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: "reduce" };
-const MAIN = ".lesson-steps .primary";
 
 const count = (folder) =>
   readdirSync(new URL(`../${folder}`, import.meta.url)).filter((name) => name.endsWith(".txt")).length;
 const openName = (page) => page.evaluate(() => new URLSearchParams(location.search).get("lesson"));
-const has = async (page, name) =>
-  (await page.locator(".lesson-buttons button:enabled").allTextContents()).includes(name);
 
-/** Presses a button of the lesson, and skips to the next stop. */
-async function press(page, name) {
-  const wanted = name ? page.locator(".lesson-buttons button", { hasText: name }) : page.locator(MAIN);
-  await wanted.dispatchEvent("click");
-  await skip(page);
-}
+/** Runs in the page: the picture has to share the window with the words, at a size at which its links can be followed. */
+function faultsOfPicture(mayScroll) {
+  const HEIGHT_MIN = 190;
+  const faults = [];
+  const all = (selector) =>
+    [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
 
-/** Skips ahead while time runs. Looking and pressing are one step, because the button changes its meaning when time stops. */
-async function skip(page) {
-  await page
-    .locator("button")
-    .evaluateAll((all) => all.find(({ textContent }) => textContent === "Skip ahead")?.click());
-  await rest(page);
-}
-
-/** Goes through a lesson with all its fixes and things to try, and on to the next. */
-async function playLesson(page, look) {
-  const address = () => page.evaluate(() => location.search);
-  const start = await address();
-  while ((await address()) === start) {
-    await look();
-    await press(page);
+  const excess = document.documentElement.scrollHeight - document.documentElement.clientHeight;
+  // A report or a recap has no picture, and is as long as it needs.
+  for (const { offsetHeight } of all(".figure-room, .picture-room")) {
+    if (!mayScroll && excess > 0) faults.push(`the page is ${excess} px too high`);
+    if (offsetHeight < HEIGHT_MIN) faults.push(`the picture has ${offsetHeight} px`);
   }
-}
 
-/** Loses a puzzle turn by turn, reads its hints, watches its solution, and goes on to the next. */
-async function playPuzzle(page, look) {
-  const playUntil = async (label) => {
-    await look();
-    while (!(await has(page, label))) {
-      await press(page);
-      await look();
+  for (const link of all(".puzzle-room .link")) {
+    const [x1, y1, x2, y2] = ["x1", "y1", "x2", "y2"].map((end) => link[end].baseVal.value);
+    const length = Math.hypot(x2 - x1, y2 - y1);
+    for (const disc of all(".room .disc")) {
+      const { e: x, f: y } = disc.getCTM();
+      const along = ((x - x1) * (x2 - x1) + (y - y1) * (y2 - y1)) / length;
+      const aside = Math.abs((x - x1) * (y2 - y1) - (y - y1) * (x2 - x1)) / length;
+      if (along > 1 && along < length - 1 && aside < disc.r.baseVal.value)
+        faults.push(`a link runs through "${disc.parentNode.textContent}"`);
     }
-  };
-
-  await playUntil("Try again");
-  await press(page);
-  while (await has(page, "Hint")) {
-    await press(page, "Hint");
-    assert.ok(await page.locator(".puzzle-hint").last().isVisible());
-    await look();
   }
-  await press(page, "Show a solution");
-  await playUntil("Try it yourself");
-  await press(page);
+  return faults;
 }
 
 /** Returns a function that adds the faults on the screen to a list. */
 function looker(page, faults, mayScroll) {
   let screen = 0;
   return async () => {
-    await drawn(page);
     const name = `phone-${page.viewportSize().width}-${String((screen += 1)).padStart(3, "0")}-${await openName(page)}`;
-    const found = await page.evaluate(faultsOfSight, mayScroll);
+    const found = [...(await faultsOfSight(page)), ...(await page.evaluate(faultsOfPicture, mayScroll))];
     faults.push(...found.map((fault) => `${name}: ${fault}`));
     if (found.length > 0 || process.env.SHOTS) await saveScreenshot(page, name, { fullPage: true });
   };
