@@ -29,8 +29,8 @@ test("first screen: First rumor runs, unless motion is reduced, below a headline
     assert.equal(await page.locator(".run-title").innerText(), "First rumor");
     assert.equal(await isPlaying(page), reducedMotion !== "reduce");
     const { width, height } = await page.locator(".cards-room").boundingBox();
-    assert.ok(width >= 845 && height >= 520, `the cards have ${width} x ${height}`);
-    assert.equal(await page.locator(".headline h2").innerText(), "Nobody is in charge. Everyone finds out.");
+    assert.ok(width >= 840 && height >= 470, `the cards have ${width} x ${height}`);
+    assert.equal(await page.locator(".caption p").innerText(), "Nobody is in charge. Everyone finds out.");
     assert.deepEqual(await page.locator("button.primary:visible").allInnerTexts(), ["Tell Ada"]);
     await go(page, "Learn");
     assert.deepEqual(

@@ -276,3 +276,62 @@ test("layout: a projector shows all fifty tiles at once, below whole cards", asy
   await show("Both");
   await becomes(seen, { cards: 2, tiles: 50, scrolls: false, spills: [], cut: 0 });
 });
+
+test("layout: the picture has a fifth of a laptop's screen, and it and the toolbar stand still", async ({
+  newPage,
+}) => {
+  const page = await open(newPage, { path: "", reducedMotion: "reduce" });
+  const boxes = (...parts) => Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+  const room = () => boxes(".picture-room", ".picture", ".thing-hint", ".cards-room");
+  const [before, toolbar] = [await room(), await boxes(".add-node")];
+  assert.ok(before[0].width * before[0].height >= (1280 * 720) / 5, JSON.stringify(before[0]));
+
+  for (const name of ["Tell Ada", "2 Block it", "Freeze all", "Close the four steps"]) {
+    await button(page, name).click();
+    assert.deepEqual(await room(), before, name);
+  }
+  for (const title of ["Empty room", "SWIM: who is still there?", "A partition that comes and goes"]) {
+    await scenario(page, title);
+    assert.deepEqual(await boxes(".add-node"), toolbar, title);
+    assert.deepEqual(await page.locator(".run-tools .kind:visible").allInnerTexts(), ["Protocol", "Network"]);
+  }
+});
+
+test("layout: a long caption takes the premise's line, then smaller type, and at last scrolls", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "20s");
+  const state = () =>
+    page.locator(".caption-text").evaluate((text) => ({
+      hasPremise: text.querySelector(".caption-aside").checkVisibility(),
+      isLarge: getComputedStyle(text.querySelector("p")).fontSize === "20px",
+      scrolls: text.tabIndex === 0,
+    }));
+
+  for (const [words, hasPremise, isLarge, scrolls] of [
+    [20, false, true, false],
+    [45, false, false, false],
+    [200, false, false, true],
+    [1, true, true, false],
+  ]) {
+    // As a translator does.
+    await page
+      .locator(".caption strong")
+      .evaluate((lead, count) => (lead.textContent = "gossip ".repeat(count)), words);
+    await becomes(state, { hasPremise, isLarge, scrolls }, `${words} words`);
+  }
+});
+
+test("layout: a person's menu leaves the person and the neighbours in sight", async ({ newPage }) => {
+  const page = await open(newPage);
+  const discs = await page.locator(".node .disc").all();
+  for (const [index, disc] of discs.entries()) {
+    await disc.click({ force: true });
+    const menu = await actions(page).boundingBox();
+    for (const step of [0, 1, discs.length - 1]) {
+      const { x, y, width, height } = await discs[(index + step) % discs.length].boundingBox();
+      const isApart = x > menu.x + menu.width || menu.x > x + width || y > menu.y + menu.height || menu.y > y + height;
+      assert.ok(isApart, `the menu of ${index} covers the person ${step} seats on`);
+    }
+    await page.keyboard.press("Escape");
+  }
+});

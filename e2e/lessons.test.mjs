@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
 import { linkOf } from "./links.mjs";
-import { becomes, button, caption, cards, focused, isPlaying, rest } from "./page.mjs";
+import { becomes, button, caption, cards, focused, isPlaying, rest, showMore } from "./page.mjs";
 
 const text = (page) => page.locator(".lesson-main").innerText();
 const count = async (page) => (await page.locator(".lesson-count > :not(small)").allInnerTexts()).join(" ");
@@ -206,7 +206,10 @@ test("lessons: Page Down follows a plan through every kind of part, and the addr
   const page = await lesson(newPage, {
     path: "?lesson=detector,bridge,mail,the-message-that-never-dies,write&present=1",
   });
-  const part = async () => (await page.locator(".plan-menu summary").allInnerTexts()).join().trim();
+  const part = async () => {
+    await showMore(page);
+    return (await page.locator(".plan-menu summary").allInnerTexts()).join().trim();
+  };
   const seen = [];
   for (let presses = 0; await part(); presses += 1) {
     assert.ok(presses < 80, "the plan ends");

@@ -18,7 +18,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     };
 
     const bottom = (await page.locator(".transport").boundingBox()).y;
-    for (const part of [page.locator(".headline"), page.locator(".picture-room"), title(page)]) {
+    for (const part of [page.locator(".narration"), page.locator(".picture-room"), title(page)]) {
       const { y, height } = await part.boundingBox();
       assert.ok(y >= 0 && y + height <= bottom, `${part} ends at ${y + height} of ${bottom}`);
     }
@@ -79,7 +79,7 @@ test("path: typed titles outlast their fields, the steps a reload, and Help brin
   await becomes(() => caption(page), /^Keep Ada's next book from /);
 
   await button(page, "Close the four steps").click();
-  assert.equal(await page.locator(".headline, .path-steps").count(), 0);
+  assert.equal(await page.locator(".path-steps").count(), 0);
   await header(page, "Help");
   await button(page, "Bring back the four steps").click();
   await page.locator(".path-steps").waitFor();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "./harness.mjs";
 import { becomes, button, cards, header, isPlaying, must, open, rest, showMore, view } from "./page.mjs";
+import { faultsOfSight } from "./sight.mjs";
 
 const PROJECTOR = { width: 1024, height: 768 };
 const onStage = (newPage, lines, viewport = PROJECTOR) =>
@@ -29,8 +30,8 @@ test("stage: twelve cards are in sight, each with the caption's row and a line o
     const [pane] = await boxes(page.locator(".cards-room"));
     const lines = await boxes(page.locator(".card-log li:first-child"));
     assert.equal(lines.filter((line) => line.bottom <= pane.bottom).length, 12);
-    assert.equal(await page.locator(".books .port:visible", { hasText: "8007" }).count(), 12);
-    assert.equal(await page.locator(".books .own .version:visible").count(), 12);
+    assert.equal(await page.locator(".books .port", { hasText: "8007" }).count(), 12);
+    assert.deepEqual(await faultsOfSight(page), []);
   }
 });
 
@@ -64,6 +65,36 @@ test("stage: Space plays after a press on Present", async ({ newPage }) => {
   await page.locator("#stage:focus").waitFor();
   await page.keyboard.press("Space");
   await becomes(() => isPlaying(page), true);
+});
+
+test("stage: Space pauses a protocol that was chosen in Learn", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?learn" });
+  await header(page, "Present");
+  await page.getByRole("button", { name: /^SWIM/ }).click();
+  await page.locator("#stage:focus .rules").waitFor();
+
+  const wasPlaying = await isPlaying(page);
+  await page.keyboard.press("Space");
+  await becomes(() => isPlaying(page), !wasPlaying);
+});
+
+test("stage: a plan keeps its chart and its tables, and has the type of its lessons", async ({ newPage }) => {
+  const typeOf = (words) => words.evaluate((one) => getComputedStyle(one).fontSize);
+  for (const [protocol, inset] of [
+    ["averaging", ".answer-chart svg"],
+    ["anti-entropy", ".compared"],
+  ]) {
+    const page = await open(newPage, { path: `?lesson=${protocol},ttl&present=1`, viewport: PROJECTOR });
+    await page.keyboard.press("PageDown");
+    await page.locator(inset).waitFor();
+    assert.ok((await page.locator("#scrubber").boundingBox()).width >= 250);
+  }
+
+  const viewport = { width: 1920, height: 1080 };
+  const swim = await open(newPage, { path: "?lesson=swim,ttl&present=1", viewport });
+  await swim.keyboard.press("PageDown");
+  const lesson = await open(newPage, { path: "?lesson=swim,ttl&part=2&present=1", viewport });
+  await becomes(() => typeOf(swim.locator(".caption p")), await typeOf(lesson.locator(".lesson-main")));
 });
 
 test("stage: a race has the same seats on both sides, and its forms behind More", async ({ newPage }) => {

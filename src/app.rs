@@ -50,7 +50,7 @@ pub enum Msg {
     Frame(f64),
     /// A key was pressed while the app was busy.
     Key(KeyboardEvent),
-    /// The system's theme or its reduced-motion setting changed, or another tab has stored a win.
+    /// The window's size, the system's theme or its reduced-motion setting changed, or another tab has stored a win.
     System,
     /// A file was chosen.
     Picked(File),

@@ -79,11 +79,9 @@ pub(super) fn restyle(appearance: &Appearance, is_presenting: bool) {
 
     let text = appearance.display.text.to_string();
     let room = if is_presenting { "projector" } else { "desk" };
-    // Without these attributes the page has the usual size, which is measured already.
-    let differs = |name: &str, value: &str, usual: &str| {
-        root.get_attribute(name).as_deref().unwrap_or(usual) != value
-    };
-    let is_resized = differs("data-text", &text, "100") || differs("data-room", room, "desk");
+    let scale = appearance.scale.to_string();
+    let style = root.unchecked_ref::<HtmlElement>().style();
+    let is_resized = style.get_property_value("--scale").as_ref() != Ok(&scale);
 
     let theme = if appearance.is_dark { "dark" } else { "light" };
     let motion = if appearance.is_still {
@@ -101,6 +99,7 @@ pub(super) fn restyle(appearance: &Appearance, is_presenting: bool) {
         let _ = root.set_attribute(name, value);
     }
     if is_resized {
+        let _ = style.set_property("--scale", &scale);
         measure_again("app");
     }
 }

@@ -79,7 +79,10 @@ impl Env for BrowserEnv {
     }
 
     fn device(&self) -> Device {
+        let [width, height] =
+            [window().inner_width(), window().inner_height()].map(|length| length.ok()?.as_f64());
         Device {
+            window: width.zip(height).unwrap_or_default(),
             prefers_dark: prefers("(prefers-color-scheme: dark)"),
             prefers_stillness: prefers("(prefers-reduced-motion: reduce)"),
             is_in_frame: is_in_frame(),

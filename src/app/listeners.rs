@@ -86,6 +86,7 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     // The last chances to keep the run: a phone may end a hidden page without notice.
     on(&browser::document(), "visibilitychange", |_| Msg::Settle);
     on(&window(), "pagehide", |_| Msg::Settle);
+    on(&window(), "resize", |_| Msg::System);
     for query in [
         "(prefers-reduced-motion: reduce)",
         "(prefers-color-scheme: dark)",

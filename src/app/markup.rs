@@ -10,12 +10,12 @@ use crate::components::inspector::Inspector;
 use crate::components::inspector::context::PageContext;
 use crate::components::inspector::panel::MessageDraft;
 use crate::components::page_header::PageHeader;
-use crate::components::room::caption::{story_caption, welcome_back};
+use crate::components::room::caption::{SecondLine, story_caption};
 use crate::components::room::command_bar::CommandBar;
 use crate::components::room::command_bar::Echo;
 use crate::components::room::node_form::NodeFormContext;
 use crate::components::room::node_menu::NodeMenu;
-use crate::components::room::path::{PathCaption, headline};
+use crate::components::room::path::PathCaption;
 use crate::components::room::tools::{RoomToolbar, StageTools, ToolbarSummary};
 use crate::components::share::invitation;
 use crate::components::stage::{Charts, ComparisonData};
@@ -37,9 +37,6 @@ mod overlays;
 mod places;
 mod teaching;
 mod writing;
-
-/// The scale of everything on a projector.
-const PROJECTOR: f64 = 1.3;
 
 impl App {
     pub(super) fn view_root(&self, ctx: &Context<Self>) -> Html {
@@ -68,26 +65,23 @@ impl App {
         let has_controls = place.has_room();
         let is_inspector_open = model.inspector.is_open && model.has_inspector();
         let path = model.path_in_sight();
-        let has_headline = path.is_some()
-            && model.stage.view == View::Both
-            && !is_inspector_open
-            && !snapshot.nodes.is_empty();
         let is_on_stage = model.is_on_stage();
         let is_bare = is_on_stage && !model.stage.shows_more;
         let words = model.caption_with_notes();
         let story = model.story_in(&words);
         let untold = Story::default();
+        let second_line = match &model.last_run_offer {
+            Some(label) => Some(SecondLine::WelcomeBack(label.to_string())),
+            None => model.premise().map(SecondLine::Premise),
+        };
         let has_strong_caption = words.primary.is_some()
             || path.is_some()
             || story.is_some_and(|story| story.is_trouble);
         // Beside the cards the inspector has no column of its own, which would rearrange them.
         let inspector_place = match model.stage.view {
             _ if !is_inspector_open || snapshot.nodes.is_empty() => None,
-            View::Both => Some(classes!(
-                "inspector-in-room",
-                crowd_class(snapshot.nodes.len())
-            )),
-            View::Cards => Some(classes!("inspector-on-cards")),
+            View::Both => Some("inspector-in-room"),
+            View::Cards => Some("inspector-on-cards"),
             _ => None,
         };
         let has_side_column = is_inspector_open && inspector_place.is_none() || writing.is_some();
@@ -95,6 +89,8 @@ impl App {
             "app",
             (!has_side_column).then_some("no-inspector"),
             inspector_place,
+            has_controls.then(|| crowd_class(snapshot.nodes.len())),
+            model.story.room.shows_rules.then_some("with-rules"),
             writing.map(|_| "writing"),
             model.mode.is_embedded.then_some("embedded"),
             is_on_stage.then_some("on-stage"),
@@ -104,154 +100,151 @@ impl App {
             (!has_controls && !is_lesson).then_some("roomless"),
         );
         let page = html! {
-            <div
-                {class}
-                onpointerover={pointing::<PointerEvent>(ctx)}
-                onfocusin={pointing::<FocusEvent>(ctx)}
-                onpointerleave={dispatch.reform(|_| Action::Point(None))}
-            >
-                <nav aria-label="Skip">
-                    <Toolbar label="Skip">
-                        { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
-                        if model.mode.has_command_bar() && has_controls {
-                            { skip(dispatch, "Skip to the command bar", "command-input") }
-                        }
-                    </Toolbar>
-                </nav>
-                if !model.mode.is_embedded && !is_bare {
-                    <PageHeader
-                        {dispatch}
-                        {place}
-                        is_presenting={model.mode.is_presenting}
-                        way_back={model.way_back()}
-                        share_dialog={model.share_dialog()}
-                        plan={model.route.plan().cloned()}
-                    />
-                    if let Some(writing) = writing { { self.view_writing(writing) } }
-                    if is_lesson {
-                        if model.route.plan().is_none() { { self.view_lesson_tools() } }
-                    } else if has_controls {
-                        <RoomToolbar
-                            {dispatch}
-                            scenario_index={model.session.scenario}
-                            run_title={model.session.title.clone()}
-                            seed={model.session.seed().to_string()}
-                            summary={ToolbarSummary::of(snapshot)}
-                            view={model.stage.view}
-                            last_room_view={model.stage.room}
-                            can_compare={model.can_compare()}
-                            is_inspector_open={writing.is_none().then_some(model.inspector.is_open)}
-                        />
-                    }
-                }
-                if let Some(address) = model.invitation_address() {
-                    { invitation(&address) }
-                }
-                if has_controls || is_lesson {
-                    <main
-                        id="stage"
-                        class="main"
-                        aria-label="Nodes"
-                        tabindex="-1"
-                        onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
+                    <div
+                        {class}
+                        onpointerover={pointing::<PointerEvent>(ctx)}
+                        onfocusin={pointing::<FocusEvent>(ctx)}
+                        onpointerleave={dispatch.reform(|_| Action::Point(None))}
                     >
-                        // Elsewhere the header has it.
-                        if model.mode.is_embedded || is_bare {
-                            <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
-                        }
-                        if is_lesson {
-                            { self.view_lesson(&scene) }
-                        } else {
-                            if has_headline { { headline() } }
-                            <div
-                                class={classes!("narration", model.showcase().map(|_| "explained"), path.map(|_| "on-path"))}
-                            >
-                                if let Some(path) = path {
-                                    <PathCaption
-                                        {dispatch}
-                                        step={path.step}
-                                        typed_title={model.stage.typed_titles.first.clone()}
-                                        {words}
-                                        story={story.cloned().unwrap_or(untold)}
-                                    />
-                                } else {
-                                    { story_caption(dispatch, &words, story.unwrap_or(&untold)) }
+                        <nav aria-label="Skip">
+                            <Toolbar label="Skip">
+                                { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
+                                if model.mode.has_command_bar() && has_controls {
+                                    { skip(dispatch, "Skip to the command bar", "command-input") }
                                 }
-                                if let Some(label) = &model.last_run_offer { { welcome_back(dispatch, label) } }
-                            </div>
-                            if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
-                            if writing.is_some() { { self.view_written_node() } }
+                            </Toolbar>
+                        </nav>
+                        if !model.mode.is_embedded && !is_bare {
+                            <PageHeader
+                                {dispatch}
+                                {place}
+                                is_presenting={model.mode.is_presenting}
+                                way_back={model.way_back()}
+                                share_dialog={model.share_dialog()}
+                                plan={model.route.plan().cloned()}
+                            />
+                            if let Some(writing) = writing { { self.view_writing(writing) } }
+                            if is_lesson {
+                                if model.route.plan().is_none() { { self.view_lesson_tools() } }
+                            } else if has_controls {
+                                <RoomToolbar
+                                    {dispatch}
+                                    scenario_index={model.session.scenario}
+                                    run_title={model.session.title.clone()}
+                                    seed={model.session.seed().to_string()}
+                                    summary={ToolbarSummary::of(snapshot)}
+                                    view={model.stage.view}
+                                    last_room_view={model.stage.room}
+                                    can_compare={model.can_compare()}
+                                    is_inspector_open={writing.is_none().then_some(model.inspector.is_open)}
+                                />
+                            }
                         }
-                        if let Some(at) = model.overlays.menu {
-                            <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
+                        if let Some(address) = model.invitation_address() {
+                            { invitation(&address) }
                         }
-                    </main>
-                } else {
-                    { self.view_place(place) }
-                }
-                // On a phone these stay at the bottom of the screen.
-                <div class="dock">
-                    if is_inspector_open {
-                        <Inspector
-                            {dispatch}
-                            tab={model.inspector.tab}
-                            {snapshot}
-                            strip={&model.strip}
-                            panel={model.inspector.panel.clone()}
-                            selected={model.selection.node}
-                            draft={MessageDraft::from(&model.send_panel.draft)}
-                            title={model.session.title.clone()}
-                            story={model.session.story.clone()}
-                            switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
-                            is_untouched={model.session.history.is_untouched()}
-                            is_held={model.inspector.log.filter.before.is_some()}
-                            filter={model.inspector.log.filter.text.clone()}
-                            is_log_of_selected={model.inspector.log.is_of_selected}
-                            range={model.selection.range}
-                            lit={&model.selection.lit}
-                        />
-                    }
-                    if model.mode.has_transport() && has_controls {
-                        <Transport
-                            {dispatch}
-                            {snapshot}
-                            strip={&model.strip}
-                            {now}
-                            sought={model.session.history.destination()}
-                            {seen}
-                            is_playing={playback.is_playing}
-                            is_running={model.session.is_seeking()}
-                            speed={playback.speed}
-                            keeping={playback.keeping().map(AttrValue::from)}
-                            is_primary={!has_strong_caption && writing.is_none()}
-                        />
-                    }
-                    if is_on_stage {
-                        <StageTools
-                            {dispatch}
-                            summary={ToolbarSummary::of(snapshot)}
-                            shows_more={model.stage.shows_more}
-                        />
-                    }
-                    if model.mode.has_command_bar() && has_controls {
-                        <CommandBar
-                            {dispatch}
-                            text={model.bar.text.clone()}
-                            echo={Echo::from(&model.bar.echo)}
-                            {completions}
-                            is_open={model.bar.is_open}
-                            can_undo={model.strip.can_undo}
-                            previous_run_label={model.strip.before.clone()}
-                            can_redo={model.strip.can_redo}
-                        />
-                    }
-                </div>
-                { self.view_dialog() }
-                { self.view_message() }
-                { picker(ctx) }
-                { live_region(&Rc::clone(&model.texts.spoken).into()) }
-            </div>
-        };
+                        if has_controls || is_lesson {
+                            <main
+                                id="stage"
+                                class="main"
+                                aria-label="Nodes"
+                                tabindex="-1"
+                                onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
+                            >
+                                // Elsewhere the header has it.
+                                if model.mode.is_embedded || is_bare {
+                                    <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
+                                }
+                                if is_lesson {
+                                    { self.view_lesson(&scene) }
+                                } else {
+                                    <div class={classes!("narration", path.map(|_| "on-path"))}>
+                                        if let Some(path) = path {
+                                            <PathCaption
+                                                {dispatch}
+                                                step={path.step}
+                                                typed_title={model.stage.typed_titles.first.clone()}
+                                                {words}
+        {second_line}
+                                                story={story.cloned().unwrap_or(untold)}
+                                            />
+                                        } else {
+                                            { story_caption(dispatch, &words, story.unwrap_or(&untold), second_line.as_ref()) }
+                                        }
+                                    </div>
+                                    if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
+                                    if writing.is_some() { { self.view_written_node() } }
+                                }
+                                if let Some(at) = model.overlays.menu {
+                                    <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
+                                }
+                            </main>
+                        } else {
+                            { self.view_place(place) }
+                        }
+                        // On a phone these stay at the bottom of the screen.
+                        <div class="dock">
+                            if is_inspector_open {
+                                <Inspector
+                                    {dispatch}
+                                    tab={model.inspector.tab}
+                                    {snapshot}
+                                    strip={&model.strip}
+                                    panel={model.inspector.panel.clone()}
+                                    selected={model.selection.node}
+                                    draft={MessageDraft::from(&model.send_panel.draft)}
+                                    title={model.session.title.clone()}
+                                    story={model.session.story.clone()}
+                                    switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
+                                    is_untouched={model.session.history.is_untouched()}
+                                    is_held={model.inspector.log.filter.before.is_some()}
+                                    filter={model.inspector.log.filter.text.clone()}
+                                    is_log_of_selected={model.inspector.log.is_of_selected}
+                                    range={model.selection.range}
+                                    lit={&model.selection.lit}
+                                />
+                            }
+                            if model.mode.has_transport() && has_controls {
+                                <Transport
+                                    {dispatch}
+                                    {snapshot}
+                                    strip={&model.strip}
+                                    {now}
+                                    sought={model.session.history.destination()}
+                                    {seen}
+                                    is_playing={playback.is_playing}
+                                    is_running={model.session.is_seeking()}
+                                    speed={playback.speed}
+                                    keeping={playback.keeping().map(AttrValue::from)}
+                                    is_primary={!has_strong_caption && writing.is_none()}
+                                />
+                            }
+                            if is_on_stage {
+                                <StageTools
+                                    {dispatch}
+                                    summary={ToolbarSummary::of(snapshot)}
+                                    shows_more={model.stage.shows_more}
+                                />
+                            }
+                            if model.mode.has_command_bar() && has_controls {
+                                <CommandBar
+                                    {dispatch}
+                                    text={model.bar.text.clone()}
+                                    echo={Echo::from(&model.bar.echo)}
+                                    {completions}
+                                    is_open={model.bar.is_open}
+                                    can_undo={model.strip.can_undo}
+                                    previous_run_label={model.strip.before.clone()}
+                                    can_redo={model.strip.can_redo}
+                                />
+                            }
+                        </div>
+                        { self.view_dialog() }
+                        { self.view_message() }
+                        { picker(ctx) }
+                        { live_region(&Rc::clone(&model.texts.spoken).into()) }
+                    </div>
+                };
         let page = html! {
             <ContextProvider<RoomContext> context={model.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
         };
@@ -279,11 +272,6 @@ impl App {
 /// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
 fn scene<'a>(model: &'a Model, refusal: &'a AttrValue) -> Scene<'a> {
     let charts = &model.charts;
-    let larger = if model.mode.is_presenting {
-        PROJECTOR
-    } else {
-        1.0
-    };
     Scene {
         snapshot: &model.snapshot,
         moving: &model.animation,
@@ -295,7 +283,7 @@ fn scene<'a>(model: &'a Model, refusal: &'a AttrValue) -> Scene<'a> {
         },
         layout: model.stage.layout,
         density: model.stage.density,
-        text: f64::from(model.appearance.display.text) / 100.0 * larger,
+        text: model.appearance.scale,
         is_presenting: model.mode.is_presenting,
         is_still: model.appearance.is_still,
         is_dark: model.appearance.is_dark,

@@ -7,10 +7,11 @@ use yew::prelude::*;
 use crate::base::time::tenths;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
+use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::{px, segment};
 use crate::display::people::{Colours, initial};
-use crate::display::question::plot::{Plot, Trace};
+use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
 use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
 use crate::display::snapshot::cards::{CardViews, Seems};
@@ -122,29 +123,29 @@ pub(crate) fn RequestButton(
     }
 }
 
-/// The cell that says how a node seems to a failure detector.
+/// Returns how a node seems to a failure detector, in a word or two.
+pub(crate) fn opinion_words(seems: &Seems) -> String {
+    let seconds = seems.suspected_for.filter(|seconds| *seconds > 0);
+    let duration = seconds.map_or(String::new(), |seconds| format!(" {seconds} s"));
+    format!(
+        "{}{duration}{}",
+        seems.is.word(),
+        if seems.is_mistaken { "!" } else { "" }
+    )
+}
+
+/// The cell with those words, after the detector's evidence.
 pub(crate) fn opinion_cell(opinion: Option<&Seems>) -> Html {
-    let Some(Seems {
-        is: liveness,
-        is_mistaken,
-        evidence,
-        suspected_for,
-    }) = opinion
-    else {
+    let Some(seems) = opinion else {
         return html! { <td class="seems" /> };
     };
-    let duration = suspected_for
-        .filter(|seconds| *seconds > 0)
-        .map(|seconds| format!(" {seconds} s"));
     html! {
         <td
-            class={classes!("seems", format!("seems-{}", liveness.word()), is_mistaken.then_some("seems-wrong"))}
-            title={is_mistaken.then_some("That is wrong")}
+            class={classes!("seems", format!("seems-{}", seems.is.word()), seems.is_mistaken.then_some("seems-wrong"))}
+            title={seems.is_mistaken.then_some("That is wrong")}
         >
-            if let Some(evidence) = evidence { <span class="evidence">{ evidence }{ " " }</span> }
-            { liveness.word() }
-            { for duration }
-            if *is_mistaken { { "!" } }
+            if let Some(evidence) = &seems.evidence { <span class="evidence">{ evidence }{ " " }</span> }
+            { opinion_words(seems) }
         </td>
     }
 }
@@ -176,19 +177,27 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
     }
 }
 
-/// Properties of the components that replace or add to their children, depending on the room's question.
 #[derive(PartialEq, Properties)]
 pub(crate) struct ChildrenProps {
     pub children: Html,
 }
 
+/// Properties of the chart of the answers, and of the components that may show it.
+#[derive(PartialEq, Properties)]
+pub(crate) struct ChartProps {
+    /// The factor by which text is scaled.
+    pub text: f64,
+    #[prop_or_default]
+    pub children: Html,
+}
+
 /// The chart of the answers above its children, if the answers are numbers.
 #[component]
-pub(crate) fn WithAnswerChart(props: &ChildrenProps) -> Html {
+pub(crate) fn WithAnswerChart(props: &ChartProps) -> Html {
     let latest_truth = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
     match latest_truth {
         Some(_) => {
-            html! { <div class="matrix-room answers-room"><AnswerChart />{ props.children.clone() }</div> }
+            html! { <div class="matrix-room answers-room"><AnswerChart text={props.text} />{ props.children.clone() }</div> }
         }
         None => props.children.clone(),
     }
@@ -196,9 +205,10 @@ pub(crate) fn WithAnswerChart(props: &ChildrenProps) -> Html {
 
 /// The answers over time, beside the truth. It fills its parent.
 #[component]
-pub(crate) fn AnswerChart() -> Html {
+pub(crate) fn AnswerChart(props: &ChartProps) -> Html {
     let (container, view) = (use_node_ref(), use_question());
-    let size @ (width, height) = use_size(&container);
+    let (width, height) = use_size(&container);
+    let size = (width / props.text, height / props.text);
     let colours = use_context::<Colours>().unwrap_or_default();
     let drawing = view
         .as_ref()
@@ -233,28 +243,30 @@ fn answers_svg(
             </>
         }
     });
-    let trace_line = |trace: &Trace| {
+    let marker = |(trace, (x, y)): (&Trace, At)| {
         let node_initial = answers
             .listed
             .iter()
             .find(|answer| answer.node == trace.node)
             .map(|answer| initial(&answer.name));
-        let ((first_x, first_y), (last_x, last_y)) = (trace.first, trace.last);
+        html! {
+            <g class={classes!("answer-marker", colours.class(trace.node))}>
+                <circle cx={px(x)} cy={px(y)} r={px(MARKER_RADIUS)} />
+                <text x={px(x)} y={px(y + 4.0)} text-anchor="middle">{ for node_initial }</text>
+            </g>
+        }
+    };
+    let trace_line = |trace: &Trace| {
         html! {
             <g class={classes!("answer-trace", colours.class(trace.node))}>
                 <path d={trace.path.clone()} />
-                <circle cx={px(last_x)} cy={px(last_y)} r="4" />
-                if plot.traces.len() <= TRACES_WITH_INITIAL_MAX {
-                    <circle cx={px(first_x)} cy={px(first_y)} r="11" />
-                    <text x={px(first_x)} y={px(first_y + 4.0)} text-anchor="middle">{ for node_initial }</text>
-                }
+                <circle cx={px(trace.last.0)} cy={px(trace.last.1)} r="4" />
             </g>
         }
     };
     html! {
         <svg
-            width={px(width)}
-            height={px(height)}
+            viewBox={view_box((width, height))}
             role="img"
             aria-label={format!("The answers over time. {}", view.caption)}
         >
@@ -262,6 +274,7 @@ fn answers_svg(
             <path class="answer-band" d={plot.band.clone()} />
             { for plot.traces.iter().map(trace_line) }
             <path class="answer-truth" d={plot.truth.path.clone()} />
+            if plot.traces.len() <= TRACES_WITH_INITIAL_MAX { { for plot.traces.iter().zip(plot.markers()).map(marker) } }
             // Above the plot, where no line runs.
             <path class="answer-truth" d={segment((left, 10.0), (left + 20.0, 10.0))} />
             <text class="answer-label" x={px(left + 26.0)} y="14">{ &answers.truth }</text>

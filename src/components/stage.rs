@@ -8,7 +8,7 @@ use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::{AnswerChart, ChildrenProps, WithAnswerChart, use_question};
+use super::question::{AnswerChart, ChartProps, WithAnswerChart, use_question};
 use super::room::cards::Cards;
 use super::room::picture::PlaygroundPicture;
 use super::room::rules::BelowRules;
@@ -186,7 +186,7 @@ impl Scene<'_> {
             <>
                 if view != View::Cards {
                     if view == View::Both {
-                        <AverageChartOrChildren>{ picture }</AverageChartOrChildren>
+                        <AverageChartOrChildren {text}>{ picture }</AverageChartOrChildren>
                     } else {
                         { picture }
                     }
@@ -228,7 +228,7 @@ impl Scene<'_> {
             ..
         } = self.charts;
         html! {
-            <WithAnswerChart>
+            <WithAnswerChart text={self.text}>
                 <CurvesView
                     {dispatch}
                     {curves}
@@ -312,21 +312,20 @@ impl Scene<'_> {
 
 /// Returns the CSS class that divides the width between picture and cards.
 pub(crate) fn crowd_class(node_count: usize) -> Option<&'static str> {
-    /// The most cards that fit beside the picture in its usual width.
-    const FEW_MAX: usize = 6;
-    if node_count > FULL_CARDS_MAX {
-        Some("crowd-large")
-    } else if node_count > WHOLE_TABLES_MAX {
-        Some("crowd-medium")
-    } else {
-        (node_count > FEW_MAX).then_some("crowd-small")
+    match node_count {
+        0..=2 => Some("crowd-two"),
+        3..=4 => Some("crowd-four"),
+        5..=6 => None,
+        7..=WHOLE_TABLES_MAX => Some("crowd-small"),
+        _ if node_count <= FULL_CARDS_MAX => Some("crowd-medium"),
+        _ => Some("crowd-large"),
     }
 }
 
 /// The chart of the guesses if a built-in protocol computes an average, otherwise its children: the picture. That of an exchange has
 /// the chart beside it.
 #[component]
-fn AverageChartOrChildren(props: &ChildrenProps) -> Html {
+fn AverageChartOrChildren(props: &ChartProps) -> Html {
     let needs_picture = use_context::<RoomContext>()
         .is_some_and(|room| room.exchange.is_some() || room.allowed_actions.is_some());
     match use_question()
@@ -334,7 +333,7 @@ fn AverageChartOrChildren(props: &ChildrenProps) -> Html {
         .map(|view| view.question)
     {
         Some(Question::Average) if !needs_picture => {
-            html! { <div class="picture-room"><AnswerChart /></div> }
+            html! { <div class="picture-room"><AnswerChart text={props.text} /></div> }
         }
         _ => props.children.clone(),
     }

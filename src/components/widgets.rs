@@ -4,6 +4,7 @@ pub(crate) mod controls;
 pub(crate) mod copy;
 pub(crate) mod dialogs;
 pub(crate) mod disclosure;
+pub(crate) mod fitted;
 pub(crate) mod floating;
 pub(crate) mod handlers;
 pub(crate) mod help;

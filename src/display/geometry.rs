@@ -17,6 +17,7 @@ mod cards;
 mod names;
 pub(crate) mod pane;
 mod seating;
+pub(crate) mod table;
 mod viewport;
 
 /// A position in a picture, in CSS pixels.
@@ -330,7 +331,6 @@ pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
 
 #[cfg(test)]
 mod tests {
-    use super::cards::full_columns;
     use super::*;
 
     #[test]
@@ -359,15 +359,6 @@ mod tests {
         assert_eq!(density(24, 900.0, 472.0, 1.75), Density::Full);
         assert_eq!(density(70, 1_256.0, 600.0, 1.0), Density::Tile);
         assert_eq!(density(70, 1_256.0, 600.0, 1.75), Density::Cell);
-    }
-
-    #[test]
-    fn full_cards_fill_their_rows_evenly() {
-        let columns = |width| [0, 1, 4, 5, 12].map(|count| full_columns(count, width));
-        assert_eq!(columns(366.0), [1, 1, 1, 1, 1]);
-        assert_eq!(columns(500.0), [1, 1, 1, 1, 1]);
-        assert_eq!(columns(850.0), [2, 2, 2, 3, 3]);
-        assert_eq!(columns(1_260.0), [3, 3, 4, 3, 4]);
     }
 
     #[test]

@@ -119,7 +119,7 @@ pub(crate) fn proper_names<'a>(
 }
 
 /// The most letters of a name in the picture.
-pub(crate) const NAME_CHARS_MAX: usize = 11;
+pub(crate) const NAME_CHARS_MAX: usize = 12;
 
 /// Returns the width of a name in the picture with the space around it, in CSS pixels at the default text size.
 pub(crate) fn name_width(name: &str) -> f64 {

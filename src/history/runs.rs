@@ -243,6 +243,11 @@ impl Run {
         }
     }
 
+    /// Returns whether the command at an index is on the scenario's timetable.
+    pub(crate) fn is_by_scenario(&self, index: usize) -> bool {
+        self.live.is_by_file(index)
+    }
+
     /// Returns whether it was opened from a link or a file, and not brought back for its user.
     pub(crate) fn is_foreign(&self) -> bool {
         self.recorded_end().is_some() && !self.is_own

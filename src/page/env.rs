@@ -62,6 +62,8 @@ pub(crate) struct Device {
     pub prefers_dark: bool,
     pub prefers_stillness: bool,
     pub is_in_frame: bool,
+    /// The width and height of the window, in CSS pixels.
+    pub window: (f64, f64),
 }
 
 /// Something that the app does in the browser, after the model has taken an event.

@@ -335,7 +335,8 @@ impl Model {
 
     /// Returns whether the playground is presented, with only what a class has to see. Plans and frames keep their own controls.
     pub(crate) fn is_on_stage(&self) -> bool {
-        self.mode.is_presenting && !self.mode.is_embedded && self.route == Place::Playground.into()
+        let has_room = self.route == Place::Playground.into() || self.route.showcase().is_some();
+        self.mode.is_presenting && !self.mode.is_embedded && has_room
     }
 }
 

@@ -12,6 +12,7 @@ use crate::components::widgets::handlers::{consume_event, send_on_first_click, s
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::{is_within, move_focus};
 use crate::components::widgets::sentence::{SentenceContext, sentence};
+use crate::display::geometry::Area;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::things::menu::Menu;
@@ -51,6 +52,9 @@ pub(crate) struct ActionPanelProps {
     #[prop_or_default]
     pub root: NodeRef,
     pub anchor: Anchor,
+    /// The people who should stay in sight.
+    #[prop_or_default]
+    pub clear_of: Vec<Area>,
     pub takes_focus: bool,
     #[prop_or_default]
     pub does_time_wait: bool,
@@ -66,7 +70,7 @@ pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
     let node = |id| room.as_ref()?.0.node(id);
 
     let content = use_state_eq(|| Content::Frequent);
-    use_placement(root, &props.picture, props.anchor);
+    use_placement(root, &props.picture, props.anchor, props.clear_of.clone());
     use_effect_with(
         (root.clone(), props.takes_focus, (*content).clone()),
         |(root, takes_focus, content)| {

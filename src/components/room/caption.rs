@@ -1,8 +1,9 @@
-//! The caption below the picture: the state of the room, and buttons for the next step.
+//! The caption above the room: the state of the room, and buttons for the next step.
 
 use yew::prelude::*;
 
 use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::fitted::Fitted;
 use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
@@ -11,6 +12,15 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
+
+/// What a caption says below its story.
+#[derive(Clone, PartialEq)]
+pub(crate) enum SecondLine {
+    /// What the room is about. A long story takes its place.
+    Premise(String),
+    /// The label of the button that opens a visitor's stored run.
+    WelcomeBack(String),
+}
 
 /// The caption. `offer` is the label and the command of a thing to try. A notice adds its text, and its buttons take the offer's place.
 pub fn caption(
@@ -39,11 +49,17 @@ pub fn caption(
             offer,
             ..Story::default()
         },
+        None,
     )
 }
 
 /// The [`caption`] with a story's aside and its one thing to try.
-pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story: &Story) -> Html {
+pub(crate) fn story_caption(
+    dispatch: &Callback<Action>,
+    content: &Words,
+    story: &Story,
+    second_line: Option<&SecondLine>,
+) -> Html {
     let class = if story.is_trouble {
         "task primary"
     } else {
@@ -55,7 +71,7 @@ pub(crate) fn story_caption(dispatch: &Callback<Action>, content: &Words, story:
             { for other_offer_button(dispatch, story) }
         </>
     };
-    caption_with(dispatch, content, story, next_steps)
+    caption_with(dispatch, content, story, second_line, next_steps)
 }
 
 pub(super) fn other_offer_button(dispatch: &Callback<Action>, story: &Story) -> Option<Html> {
@@ -87,47 +103,55 @@ pub(super) fn offer_button(
     )
 }
 
-/// The words of a caption above its buttons. A story with a lead takes the place of the text; its lead is bold.
+/// The words of a caption before its buttons. A story with a lead takes the place of the text; its lead is bold.
 pub(super) fn caption_with(
     dispatch: &Callback<Action>,
     content: &Words,
     story: &Story,
+    second_line: Option<&SecondLine>,
     next_steps: Html,
 ) -> Html {
     let (lead, rest) = story.in_caption(content);
+    let (aside, is_optional) = match second_line {
+        Some(SecondLine::Premise(premise)) if story.aside.is_empty() || story.aside == *premise => {
+            (premise, true)
+        }
+        _ => (&story.aside, false),
+    };
 
     html! {
         <div class="caption">
-            <div class="caption-text">
+            <Fitted class="caption-text">
                 <p>
                     if !lead.is_empty() { <strong>{ sentence(&bind_units_to_numbers(&lead)) }</strong> }
                     { sentence(&bind_units_to_numbers(&rest)) }
                 </p>
-                if !story.aside.is_empty() {
-                    <div class="caption-aside">{ sentence(&bind_units_to_numbers(&story.aside)) }</div>
+                if !aside.is_empty() {
+                    <div class={classes!("caption-aside", is_optional.then_some("optional"))}>{ sentence(&bind_units_to_numbers(aside)) }</div>
                 }
-                if !content.notes.is_empty() {
-                    <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
-                }
-            </div>
+                if let Some(SecondLine::WelcomeBack(label)) = second_line { { welcome_back(dispatch, label) } }
+            </Fitted>
             <Toolbar class="caption-buttons" label="What to do next">
                 { for action_buttons(dispatch, content) }
                 { next_steps }
             </Toolbar>
+            if !content.notes.is_empty() {
+                <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
+            }
         </div>
     }
 }
 
 /// The line that offers a visitor their stored run.
-pub(crate) fn welcome_back(dispatch: &Callback<Action>, label: &str) -> Html {
+fn welcome_back(dispatch: &Callback<Action>, label: &str) -> Html {
     html! {
-        <p class="greeting">
+        <div class="greeting">
             { "Welcome back. " }
             <button type="button" class="inline" onclick={send_on_click(dispatch, Action::OpenKept)}>
                 { label.to_owned() }
                 { icon(lucide::ARROW_RIGHT) }
             </button>
-        </p>
+        </div>
     }
 }
 

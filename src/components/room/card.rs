@@ -129,6 +129,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         side.filter(|_| is_small).map(side_class),
         props.has_full_card.then_some("open"),
         (!props.lines.has_headings).then_some("no-headings"),
+        (!props.lines.has_peers).then_some("no-peers"),
         props.shade.class(),
     );
     // A field keeps the browser's menu, with Paste.
@@ -271,8 +272,8 @@ fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> 
             <>
                 { avatar(node) }
                 <span class="name" translate="no">{ &*node.name }</span>
-                <span class="port" translate="no">{ format!(":{}", node.port) }</span>
                 { for side_tag }
+                <span class="port" translate="no">{ format!(":{}", node.port) }</span>
             </>
         },
     }

@@ -9,12 +9,14 @@ use yew::prelude::*;
 use super::card::{CardProps, RoomCard};
 use super::node_form::NodeForm;
 use crate::base::english::grouped;
+use crate::base::names::PEOPLE;
 use crate::base::time::SimTime;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::is_within;
 use crate::components::widgets::size::use_size;
 use crate::display::geometry::pane::{CardLines, CardNeeds, Pane, Sizes};
+use crate::display::geometry::table::TableNeeds;
 use crate::display::geometry::{Density, FULL_CARDS_MAX, GAP, columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
@@ -50,11 +52,11 @@ pub struct CardsProps {
 /// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
 const CARDS_MAX: usize = 300;
 
-/// The padding of the pane above and below its cards, together, in CSS pixels.
+/// The padding of the pane on two sides of its cards, together, in CSS pixels.
 const PANE_PADDING_PX: f64 = 6.0;
 
 /// The smallest cell that has room for the form for a new node, in CSS pixels at the default text size.
-const FORM_PX: (f64, f64) = (200.0, 236.0);
+const FORM_PX: (f64, f64) = (200.0, 220.0);
 
 /// The data from which the cards of a room are built.
 struct CardBuilder<'a> {
@@ -93,12 +95,13 @@ pub fn Cards(props: &CardsProps) -> Html {
     } else {
         Sizes::DESK
     };
-    let (unscaled_width, unscaled_height) = (width / props.text, height / props.text);
+    let (unscaled_width, unscaled_height) =
+        ((width - PANE_PADDING_PX) / props.text, height / props.text);
     let context = use_context::<RoomContext>().unwrap_or_default();
     let has_tiles =
         props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || context.shows_rules);
     let card_contents = use_context::<CardViews>().unwrap_or_default();
-    let needs = needs_of(nodes.len(), &card_contents);
+    let needs = needs_of(&props.snapshot, &card_contents);
     let tile_layout =
         has_tiles.then(|| Pane::of(nodes.len(), unscaled_width, unscaled_height, sizes, needs));
     let top_row = use_state_eq(|| 0);
@@ -128,7 +131,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     );
     let columns = match density {
         Density::Full => grid.columns,
-        Density::Tile => sizes.tile_columns(unscaled_width),
+        Density::Tile => sizes.tile_columns(unscaled_width, needs),
         Density::Compact | Density::Cell => columns(unscaled_width / sizes.card_scale, density),
     };
 
@@ -144,7 +147,12 @@ pub fn Cards(props: &CardsProps) -> Html {
             .max(least_height);
         (tile_layout.card_columns, height)
     });
-    let card_width = unscaled_width / card_columns as f64 - gap;
+    let card_width = (unscaled_width + gap) / card_columns as f64 - gap;
+    let zoom = if density == Density::Full {
+        grid.zoom
+    } else {
+        1.0
+    };
     let builder = CardBuilder {
         props,
         card_contents,
@@ -152,7 +160,7 @@ pub fn Cards(props: &CardsProps) -> Html {
         colour_indexes: colours(nodes.iter().map(|node| node.port)),
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
-        lines: sizes.lines(card_width, card_height, needs),
+        lines: sizes.lines(card_width / zoom, card_height / zoom, needs),
         does_form_fit: card_width >= FORM_PX.0 && card_height >= FORM_PX.1,
     };
     let tile_row_height = sizes.tile_height * props.text;
@@ -189,7 +197,7 @@ pub fn Cards(props: &CardsProps) -> Html {
             format!("--rumor: var(--person-{colour}); ")
         });
     let style = format!(
-        "{followed_colour_style}--card-height: {:.2}px; --least-card-height: {:.2}px; --rows: {}; --tile-rows: {}",
+        "{followed_colour_style}--zoom: {zoom}; --card-height: {:.2}px; --least-card-height: {:.2}px; --rows: {}; --tile-rows: {}",
         grid.height * props.text - 0.01,
         least_height * props.text,
         builder.lines.table,
@@ -210,7 +218,8 @@ pub fn Cards(props: &CardsProps) -> Html {
 }
 
 /// Returns what the full cards of a room need space for.
-fn needs_of(node_count: usize, cards: &CardViews) -> CardNeeds {
+fn needs_of(snapshot: &Snapshot, cards: &CardViews) -> CardNeeds {
+    let node_count = snapshot.nodes.len();
     let longest = |length: fn(&CardView) -> usize| {
         cards
             .contents()
@@ -225,7 +234,12 @@ fn needs_of(node_count: usize, cards: &CardViews) -> CardNeeds {
     } else {
         0
     };
-    CardNeeds::of(node_count, rows, longest(CardView::extra_lines))
+
+    // So many have every built-in name.
+    let nodes = snapshot.nodes.iter().take(PEOPLE.len());
+    let nodes = nodes.map(|node| (&*node.name, node.port, &*node.favourite));
+    let table = TableNeeds::of(nodes, cards.contents().any(|content| content.keeps_watch));
+    CardNeeds::of(node_count, rows, longest(CardView::extra_lines), table)
 }
 
 impl CardBuilder<'_> {
@@ -259,7 +273,7 @@ impl CardBuilder<'_> {
             Some(Action::Walk(offset))
         });
         let has_form = density == Density::Full
-            && !count.is_multiple_of(columns)
+            && (count == 1 || !count.is_multiple_of(columns))
             && self.does_form_fit
             && self.context.is_interactive;
         html! {

@@ -41,7 +41,7 @@ pub(crate) struct MessagePanelProps {
 #[component]
 pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
     let (root, dispatch, view) = (use_node_ref(), &props.dispatch, &*props.view);
-    use_placement(&root, &NodeRef::default(), props.anchor);
+    use_placement(&root, &NodeRef::default(), props.anchor, Vec::new());
     use_dismiss(&root, true, dispatch.reform(|()| Action::Catch(None)));
     use_focus_return(&root);
     use_effect_with((root.clone(), props.anchor), |(root, _)| {

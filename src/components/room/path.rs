@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::caption::{caption_with, offer_button, other_offer_button};
+use super::caption::{SecondLine, caption_with, offer_button, other_offer_button};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{
     field_value, send_on_first_click, send_on_submit, target_value,
@@ -16,18 +16,8 @@ use crate::page::notices::Words;
 use crate::page::story::Story;
 use crate::page::story::path::{EXAMPLE_TITLE, Step, action};
 
-pub(crate) fn headline() -> Html {
-    html! {
-        <div class="headline">
-            <p class="narrow-only" translate="no" aria-hidden="true">{ "Watercooler" }</p>
-            <h2>{ "Nobody is in charge. Everyone finds out." }</h2>
-            <p>
-                { "These computers tell their neighbours their favourite books. That is a gossip protocol." }
-                <span class="off-narrow">{ " Each card shows what one of them believes." }</span>
-            </p>
-        </div>
-    }
-}
+const HEADLINE: &str = "Nobody is in charge. Everyone finds out.";
+const EXPLANATION: &str = "Computers tell their neighbours their favourite books: a gossip protocol. Each card shows what one believes.";
 
 /// The steps, as buttons that begin them.
 pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step, can_close: bool) -> Html {
@@ -71,6 +61,7 @@ pub(crate) struct PathCaptionProps {
     pub step: Step,
     pub words: Words,
     pub story: Story,
+    pub second_line: Option<SecondLine>,
     /// The text that the field had when it was last seen.
     pub typed_title: String,
 }
@@ -120,18 +111,34 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         })
     };
 
+    // Until the visitor does something, the request stands beside its field, and the headline has the caption.
+    let headline = Story {
+        lead: HEADLINE.to_owned(),
+        ..Story::default()
+    };
+    let (story, request) = if question.is_some() && props.story.is_attempt {
+        (&headline, props.story.lead.as_str())
+    } else {
+        (&props.story, "Your favourite book")
+    };
+    let explanation = SecondLine::Premise(EXPLANATION.to_owned());
+    let second_line = match &props.second_line {
+        Some(welcome @ SecondLine::WelcomeBack(_)) => Some(welcome),
+        _ => (props.step == Step::Spread).then_some(&explanation),
+    };
+
     html! {
         <>
+            // A phone's header has no room for the name.
+            <p class="site-name narrow-only" translate="no" aria-hidden="true">{ "Watercooler" }</p>
             { path_steps(dispatch, props.step, true) }
-            { caption_with(dispatch, &props.words, &props.story, next_steps) }
+            { caption_with(dispatch, &props.words, story, second_line, next_steps) }
             <form class="path-field" hidden={question.is_none()} {onsubmit}>
-                // Otherwise the sentence above is about the field.
-                if !props.story.is_attempt { <label for="path-title">{ "Your favourite book" }</label> }
+                <label for="path-title">{ sentence(request) }</label>
                 <input
                     ref={input}
                     {oninput}
                     id="path-title"
-                    aria-label="Your favourite book"
                     placeholder={EXAMPLE_TITLE}
                     autocomplete="off"
                     spellcheck="false"

@@ -63,18 +63,18 @@ pub struct PictureProps {
     pub side: Option<Side>,
 }
 
-/// The height of the legend's row, in CSS pixels at the default text size.
-const LEGEND_ROW_PX: f64 = 16.0;
-/// The smallest picture whose legend needs only one row, in CSS pixels at the default text size.
-const WIDTH_FOR_ONE_ROW_PX: f64 = 320.0;
-/// The height of the row above the picture if it has the tools too.
-const TOOLS_ROW_PX: f64 = 32.0;
-/// The same with the menu of what is followed, whose border must not touch a name.
-const MENU_ROW_PX: f64 = 38.0;
+/// The height of a line of the legend or of the invitation to click, in CSS pixels at the default text size.
+const LINE_PX: f64 = 16.0;
+/// The smallest picture whose legend needs only one line, in CSS pixels at the default text size.
+const WIDTH_FOR_ONE_LINE_PX: f64 = 320.0;
+/// The smallest whose legend needs only two, between the menus.
+const WIDTH_FOR_TWO_LINES_PX: f64 = 480.0;
+/// The most that a board is higher than wide. A ring would lose its shape.
+const TALLEST: f64 = 1.4;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
-const INSET_PX: (f64, f64) = (320.0, 176.0);
+const INSET_PX: (f64, f64) = (280.0, 176.0);
 /// The smallest space that has tools, in CSS pixels.
-const WIDTH_FOR_TOOLS_PX: f64 = 300.0;
+const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
 const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;
 
 /// The picture, as large as the space allows.
@@ -115,37 +115,31 @@ pub(crate) fn PictureFrame(
     let has_follow_menu = has_tools
         && room_context.is_interactive
         && (followed_news.is_some() || has_choice && room_context.has_books || exchange.is_some());
-    let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_ROW_PX * props.text;
-    let legend_px = LEGEND_ROW_PX
-        * if is_narrow && followed_news.is_some() {
-            2.0
-        } else {
-            1.0
-        };
-    let top_row_px = match (has_tools, has_follow_menu) {
-        (false, _) => legend_px,
-        (true, false) => TOOLS_ROW_PX,
-        (true, true) => MENU_ROW_PX,
-    };
-    let top_row_px = (top_row_px * props.text).ceil();
-    // The menu takes the legend's place, so the legend moves below the picture.
-    let bottom_row_px = if has_follow_menu {
-        (legend_px * props.text).ceil()
+    // Neither row depends on what is followed, so the board keeps its size.
+    let line_px = (LINE_PX * props.text).ceil();
+    let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_LINE_PX * props.text;
+    let has_hint =
+        has_tools && room_context.is_interactive && room_context.allowed_actions.is_none();
+    let top_row_px = if has_hint { line_px } else { 0.0 };
+    let bottom_row_px = if has_hint && width < WIDTH_FOR_TWO_LINES_PX * props.text {
+        (2.5 * line_px).ceil()
+    } else if has_tools || is_narrow {
+        2.0 * line_px
     } else {
-        0.0
+        line_px
     };
     // An inset stands beside the picture, or below it where that leaves the picture more space.
     let inset = exchange.and_then(|exchange| exchange.inset.as_ref());
     let (inset_width, inset_height) = (INSET_PX.0 * props.text, INSET_PX.1 * props.text);
     let (beside_px, below_px) = match inset {
         Some(_) if width >= 2.0 * inset_width => (inset_width, 0.0),
-        Some(_) if height >= 2.4 * inset_height => (0.0, inset_height),
+        Some(_) if height >= 2.2 * inset_height => (0.0, inset_height),
         _ => (0.0, 0.0),
     };
     let size @ (board_width, board_height) = (
         (width - beside_px).floor(),
         (height - top_row_px - bottom_row_px - below_px)
-            .max(0.0)
+            .clamp(0.0, TALLEST * width)
             .floor(),
     );
     let followed_colour_style = room_context.news_colour().map_or(String::new(), |colour| {
@@ -160,8 +154,6 @@ pub(crate) fn PictureFrame(
     );
     let class = classes!(
         "picture-room",
-        has_tools.then_some("with-tools"),
-        has_follow_menu.then_some("with-menu"),
         inset.map(|_| "with-inset"),
         (exchange.is_some() || room_context.standing.is_some()).then_some("without-books")
     );
@@ -181,7 +173,7 @@ pub(crate) fn PictureFrame(
                 />
             }
             if let Some(inset) = inset.filter(|_| beside_px + below_px > 0.0) {
-                <div class={classes!("inset", (below_px > 0.0).then_some("below"))}>{ inset::view(inset) }</div>
+                <div class={classes!("inset", (below_px > 0.0).then_some("below"))}>{ inset::view(inset, props.text) }</div>
             }
         </div>
     }

@@ -104,9 +104,6 @@ pub(crate) struct RoomToolbarProps {
     pub(crate) is_inspector_open: Option<bool>,
 }
 
-/// The most letters of a button's value, such as the protocol, that leave room for its label.
-const SHORT_VALUE_CHARS_MAX: usize = 9;
-
 const NAME_A_NODE: &str = "Add a node with a name, a port or a book";
 
 fn command(line: &str) -> Action {
@@ -201,9 +198,8 @@ impl RoomButton {
 #[component]
 pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
     let (dispatch, summary) = (&props.dispatch, &props.summary);
-    // With Compare there are six buttons for views, and the style sheet hides labels to make room for them.
     html! {
-        <section class={classes!("room-tools", props.can_compare.then_some("six"))} aria-label="The room">
+        <section class="room-tools" aria-label="The room">
             <Toolbar class="run-tools" label="Run">
                 <ScenarioMenu
                     {dispatch}
@@ -299,11 +295,7 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
 
 /// The content of a button that shows a choice, such as the protocol.
 fn labelled_value(label: &'static str, value: &str) -> Html {
-    let class = classes!(
-        "chosen",
-        (value.chars().count() > SHORT_VALUE_CHARS_MAX).then_some("long")
-    );
-    html! { <><span class="kind">{ label }</span>{ " " }<span {class}>{ value.to_owned() }</span></> }
+    html! { <span class="labelled"><span class="kind">{ label }</span>{ " " }<span class="chosen">{ value.to_owned() }</span></span> }
 }
 
 /// The content of the Network menu.

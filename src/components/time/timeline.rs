@@ -19,8 +19,8 @@ use crate::page::action::{Action, TimeAction};
 const SCRUBBER_STEPS: u64 = 1_000;
 /// The width and height of the square in which [`curve`] draws.
 const CURVE_SIZE: u32 = 1_000;
-/// The width of a marker, the button for the events at one point of the strip, in CSS pixels: a touch target.
-const MARKER_WIDTH_PX: f64 = 26.0;
+/// The gap between two markers, in CSS pixels. Each is the button for the events at one point, and as wide as the strip is high.
+const MARKER_GAP_PX: f64 = 2.0;
 
 /// Properties of [`Timeline`].
 #[derive(PartialEq, Properties)]
@@ -110,8 +110,8 @@ struct MarkerStripProps {
 fn MarkerStrip(props: &MarkerStripProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
     let container = use_node_ref();
-    let (width, _) = use_size(&container);
-    let marker_count_max = (width / MARKER_WIDTH_PX).max(1.0) as usize;
+    let (width, height) = use_size(&container);
+    let marker_count_max = (width / (height + MARKER_GAP_PX)).max(1.0) as usize;
     let markers = use_memo(
         (Rc::clone(strip), marker_count_max),
         |(strip, marker_count_max)| stops(&strip.marks, strip.goes_to, *marker_count_max),

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::display::geometry::{Size, Spot, px};
+use crate::display::geometry::{Area, Size, Spot, px};
 use crate::page::things::reach::{Anchor, within_window};
 
 /// While `is_open`, calls `on_dismiss` for a press outside of `root`, and for Escape anywhere.
@@ -42,13 +42,16 @@ pub(crate) fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()
     });
 }
 
-/// Keeps a panel beside its anchor, also while the page scrolls. The anchor is relative to `origin`, or else to the window.
+/// Keeps a panel beside its anchor and clear of some people, also while the page scrolls. Both are relative to `origin`, or else to
+/// the window.
 #[hook]
-pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor) {
+pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor, people: Vec<Area>) {
     let (panel, origin) = (panel.clone(), origin.clone());
     let first_size = use_memo(anchor, |_| OnceCell::new());
+    // A new neighbour must not move the panel under the pointer.
+    let people = use_memo(anchor, |_| people);
     use_effect(move || {
-        place(&panel, &origin, anchor, &first_size);
+        place(&panel, &origin, anchor, &people, &first_size);
 
         let listeners = ["scroll", "resize"].map(|name| {
             let (panel, origin, options) = (
@@ -56,13 +59,17 @@ pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor) {
                 origin.clone(),
                 EventListenerOptions::run_in_capture_phase(),
             );
-            let (window, first_size) = (web_sys::window()?, Rc::clone(&first_size));
+            let (window, people, first_size) = (
+                web_sys::window()?,
+                Rc::clone(&people),
+                Rc::clone(&first_size),
+            );
             Some(EventListener::new_with_options(
                 &window,
                 name,
                 options,
                 move |_| {
-                    place(&panel, &origin, anchor, &first_size);
+                    place(&panel, &origin, anchor, &people, &first_size);
                 },
             ))
         });
@@ -75,6 +82,7 @@ fn place(
     panel: &NodeRef,
     origin: &NodeRef,
     anchor: Anchor,
+    people: &[Area],
     first_size: &OnceCell<Size>,
 ) -> Option<()> {
     let panel = panel.cast::<Element>()?;
@@ -91,7 +99,14 @@ fn place(
 
     let at = Spot::at(left + anchor.at.x, top + anchor.at.y);
     let size = (unmoved.width(), unmoved.height());
-    let corner = Anchor { at, ..anchor }.place(*first_size.get_or_init(|| size), window);
+    let in_window = |area: &Area| Area {
+        left: left + area.left,
+        top: top + area.top,
+        ..*area
+    };
+    let people: Vec<Area> = people.iter().map(in_window).collect();
+    let corner =
+        Anchor { at, ..anchor }.place_clear_of(&people, *first_size.get_or_init(|| size), window);
     let corner = within_window(corner, size, window);
     let style = format!(
         "left: {}px; top: {}px",

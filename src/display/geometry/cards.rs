@@ -58,21 +58,11 @@ pub(crate) const FULL_CARDS_MAX: usize = 24;
 /// The most nodes whose cards have whole tables.
 pub(crate) const WHOLE_TABLES_MAX: usize = 12;
 
-/// The width above which a full card would only gain empty space, in CSS pixels.
-const WIDEST: f64 = 480.0;
-
 /// Returns the number of columns that fit.
 #[must_use]
 pub fn columns(width: f64, density: Density) -> usize {
     let (card, _) = density.size();
     (((width + GAP) / (card + GAP)) as usize).max(1)
-}
-
-/// Returns the number of columns for `count` full cards: as few as need no further row, so that the cards are wide and the rows even.
-pub(crate) fn full_columns(count: usize, width: f64) -> usize {
-    let most = columns(width, Density::Full);
-    let even = count.div_ceil(count.div_ceil(most).max(1));
-    even.max((width / WIDEST).ceil() as usize).clamp(1, most)
 }
 
 /// Returns the size of `count` cards, at the given text size (1 is the default). Up to 24 nodes get full cards and up to 60 get tiles,

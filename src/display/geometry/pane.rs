@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use super::cards::{Density, GAP, WHOLE_TABLES_MAX, columns, full_columns};
+use super::cards::{Density, GAP, WHOLE_TABLES_MAX};
+use super::table::{TableColumns, TableNeeds};
 use crate::message::NodeId;
 
 /// The least sizes of the parts, each with the gap to the next, in CSS pixels at the default text size. `cards.css` has the same.
@@ -10,10 +11,11 @@ use crate::message::NodeId;
 pub(crate) struct Sizes {
     /// The width of a full card, relative to the usual one.
     pub card_scale: f64,
-    /// The width of the narrowest full card, which a room takes only to show more whole tables at once.
-    narrow_card: f64,
-    /// The same where cards give up rows of their tables, so that all are in sight; `None` if they scroll instead.
-    tight_card: Option<f64>,
+    /// Cards give up rows of their tables, so that all are in sight. Otherwise they scroll.
+    shows_all_cards: bool,
+    /// The size of the letters in a table, and on a tile.
+    table_font: f64,
+    tile_font: f64,
     /// The height of a full card above tiles.
     card_height: f64,
     /// The height of a full card's name, line of peers, borders and margins.
@@ -26,11 +28,12 @@ pub(crate) struct Sizes {
     letter: f64,
     /// The width of the narrowest card with column headings.
     headed_card: f64,
-    tile_width: f64,
+    /// The width of a tile beside its name.
+    tile_frame: f64,
     pub tile_height: f64,
 }
 
-/// The lines of a card's log before columns are added, and the fewest before the cards scroll.
+/// The usual lines of a card's log, and the fewest before the cards scroll.
 const LOG_LINES_USUAL: usize = 4;
 const LOG_LINES_MIN: usize = 3;
 /// The rows that all cards of a larger room show below their own.
@@ -45,6 +48,15 @@ const TOLERANCE: f64 = 0.1;
 const FOOTER: f64 = 18.0;
 /// The padding of a card's lines, on both sides together.
 const CARD_EDGES: f64 = 22.0;
+/// The width of a card that has room for every column. A wider one gets larger letters.
+const ROOMY_CARD: f64 = 290.0;
+/// The smallest and the largest letters on a card, relative to the page's.
+const ZOOM: (f64, f64) = (0.75, 1.5);
+
+/// Rounds a scale down to a sixteenth, which is a pixel of the root font.
+pub(crate) fn stepped(scale: f64) -> f64 {
+    (scale * 16.0).floor() / 16.0
+}
 
 /// The content that the full cards of a room need space for.
 #[derive(Clone, Copy, Debug)]
@@ -53,11 +65,17 @@ pub(crate) struct CardNeeds {
     /// The lines that the protocols add.
     extra_lines: usize,
     is_whole: bool,
+    table: TableNeeds,
 }
 
 impl CardNeeds {
     /// Returns the needs of a room whose longest table has so many rows; 0 if its cards have no tables.
-    pub(crate) fn of(nodes: usize, longest_table: usize, extra_lines: usize) -> Self {
+    pub(crate) fn of(
+        nodes: usize,
+        longest_table: usize,
+        extra_lines: usize,
+        table: TableNeeds,
+    ) -> Self {
         let is_whole = nodes <= WHOLE_TABLES_MAX;
         // A node's own row, the shared ones, and the line that counts the others.
         let most = if is_whole {
@@ -69,16 +87,19 @@ impl CardNeeds {
             table_lines: longest_table.min(most),
             extra_lines,
             is_whole,
+            table,
         }
     }
 }
 
 /// What a full card has room for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct CardLines {
     /// The lines of its table, without the headings.
     pub table: usize,
+    pub columns: TableColumns,
     pub has_headings: bool,
+    pub has_peers: bool,
     /// The most lines of log that can be seen at once.
     pub log: usize,
     /// The letters in its line of peers.
@@ -89,7 +110,9 @@ impl CardLines {
     /// For a card whose size is not known.
     pub(crate) const ALL: Self = Self {
         table: usize::MAX,
+        columns: TableColumns::ALL,
         has_headings: true,
+        has_peers: true,
         log: usize::MAX,
         letters: usize::MAX,
     };
@@ -103,34 +126,38 @@ pub(crate) struct Grid {
     pub scrolls: bool,
     /// The height of each card.
     pub height: f64,
+    /// The size of all that is on a card, relative to the rest of the page.
+    pub zoom: f64,
 }
 
 impl Sizes {
     pub(crate) const DESK: Self = Self {
         card_scale: 1.0,
-        narrow_card: 212.0,
-        tight_card: None,
+        shows_all_cards: false,
+        table_font: 13.0,
+        tile_font: 12.0,
         card_height: 272.0 + GAP,
         card_frame: 55.0,
         table_row: 19.0,
         line: 17.0,
         letter: 6.8,
         headed_card: 0.0,
-        tile_width: 92.0,
+        tile_frame: 34.0,
         tile_height: 28.0,
     };
     /// Cards are tight, and tiles are flat: nobody scrolls there.
     pub(crate) const PROJECTOR: Self = Self {
         card_scale: 0.8,
-        narrow_card: 204.0,
-        tight_card: Some(164.0),
+        shows_all_cards: true,
+        table_font: 14.0,
+        tile_font: 13.0,
         card_height: 186.0 + GAP,
         card_frame: 43.0,
         table_row: 15.5,
         line: 15.5,
         letter: 7.7,
         headed_card: 225.0,
-        tile_width: 86.0,
+        tile_frame: 24.0,
         tile_height: 22.0,
     };
 
@@ -146,8 +173,8 @@ impl Sizes {
         self.height_with(LOG_LINES_USUAL, needs) + self.table_row
     }
 
-    /// Arranges `count` full cards in a pane. To keep whole tables in sight it adds columns, then shortens the log, and then scrolls.
-    /// On a projector a small room rather shortens its tables. `gap` is the space between the cards.
+    /// Arranges `count` full cards in a pane. Spare room goes into larger letters. Without any, the log gets shorter, and then the cards
+    /// scroll; on a projector a small room rather shortens its tables. `gap` is the space between the cards.
     pub(crate) fn grid(
         self,
         count: usize,
@@ -155,46 +182,49 @@ impl Sizes {
         gap: f64,
         needs: CardNeeds,
     ) -> Grid {
-        let fewest = full_columns(count, width / self.card_scale);
-        let narrow = ((width + gap) / (self.narrow_card + gap)) as usize;
-        let most = if needs.is_whole {
-            narrow.max(fewest)
-        } else {
-            fewest
-        };
+        let share = |length: f64, parts: usize| (length + gap) / parts as f64 - gap;
+        let narrowest = self.narrowest_card(needs);
+        let most = self.columns(width, gap, needs);
 
-        let share = |height: f64, rows: usize| (height + gap) / rows.max(1) as f64 - gap;
-        let (usual, least) = (
-            self.usual_height(needs),
-            self.height_with(LOG_LINES_MIN, needs),
-        );
-        for wanted in [usual, least] {
-            let fits = |columns: &usize| share(height, count.div_ceil(*columns)) >= wanted;
-            if let Some(columns) = (fewest..=most).find(fits) {
-                let height = share(height, count.div_ceil(columns));
-                return Grid {
-                    columns,
-                    scrolls: false,
-                    height,
-                };
-            }
-        }
-
-        if let Some(tight_card) = self.tight_card.filter(|_| needs.is_whole && fewest > 1) {
-            let most = ((width + gap) / (tight_card + gap)) as usize;
-            let grids = (fewest..=most).map(|columns| Grid {
+        // A single card leaves a place for the form.
+        let count = count.max(2);
+        let in_sight = |columns, (card_width, card_height): (f64, f64)| {
+            let height = share(height, count.div_ceil(columns));
+            let zoom = (share(width, columns) / card_width).min(height / card_height);
+            Grid {
                 columns,
                 scrolls: false,
-                height: share(height, count.div_ceil(columns)),
-            });
-            // The widest cards with whole tables, or else the widest with the fewest rows.
-            let with_rows = |rows| {
-                grids
-                    .clone()
-                    .find(|grid| self.table_lines(grid.height, needs) >= rows)
+                height,
+                zoom,
+            }
+        };
+        let by_zoom = |a: &Grid, b: &Grid| a.zoom.total_cmp(&b.zoom);
+
+        // A line of facts may come and go, and must not change the letters.
+        let steady = CardNeeds {
+            extra_lines: needs.extra_lines.saturating_sub(1),
+            ..needs
+        };
+        let least = self.height_with(LOG_LINES_MIN, needs);
+        let roomy =
+            (1..=most).map(|columns| in_sight(columns, (ROOMY_CARD, self.usual_height(steady))));
+        if let Some(grid) = roomy.filter(|grid| grid.height >= least).max_by(by_zoom) {
+            return Grid {
+                zoom: stepped(grid.zoom).clamp(1.0, ZOOM.1),
+                ..grid
             };
-            if let Some(grid) = with_rows(needs.table_lines).or_else(|| with_rows(TABLE_LINES_MIN))
-            {
+        }
+
+        if self.shows_all_cards && needs.is_whole && width >= 2.0 * ZOOM.0 * narrowest {
+            // A line of log has the place of the peers.
+            let lowest = self.card_frame + TABLE_LINES_MIN as f64 * self.table_row;
+            let grids = (1..=most + 1).map(|columns| in_sight(columns, (narrowest, lowest)));
+            let grids = grids.map(|grid| Grid {
+                zoom: stepped(grid.zoom).min(1.0),
+                ..grid
+            });
+            // Among equals the last wins, whose cards are the highest.
+            if let Some(grid) = grids.filter(|grid| grid.zoom >= ZOOM.0).max_by(by_zoom) {
                 return grid;
             }
         }
@@ -205,11 +235,22 @@ impl Sizes {
             columns: most,
             scrolls: true,
             height: match rows {
-                0 | 1 if most == 1 => usual,
+                0 | 1 if most == 1 => self.usual_height(needs),
                 0 | 1 => least,
                 _ => share(height - FOOTER, rows),
             },
+            zoom: 1.0,
         }
+    }
+
+    fn narrowest_card(self, needs: CardNeeds) -> f64 {
+        let (usual, _) = Density::Full.size();
+        (needs.table.narrowest() * self.table_font).max(usual * self.card_scale)
+    }
+
+    /// Returns the most full cards in a row.
+    fn columns(self, width: f64, gap: f64, needs: CardNeeds) -> usize {
+        (((width + gap) / (self.narrowest_card(needs) + gap)) as usize).max(1)
     }
 
     /// Divides a card of this size. The headings go before the log has fewer than its least lines, and the table keeps its rows as long as
@@ -227,6 +268,8 @@ impl Sizes {
 
         CardLines {
             table,
+            columns: needs.table.columns(width / self.table_font),
+            has_peers: spare >= self.line,
             has_headings: width >= self.headed_card
                 && spare >= self.table_row + LOG_LINES_MIN as f64 * self.line,
             log: ((spare / self.line) as usize + needs.extra_lines).max(LOG_LINES_USUAL),
@@ -242,13 +285,14 @@ impl Sizes {
             lacking => needs
                 .table_lines
                 .saturating_sub(lacking)
-                .min(SHARED_ROW_COUNT + 2),
+                .clamp(TABLE_LINES_MIN, SHARED_ROW_COUNT + 2)
+                .min(needs.table_lines),
         }
     }
 
     /// Returns the number of tiles in a row.
-    pub(crate) fn tile_columns(self, width: f64) -> usize {
-        ((width / self.tile_width) as usize).max(1)
+    pub(crate) fn tile_columns(self, width: f64, needs: CardNeeds) -> usize {
+        ((width / (self.tile_frame + needs.table.name * self.tile_font)) as usize).max(1)
     }
 }
 
@@ -281,8 +325,8 @@ impl Pane {
             .card_height
             .max(sizes.height_with(LOG_LINES_MIN, needs) + GAP);
         let (card_columns, tile_columns) = (
-            columns(width / sizes.card_scale, Density::Full),
-            sizes.tile_columns(width),
+            sizes.columns(width, GAP, needs),
+            sizes.tile_columns(width, needs),
         );
         let wanted_rows = nodes.div_ceil(tile_columns);
         let card_rows = ((height - wanted_rows as f64 * sizes.tile_height) / card_height) as usize;
@@ -344,16 +388,31 @@ pub(crate) fn open_cards(
 mod tests {
     use super::*;
 
+    fn needs_of(nodes: usize, extra_lines: usize) -> CardNeeds {
+        let table = TableNeeds::of([("margaret", 8001, "Dune")].into_iter(), false);
+        CardNeeds::of(nodes, nodes, extra_lines, table)
+    }
+
+    #[test]
+    fn spare_room_goes_into_larger_letters_whatever_the_facts() {
+        for (nodes, pane, expected) in [
+            (1, (520.0, 470.0), (1, 1.375)),
+            (2, (520.0, 470.0), (1, 1.25)),
+            (2, (1_240.0, 470.0), (2, 1.5)),
+            (3, (690.0, 470.0), (2, 1.125)),
+            (5, (845.0, 470.0), (3, 1.0)),
+        ] {
+            for extra_lines in [0, 1] {
+                let grid = Sizes::DESK.grid(nodes, pane, GAP, needs_of(nodes, extra_lines));
+                assert_eq!((grid.columns, grid.zoom), expected, "{nodes} in {pane:?}");
+            }
+        }
+    }
+
     #[test]
     fn cards_take_the_space_that_the_tiles_leave() {
         let pane = |nodes, width, height| {
-            let pane = Pane::of(
-                nodes,
-                width,
-                height,
-                Sizes::DESK,
-                CardNeeds::of(nodes, nodes, 0),
-            );
+            let pane = Pane::of(nodes, width, height, Sizes::DESK, needs_of(nodes, 0));
             (pane.full_card_count, pane.tile_rows)
         };
         assert_eq!(
@@ -368,16 +427,15 @@ mod tests {
     }
 
     #[test]
-    fn whole_tables_get_columns_then_a_shorter_log_and_then_scroll() {
+    fn whole_tables_get_a_shorter_log_and_then_scroll() {
         for (nodes, pane, expected) in [
-            (5, (850.0, 525.0), (3, false, true)),
-            (7, (930.0, 600.0), (4, false, true)),
-            (8, (930.0, 525.0), (4, false, false)),
-            (9, (930.0, 525.0), (4, true, false)),
-            (12, (930.0, 525.0), (4, true, false)),
-            (12, (1_340.0, 890.0), (6, false, true)),
+            (5, (845.0, 470.0), (3, false, true)),
+            (6, (845.0, 470.0), (3, false, false)),
+            (7, (845.0, 470.0), (3, true, false)),
+            (12, (845.0, 470.0), (3, true, false)),
+            (12, (1_640.0, 890.0), (6, false, true)),
         ] {
-            let needs = CardNeeds::of(nodes, nodes, 0);
+            let needs = needs_of(nodes, 0);
             let grid = Sizes::DESK.grid(nodes, pane, GAP, needs);
             let lines = Sizes::DESK.lines(280.0, grid.height, needs);
             assert_eq!(
@@ -398,7 +456,7 @@ mod tests {
                 (850.0, 525.0),
                 (1_290.0, 890.0),
             ] {
-                let needs = CardNeeds::of(nodes, nodes, nodes % 3);
+                let needs = needs_of(nodes, nodes % 3);
                 let height = sizes.grid(nodes, pane, GAP, needs).height;
                 assert_eq!(
                     sizes.lines(280.0, height, needs).table,
@@ -417,14 +475,16 @@ mod tests {
     fn on_a_projector_all_cards_of_up_to_twelve_nodes_are_in_sight() {
         // The panes at 1024 x 768, 1280 x 720 and 1920 x 1080.
         for (pane, most_whole) in [
-            ((545.0, 460.0), 6),
-            ((680.0, 420.0), 6),
-            ((1_030.0, 690.0), 9),
+            ((540.0, 450.0), 4),
+            ((690.0, 420.0), 6),
+            ((820.0, 510.0), 6),
         ] {
             for nodes in 1..=WHOLE_TABLES_MAX {
-                let needs = CardNeeds::of(nodes, nodes, 1);
+                let needs = needs_of(nodes, 1);
                 let grid = Sizes::PROJECTOR.grid(nodes, pane, GAP / 1.3, needs);
-                let rows = Sizes::PROJECTOR.lines(200.0, grid.height, needs).table;
+                let rows = Sizes::PROJECTOR
+                    .lines(200.0, grid.height / grid.zoom, needs)
+                    .table;
 
                 assert!(!grid.scrolls, "{nodes} in {pane:?}");
                 assert!(
@@ -436,24 +496,20 @@ mod tests {
     }
 
     #[test]
-    fn a_low_card_shortens_its_log_before_it_loses_rows() {
-        let table = |height| {
-            Sizes::PROJECTOR
-                .lines(280.0, height, CardNeeds::of(4, 4, 0))
-                .table
+    fn a_low_card_shortens_its_log_then_its_table_and_then_drops_its_peers() {
+        let shown = |height| {
+            let lines = Sizes::PROJECTOR.lines(280.0, height, needs_of(4, 0));
+            (lines.table, lines.has_peers)
         };
-        assert_eq!([125.0, 115.0].map(table), [4, 3]);
+        assert_eq!(
+            [125.0, 115.0, 75.0].map(shown),
+            [(4, true), (3, true), (2, false)]
+        );
     }
 
     #[test]
     fn every_tile_can_be_scrolled_to() {
-        let pane = Pane::of(
-            5_000,
-            580.0,
-            531.0,
-            Sizes::DESK,
-            CardNeeds::of(5_000, 5_000, 0),
-        );
+        let pane = Pane::of(5_000, 580.0, 531.0, Sizes::DESK, needs_of(5_000, 0));
         assert_eq!(
             [0, 400, 826].map(|top| pane.rows_around(5_000, top)),
             [0..66, 371..437, 768..834]

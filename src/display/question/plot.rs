@@ -12,6 +12,9 @@ const MARGINS: [f64; 4] = [52.0, 34.0, 16.0, 26.0];
 /// The most lines of the grid.
 const GRID_MAX: f64 = 5.0;
 
+/// The radius of the marker with which a line begins.
+pub(crate) const MARKER_RADIUS: f64 = 9.0;
+
 /// A point, in CSS pixels.
 pub(crate) type At = (f64, f64);
 
@@ -112,6 +115,23 @@ impl Plot {
             until,
         })
     }
+
+    /// Returns the place of each line's marker: at the height of its first answer, and to the right of the markers in its way.
+    pub(crate) fn markers(&self) -> Vec<At> {
+        const APART: f64 = 2.0 * MARKER_RADIUS;
+        let mut markers: Vec<At> = Vec::new();
+        for trace in &self.traces {
+            let (mut x, y) = trace.first;
+            while markers
+                .iter()
+                .any(|other| (other.0 - x).abs() < APART && (other.1 - y).abs() < APART)
+            {
+                x += APART;
+            }
+            markers.push((x, y));
+        }
+        markers
+    }
 }
 
 fn path(points: &[At]) -> String {
@@ -124,6 +144,20 @@ fn path(points: &[At]) -> String {
 mod tests {
     use super::*;
     use crate::test_support::played;
+
+    #[test]
+    fn a_marker_keeps_its_height_and_steps_aside_for_another() {
+        let run = played("protocol push-sum over everyone\nnew 4\nrun 1s");
+        let mut plot = Plot::of(run.answer_history(), (400.0, 300.0)).expect("a chart");
+        for (trace, y) in plot.traces.iter_mut().zip([50.0, 55.0, 90.0, 45.0]) {
+            trace.first = (0.0, y);
+        }
+
+        assert_eq!(
+            plot.markers(),
+            [(0.0, 50.0), (18.0, 55.0), (0.0, 90.0), (36.0, 45.0)]
+        );
+    }
 
     #[test]
     fn guesses_begin_apart_and_end_on_the_truth() {

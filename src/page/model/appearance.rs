@@ -1,6 +1,7 @@
 //! How the page looks: the user's display settings, those of the system, and the title of the tab.
 
 use super::Model;
+use crate::display::geometry::pane::stepped;
 use crate::page::action::{Display, Place, TEXT_SIZES, Theme};
 use crate::page::env::Effect;
 use crate::scenario::storage::backend::Storage;
@@ -17,6 +18,25 @@ pub(super) fn stored_display(storage: &dyn Storage) -> Display {
         display.text = Display::default().text;
     }
     display
+}
+
+/// Returns the size of type for the user's choice in percent. It grows half as fast as the window, so that a larger one also shows more,
+/// and the browser's zoom keeps its effect.
+fn type_scale(percent: f64, is_presenting: bool, (width, height): (f64, f64)) -> f64 {
+    const LAPTOP: (f64, f64) = (1_280.0, 720.0);
+    const PROJECTOR: f64 = 1.3;
+    /// The share of the user's enlargement that a projector adds to its own.
+    const ON_PROJECTOR: f64 = 0.6;
+    const GROWTH_MAX: f64 = 2.0;
+
+    let window = (width / LAPTOP.0).min(height / LAPTOP.1);
+    let growth = stepped(window.midpoint(1.0).clamp(1.0, GROWTH_MAX));
+    let chosen = percent / 100.0;
+    if is_presenting {
+        growth * (PROJECTOR + ON_PROJECTOR * (chosen - 1.0))
+    } else {
+        growth * chosen
+    }
 }
 
 impl Model {
@@ -38,6 +58,11 @@ impl Model {
             Theme::Light => false,
             Theme::Dark => true,
         };
+        appearance.scale = type_scale(
+            appearance.display.text.into(),
+            self.mode.is_presenting,
+            device.window,
+        );
         self.effects.push(Effect::Restyle);
     }
 
@@ -58,5 +83,30 @@ impl Model {
             .experiment()
             .map_or(place.label(), |page| page.title);
         format!("{name} - Watercooler")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::type_scale;
+
+    #[test]
+    fn type_grows_with_the_shorter_side_of_the_window_and_never_shrinks() {
+        let windows = [
+            (390.0, 664.0),
+            (1_280.0, 2_000.0),
+            (3_440.0, 720.0),
+            (1_920.0, 1_080.0),
+            (7_680.0, 4_320.0),
+        ];
+
+        assert_eq!(
+            windows.map(|window| type_scale(100.0, false, window)),
+            [1.0, 1.0, 1.0, 1.25, 2.0]
+        );
+        assert_eq!(
+            [false, true].map(|is_presenting| type_scale(150.0, is_presenting, windows[3])),
+            [1.875, 2.0]
+        );
     }
 }

@@ -145,6 +145,11 @@ impl Model {
 
     /// Opens a built-in scenario. The room that was there waits behind the browser's Back button.
     pub(super) fn choose_scenario(&mut self, scenario: usize) {
+        // The pressed button is gone, or out of a presenter's mind, and Space has to pause.
+        if !self.place().has_room() || self.mode.is_presenting {
+            self.effects.push(Effect::Focus("stage".to_owned()));
+        }
+
         let is_from_lesson = self.route.has_lesson();
         // It may have been chosen in a dialog.
         self.overlays.dialog = None;

@@ -275,6 +275,8 @@ pub(crate) struct Appearance {
     pub display: Display,
     pub is_dark: bool,
     pub is_still: bool,
+    /// The size of all type, relative to that on a laptop.
+    pub scale: f64,
 }
 
 /// A run that waits while a lesson or another scenario has the room.

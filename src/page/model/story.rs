@@ -11,6 +11,7 @@ use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, View};
+use crate::page::env::Effect;
 use crate::page::notices::Words;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
@@ -154,6 +155,9 @@ impl Model {
             return;
         }
         self.play();
+        if self.is_on_stage() {
+            self.effects.push(Effect::Focus("stage".to_owned()));
+        }
         let run = self.session.run();
         let given = run.commands().get(before..).and_then(<[_]>::last);
         let news = given.and_then(|given| News::changed_by(run, &given.command));

@@ -8,6 +8,7 @@ use crate::display::caption;
 use crate::display::question::QuestionView;
 use crate::page::notices::{self, Words};
 use crate::page::story::Story;
+use crate::scenario::showcase::Showcase;
 use std::rc::Rc;
 
 /// The caption's addition where an opened run ends.
@@ -59,17 +60,37 @@ impl Model {
         self.show_story(story);
     }
 
+    /// Returns the first two sentences of the scenario's text.
+    fn opening_sentences(&self) -> String {
+        let first = self.session.story.first().map_or("", String::as_str);
+        let sentences: String = first.split_inclusive(". ").take(2).collect();
+        sentences.trim_end().to_owned()
+    }
+
+    /// Returns what the room is about, for the caption's second line, until a command that is not the scenario's own changes the room.
+    pub(crate) fn premise(&self) -> Option<String> {
+        let history = &self.session.history;
+        let mut later = history.beginning().commands().len()..self.session.run().commands().len();
+        if !later.all(|index| history.current().is_by_scenario(index)) {
+            return None;
+        }
+
+        let premise = self
+            .showcase()
+            .map_or_else(|| self.opening_sentences(), Showcase::idea);
+        // The introduction says it already.
+        (!self.texts.words.text.ends_with(&self.opening_sentences())).then_some(premise)
+    }
+
     /// Shows the beginning of the scenario's text.
     fn introduce(&mut self) {
-        let first = self.session.story.first().map_or("", String::as_str);
-        let sentence = first.split_inclusive(". ").take(2).collect::<String>();
         let title = &self.session.title;
         let stop = if title.ends_with(['?', '!', '.']) {
             ""
         } else {
             "."
         };
-        let text = format!("{title}{stop} {}", sentence.trim_end());
+        let lead = format!("{title}{stop}");
         let notes = self
             .session
             .notes
@@ -80,8 +101,9 @@ impl Model {
             .task_offer()
             .filter(|_| !self.session.playback.is_playing);
         self.show_story(Story {
+            lead,
             offer,
-            ..Story::plain(text)
+            ..Story::plain(self.opening_sentences())
         });
         self.texts.words.notes = notes;
     }

@@ -374,7 +374,7 @@ impl Path {
             action: action(PathAction::Tell(String::new())),
         });
 
-        let instruction = format!("Give {name} your favourite book, and watch it spread.");
+        let instruction = format!("Give {name} your favourite book.");
         if situation.last_command().is_some() {
             return Story {
                 offer,

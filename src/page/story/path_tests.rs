@@ -31,10 +31,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
         "partition ada,grace | edsger,barbara,leslie",
     ] {
         let mut visit = arrive();
-        assert_eq!(
-            visit.caption(),
-            "Give Ada your favourite book, and watch it spread. [Tell Ada]"
-        );
+        assert_eq!(visit.caption(), "Give Ada your favourite book. [Tell Ada]");
 
         visit.press(action(PathAction::Tell(" It; \"We\" ".to_owned())));
         let spread = visit.wait(12);

@@ -1,7 +1,7 @@
 //! The thing that a pointer has narrowly missed, and the place for a panel beside it. All lengths are in CSS pixels.
 
 use super::Thing;
-use crate::display::geometry::{Area, Size, Spot, away_from_line};
+use crate::display::geometry::{Area, Size, Spot, away_from_line, distance};
 
 /// The distances from its outline at which a finger and a mouse hit a thing.
 pub(crate) const FINGER_REACH: f64 = 22.0;
@@ -96,29 +96,50 @@ impl Anchor {
         }
     }
 
-    /// Returns an anchor whose panel opens on the side where it covers fewer of these people.
-    pub(crate) fn clear_of(self, people: &[Spot]) -> Self {
-        /// A usual panel, with a person's radius around it.
-        const PANEL: Size = (300.0, 110.0);
-        let [above, below] = [-1.0, 1.0].map(|side| {
-            let panel = Area::around(
-                Spot::at(
-                    self.at.x,
-                    self.at.y + side * (self.gap + PANEL.1 / 2.0 - GAP),
-                ),
-                PANEL,
-            );
-            people.iter().filter(|person| panel.has(**person)).count()
-        });
-
-        Self {
-            prefers_below: if above == below {
-                self.prefers_below
-            } else {
-                below < above
-            },
-            ..self
+    /// Returns the nearest [place](Self::place) at which a panel covers the fewest of these people, and least of all its own thing.
+    pub(crate) fn place_clear_of(
+        self,
+        people: &[Area],
+        size @ (width, height): Size,
+        window: Size,
+    ) -> Spot {
+        let panel = |corner: Spot| Area {
+            left: corner.x,
+            top: corner.y,
+            width,
+            height,
+        };
+        let covered = |corner| {
+            people
+                .iter()
+                .filter(|person| person.overlaps(panel(corner)))
+                .count()
+        };
+        let usual = self.place(size, window);
+        if covered(usual) == 0 {
+            return usual;
         }
+
+        let thing = Area::around(self.at, (2.0 * self.gap - GAP, 2.0 * self.gap - GAP));
+        let (mut lefts, mut tops) = (vec![usual.x], vec![self.at.y - height / 2.0]);
+        for area in people.iter().chain([&thing]) {
+            lefts.extend([area.left - width - 1.0, area.left + area.width + 1.0]);
+            tops.extend([area.top - height - 1.0, area.top + area.height + 1.0]);
+        }
+
+        let cost = |corner: &Spot| {
+            let middle = Spot::at(corner.x + width / 2.0, corner.y + height / 2.0);
+            (
+                thing.overlaps(panel(*corner)),
+                covered(*corner),
+                distance(middle, self.at) as u32,
+            )
+        };
+        let corners = lefts.iter().flat_map(|left| {
+            tops.iter()
+                .map(|top| within_window(Spot::at(*left, *top), size, window))
+        });
+        corners.min_by_key(cost).unwrap_or(usual)
     }
 
     /// Returns the upper left corner of a panel near the anchor, and wholly within the window.

@@ -3,7 +3,7 @@
 use super::menu::{Menu, Things};
 use super::reach::{Anchor, FINGER_REACH, MOUSE_REACH, Outline, nearest};
 use super::{Effect, Icon, Thing, ThingAction};
-use crate::display::geometry::Spot;
+use crate::display::geometry::{Area, Spot};
 use crate::display::snapshot::{CutLinks, Snapshotter, frame};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -288,22 +288,39 @@ fn a_person_tells_the_links_with_their_faults() {
 }
 
 #[test]
-fn a_panel_opens_away_from_a_person_who_has_to_stay_in_sight() {
-    let anchor = Anchor::beside(
-        Outline::circle(Spot::at(100.0, 100.0), 10.0),
-        None,
-        (800.0, 800.0),
-    );
-    let is_below = |x, y| anchor.clear_of(&[Spot::at(x, y)]).prefers_below;
+fn a_panel_covers_no_neighbour_where_there_is_room_and_never_its_own_person() {
+    let ring = [
+        (210.0, 220.0),
+        (360.0, 350.0),
+        (300.0, 560.0),
+        (120.0, 560.0),
+        (60.0, 350.0),
+    ]
+    .map(|(x, y)| Spot::at(x, y));
+    let (width, height) = (300.0, 170.0);
 
-    assert_eq!(
-        [
-            is_below(120.0, 160.0),
-            is_below(120.0, 40.0),
-            is_below(500.0, 160.0)
-        ],
-        [false, true, true]
-    );
+    for (window, covered_max) in [((1_280.0, 720.0), 0), ((390.0, 600.0), 1)] {
+        for (index, seat) in ring.into_iter().enumerate() {
+            let people = [0, 1, 4].map(|step| Area::around(ring[(index + step) % 5], (70.0, 90.0)));
+            let anchor = Anchor::beside(Outline::circle(seat, 24.0), None, (400.0, 800.0));
+            let Spot { x: left, y: top } = anchor.place_clear_of(&people, (width, height), window);
+
+            let panel = Area {
+                left,
+                top,
+                width,
+                height,
+            };
+            let covered = people
+                .iter()
+                .filter(|person| person.overlaps(panel))
+                .count();
+            assert!(
+                covered <= covered_max && !panel.has(seat),
+                "{index} in {window:?}: {panel:?}"
+            );
+        }
+    }
 }
 
 #[test]

@@ -6,12 +6,13 @@ use yew::prelude::*;
 
 use super::name_with_left_mark;
 use crate::base::text::is_blank;
-use crate::components::question::opinion_cell;
+use crate::components::question::{opinion_cell, opinion_words};
 use crate::components::room::favourite_field::FavouriteField;
 use crate::components::widgets::controls::{send_on_click, tab_index, table_head};
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{send_on_first_click, state_setter};
 use crate::components::widgets::keys::key_of;
+use crate::display::geometry::table::TableColumns;
 use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
@@ -26,6 +27,8 @@ pub(crate) struct BooksTableProps {
     pub holder: NodeId,
     pub holder_name: Rc<str>,
     pub rows: Vec<TableRow>,
+    #[prop_or(TableColumns::ALL)]
+    pub columns: TableColumns,
     /// A failure detector runs: the rows say how each node seems, in place of the version.
     #[prop_or_default]
     pub has_failure_detector: bool,
@@ -44,21 +47,24 @@ pub(crate) struct BooksTableProps {
 /// A click on a book follows it, and one on the node's own favourite edits it. The node's menu has both too.
 #[component]
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
+    let columns = props.columns;
     let mut headings = if props.has_failure_detector {
         vec!["Node", "Port", "Book", "Seems"]
-    } else {
+    } else if columns.has_long_heading() {
         vec!["Node", "Port", "Favourite book", "Version"]
+    } else {
+        vec!["Node", "Port", "Book", "Version"]
     };
     headings.extend(props.has_why_buttons.then_some("Why"));
-    let has_long_port = props.rows.iter().any(|row| row.person.port > Some(9_999));
     let class = classes!(
         "books",
-        has_long_port.then_some("long-ports"),
+        columns.port.is_none().then_some("no-ports"),
+        (!columns.has_versions).then_some("no-versions"),
         props.has_why_buttons.then_some("node-books"),
         props.has_failure_detector.then_some("watching"),
     );
     html! {
-        <table {class}>
+        <table {class} style={format!("--names: {:.2}em; --ports: {:.2}em", columns.name, columns.port.unwrap_or(0.0))}>
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { table_head("", &headings) }
             <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>
@@ -84,6 +90,29 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         Some((title, version)) => (title.to_string(), format!("v{version}")),
         None => ("not heard yet".to_owned(), String::new()),
     };
+    let whole_note = if version.is_empty() {
+        String::new()
+    } else {
+        format!("{version_prefix}{version}")
+    };
+    let columns = props.columns;
+    let note = match (&row.seems, row.state) {
+        (Some(seems), _) => format!(
+            "{} {}",
+            seems.evidence.as_deref().unwrap_or_default(),
+            opinion_words(seems)
+        ),
+        _ if props.has_failure_detector => String::new(),
+        (_, RowState::Current) if !columns.has_versions => String::new(),
+        _ if columns.fits(&title, &whole_note) => whole_note.clone(),
+        (_, RowState::Old | RowState::Wrong) => version_prefix.trim_end().to_owned(),
+        _ if columns.has_versions => version,
+        _ => String::new(),
+    };
+    let style = columns
+        .title_scale(&title, &note)
+        .map(|scale| format!("--title-scale: {scale:.2}"));
+
     let (origin, holder) = (&row.person, props.holder);
     let origin_name = name_with_left_mark(&origin.name, origin.has_left);
 
@@ -96,6 +125,7 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     html! {
         <tr
             key={key_of(origin.id)}
+            {style}
             class={classes!(class, origin.colour.map(colour_class), (origin.id == holder).then_some("own"))}
         >
             <th scope="row" class="who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
@@ -122,11 +152,8 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
             if props.has_failure_detector {
                 { opinion_cell(row.seems.as_ref()) }
             } else {
-                <td class="version">
-                    if !version_prefix.is_empty() && !version.is_empty() {
-                        <span class="state">{ version_prefix }</span>
-                    }
-                    { version }
+                <td class="version" title={whole_note.clone()}>
+                    if note.is_empty() { <span class="unseen">{ whole_note }</span> } else { { note } }
                 </td>
             }
             if props.has_why_buttons {

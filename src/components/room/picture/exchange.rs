@@ -26,10 +26,10 @@ pub(super) fn menu(
     exchange: &ExchangeView,
     room: &RoomContext,
 ) -> Html {
-    let face = html! { <><span class="kind">{ "Following " }</span>{ &exchange.title }</> };
+    let face = html! { <span class="labelled"><span class="kind">{ "Following " }</span><span class="chosen">{ &exchange.title }</span></span> };
     let item = |label, action| button(dispatch, "", label, Action::Room(action));
     html! {
-        <Popover class="following" title="The exchange that is followed" {face}>
+        <Popover class="following quiet upward" title="The exchange that is followed" {face}>
             { item("Watch it again", RoomAction::ReplayExchange) }
             { rules_button(dispatch, room) }
             { item("Everything at once", RoomAction::LeaveExchange) }

@@ -9,6 +9,7 @@ use crate::analysis::diagnosis::Cause;
 use crate::components::widgets::controls::{button, paragraph, toggle_button};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
+use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::geometry::{
     Area, RIM, Seating, Size, Spot, between_discs, distance, on_circle, px, segment,
 };
@@ -21,9 +22,6 @@ use crate::page::room::prospect::Stop;
 /// The most favourites in the menu; a click on any book follows it too.
 const MENU_FAVOURITES_MAX: usize = 6;
 
-/// The most letters of a title in the menu.
-const TITLE_CHARS_MAX: usize = 18;
-
 /// The button that says what is followed, and its menu.
 pub(super) fn follow_menu(
     dispatch: &Callback<Action>,
@@ -34,20 +32,21 @@ pub(super) fn follow_menu(
     let news_label = |title: &str, origin_index: usize| {
         format!(
             "{}, from {}",
-            shortened(title, TITLE_CHARS_MAX),
+            shortened(title, WHOLE_TITLE_LETTERS),
             short_name(&snapshot.nodes[origin_index])
         )
     };
     let button_content = html! {
-        <>
-            <span class="kind">{ "Following " }</span>
-            if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
-                <span class="who" translate="no">{ news_label(&audience.title, audience.origin) }</span>
-            } else {
-                { "everything" }
-            }
-        </>
-    };
+            <span class="labelled">
+                <span class="kind">{ "Following " }</span>
+                if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
+                    <span class="who chosen" translate="no">{ &*audience.title }</span>
+    <span class="unseen">{ format!(", from {}", snapshot.nodes[audience.origin].name) }</span>
+                } else {
+                    { "everything" }
+                }
+            </span>
+        };
     let menu_item = |label: String, is_current: bool, action| {
         toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };
@@ -56,7 +55,7 @@ pub(super) fn follow_menu(
         menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
     });
     html! {
-        <Popover class="following" title="Choose the news to follow" face={button_content}>
+        <Popover class="following quiet upward" title="Choose the news to follow" face={button_content}>
             { menu_item("Everything at once".to_owned(), choice == Choice::Everything, RoomAction::FollowAll) }
             { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
             { paragraph("group", "Or click any book") }

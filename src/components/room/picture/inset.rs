@@ -6,11 +6,11 @@ use crate::components::question::AnswerChart;
 use crate::display::exchange::inset::{ComparedRow, Inset, Owner, SetRow};
 use crate::display::people::colour_class;
 
-pub(super) fn view(inset: &Inset) -> Html {
+pub(super) fn view(inset: &Inset, text: f64) -> Html {
     match inset {
         Inset::Tables(owners, rows) => tables(owners, rows),
         Inset::Sets(owners, rows) => sets(owners, rows),
-        Inset::Guesses => html! { <AnswerChart /> },
+        Inset::Guesses => html! { <AnswerChart {text} /> },
     }
 }
 

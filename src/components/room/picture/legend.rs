@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::canvas_room::link_stride;
 use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
+use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::people::shortened;
 use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::page::room::implied_links::is_implied;
@@ -50,9 +51,6 @@ const MESSAGE_ENTRIES: [MessageEntry; 5] = [
 ];
 /// The number of entries at the start of [`MESSAGE_ENTRIES`] that explain shapes. They are not needed while messages carry their titles.
 const SHAPE_ENTRY_COUNT: usize = 3;
-
-/// The most letters of a title in an entry.
-const TITLE_LETTERS_MAX: usize = 16;
 
 /// The CSS class of an entry, and its label if there is such a thing on the screen.
 type Entry = (&'static str, Option<&'static str>);
@@ -133,7 +131,7 @@ impl Legend<'_> {
         match &self.room_context.followed_news {
             Some(followed) if class == "key-heard" && self.is_in_puzzle() => format!(
                 "has {}",
-                shortened(&followed.audience.title, TITLE_LETTERS_MAX)
+                shortened(&followed.audience.title, WHOLE_TITLE_LETTERS)
             )
             .into(),
             _ if class == "key-unheard" && self.is_in_puzzle() => "lacks it".into(),

@@ -29,7 +29,7 @@ use crate::page::room_context::RoomContext;
 
 /// The smallest disc that shows the number of its side: its radius in CSS pixels.
 const SIDE_BADGE_RADIUS_MIN_PX: f64 = 9.0;
-/// The smallest disc without a ring that shows the number of waiting messages: its radius in CSS pixels.
+/// The smallest disc that shows the number of waiting messages: its radius in CSS pixels.
 const WAITING_BADGE_RADIUS_MIN_PX: f64 = 12.0;
 /// The horizontal and vertical distance of a badge from the centre of its disc, relative to the radius.
 const BADGE_OFFSET: f64 = 0.95;
@@ -434,21 +434,22 @@ fn SvgNode(props: &SvgNodeProps) -> Html {
                     <text dy="0.35em">{ "!" }</text>
                 </g>
             }
-            if node.waiting > 0 && (has_knowledge_ring || radius >= WAITING_BADGE_RADIUS_MIN_PX) {
-                { waiting_badge(node.waiting, Spot::at(badge_offset, -badge_offset)) }
+            if node.waiting > 0 && radius >= WAITING_BADGE_RADIUS_MIN_PX {
+                { waiting_badge(node.waiting, radius) }
             }
             { name_text(node, props.note.as_deref(), props.name_placement, seat.outward, radius) }
         </g>
     }
 }
 
-/// The number of messages that wait for a node. The badge grows with its digits, away from the disc.
-fn waiting_badge(count: usize, Spot { x, y }: Spot) -> Html {
+/// The number of messages that wait for a node. The badge lies on the lower edge of the disc, inside the halo, where no name is.
+fn waiting_badge(count: usize, radius: f64) -> Html {
     let width = 0.9 + 0.6 * f64::from(count.ilog10() + 1);
+    let style = format!("--size: {}px", px((radius * 0.6).max(11.0)));
     html! {
-        <g class="waiting" transform={format!("translate({} {})", px(x - BADGE_RADIUS_PX / 2.0), px(y))}>
-            <rect y="-0.75em" width={format!("{width:.1}em")} height="1.5em" rx="0.75em" />
-            <text x={format!("{:.2}em", width / 2.0)} dy="0.35em">{ count }</text>
+        <g class="waiting" {style} transform={format!("translate(0 {})", px(radius * BADGE_OFFSET))}>
+            <rect x={format!("{:.2}em", -width / 2.0)} y="-0.6em" width={format!("{width:.1}em")} height="1.2em" rx="0.6em" />
+            <text dy="0.35em">{ count }</text>
         </g>
     }
 }

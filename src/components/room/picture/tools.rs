@@ -35,7 +35,7 @@ pub(super) enum Zoom {
     Fit,
 }
 
-/// The menu above the picture. Without a `chosen_layout` the picture picks the `current_layout` itself; that is `None` while the nodes
+/// The menu below the picture. Without a `chosen_layout` the picture picks the `current_layout` itself; that is `None` while the nodes
 /// sit in rings.
 pub(super) fn tools_menu(
     dispatch: &Callback<Action>,
@@ -98,11 +98,12 @@ pub(super) fn tools_menu(
     let button_content = if is_drawing {
         html! { <>{ icon(lucide::COLUMNS) }{ current_tool.label() }</> }
     } else {
-        html! { { "Picture" } }
+        icon(lucide::ELLIPSIS)
     };
     html! {
         <Popover
-            class={classes!("picture-tools", is_drawing.then_some("drawing"))}
+            class={classes!("picture-tools", "upward", "at-end", if is_drawing { "drawing" } else { "quiet wordless" })}
+            label={(!is_drawing).then_some("Picture")}
             title="Paint sides; change layout and zoom"
             face={button_content}
         >

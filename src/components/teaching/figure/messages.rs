@@ -80,7 +80,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     }
     let paths = MESSAGES.iter().zip(paths_by_kind);
     html! {
-        <g class={classes!("figure-messages", (!is_detailed).then_some("crowded"))}>
+        <g class={classes!("figure-messages", (!is_detailed).then_some("crowded"))} data-moving="">
             <path class="figure-tails" d={tails} />
             { for paths.map(|((class, _), path)| html! { <path class={*class} d={path} /> }) }
             { for title_tags.tags }

@@ -78,10 +78,7 @@ fn the_first_step_keeps_its_instruction_beside_another_command() {
 
     let story = tab.model.story.teller.shown().unwrap();
     assert!(story.lead.starts_with("You added "), "{}", story.lead);
-    assert_eq!(
-        story.aside,
-        "Give Ada your favourite book, and watch it spread."
-    );
+    assert_eq!(story.aside, "Give Ada your favourite book.");
 }
 
 #[test]

@@ -260,3 +260,43 @@ fn the_advice_on_a_command_outlasts_the_next_one_in_its_line() {
     enter(&mut tab, "book edsger Kim; book ada Emma");
     assert_eq!(tab.model.texts.notes, [""; 0]);
 }
+
+#[test]
+fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
+    let task = Action::Room(RoomAction::Try("kill ada".to_owned()));
+    let swim = super::scenario("ping-ask-suspect");
+
+    for (address, action, expected) in [
+        ("?learn", &swim, true),
+        ("?present=1", &swim, true),
+        ("?explore", &swim, false),
+        ("?present=1", &task, true),
+        ("?lesson=swim,ttl&present=1", &task, true),
+        ("?explore", &task, false),
+    ] {
+        let mut model = open(address).model;
+        model.update(Event::Act(action.clone()));
+        let moves_focus = model
+            .take_effects()
+            .contains(&Effect::Focus("stage".to_owned()));
+        assert_eq!(moves_focus, expected, "{address}: {action:?}");
+    }
+}
+
+#[test]
+fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
+    let mut tab = open("?scenario=a-rumor-at-a-wall");
+    assert_eq!(tab.model.premise(), None, "the introduction has it");
+
+    tab.give("run 14s");
+    let premise = tab.model.premise().expect("a premise");
+    assert!(
+        premise.starts_with("Twelve people spread each rumor"),
+        "{premise}"
+    );
+
+    tab.give("kill 8002");
+    assert_eq!(tab.model.premise(), None);
+    tab.reload();
+    assert_eq!(tab.model.premise(), None);
+}

@@ -14,7 +14,8 @@ use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
-use crate::display::geometry::Spot;
+use crate::display::geometry::{Area, Spot};
+use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, MessageAction, RoomAction, Side, TimeAction};
@@ -23,7 +24,7 @@ use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
 
 /// The narrowest picture with the invitation to click, in CSS pixels at the default text size.
-const WIDTH_FOR_HINT_PX: f64 = 320.0;
+const WIDTH_FOR_HINT_PX: f64 = 260.0;
 
 /// The width that an opened message keeps clear, in CSS pixels.
 const MESSAGE_WIDTH_PX: u32 = 80;
@@ -286,25 +287,48 @@ impl InteractivePicture {
         }
     }
 
+    /// Returns the discs and names that the menu of a thing should not cover: a person's own and the neighbours', or in a puzzle those
+    /// of its goal.
+    fn people_to_keep_in_sight(&self, ctx: &Context<Self>, thing: Thing) -> Vec<Area> {
+        const PEOPLE_MAX: usize = 12;
+        let props = &ctx.props().picture_props;
+        let nodes = &props.snapshot.nodes;
+
+        let people: Vec<NodeId> = match thing {
+            _ if !is_playground(ctx) => props.lit.nodes.to_vec(),
+            Thing::Person(id) => {
+                let links = props
+                    .snapshot
+                    .links
+                    .iter()
+                    .map(|&(a, b, _)| [nodes[a].id, nodes[b].id]);
+                let neighbours = links
+                    .filter(|ends| ends.contains(&id))
+                    .flatten()
+                    .filter(|end| *end != id);
+                std::iter::once(id)
+                    .chain(neighbours)
+                    .take(PEOPLE_MAX)
+                    .collect()
+            }
+            _ => Vec::new(),
+        };
+
+        let area = |id| {
+            let disc = self.outline(ctx, Thing::Person(id))?;
+            let side = 2.0 * (disc.radius + NAME_HEIGHT * props.text);
+            Some(Area::around(disc.centre(), (side, side)))
+        };
+        people.into_iter().filter_map(area).collect()
+    }
+
     /// The panel of the open menu.
     pub(super) fn panel(&self, ctx: &Context<Self>) -> Option<Html> {
         let Choosing::Open(open) = &self.choosing else {
             return None;
         };
         let outline = self.outline(ctx, open.thing)?;
-
-        // A puzzle highlights the people of its goal.
-        let of_goal = ctx
-            .props()
-            .picture_props
-            .lit
-            .nodes
-            .iter()
-            .filter(|_| !is_playground(ctx));
-        let of_goal: Vec<Spot> = of_goal
-            .filter_map(|id| Some(self.outline(ctx, Thing::Person(*id))?.centre()))
-            .collect();
-        let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size).clear_of(&of_goal);
+        let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size);
 
         Some(renewed_with(
             &open.menu.title,
@@ -313,6 +337,7 @@ impl InteractivePicture {
                     menu={&open.menu}
                     picture={self.container.clone()}
                     {anchor}
+                    clear_of={self.people_to_keep_in_sight(ctx, open.thing)}
                     takes_focus={open.clicked_at.is_none()}
                     does_time_wait={self.does_time_wait}
                     on_choice={ctx.link().callback(PictureMsg::Choose)}

@@ -1,0 +1,173 @@
+//! The columns of a card's table. It shows less before it cuts: first no versions of rows that are up to date, then no ports.
+//!
+//! All widths are relative to the size of the table's letters.
+
+use crate::display::layout::figure::width_of;
+
+/// A title of up to so many letters is never cut.
+pub(crate) const WHOLE_TITLE_LETTERS: usize = 18;
+/// The usual width of such a title.
+const WHOLE_TITLE: f64 = 9.5;
+/// The width of the longest built-in name. A user's longer name is cut.
+const NAME_MAX: f64 = 7.0;
+/// The width of "not heard yet".
+const MISSING_TITLE: f64 = 6.6;
+/// A card's borders and padding, and the dot and the gap of a name. `cards.css` has the same.
+const EDGES: f64 = 1.4;
+const AROUND_NAME: f64 = 1.25;
+const DIGIT: f64 = 0.65;
+const GAP: f64 = 0.4;
+/// The widths of a usual version, and of a failure detector's usual opinion.
+const VERSION: f64 = 1.7;
+const OPINION: f64 = 4.0;
+/// The size of a title's letters below which the ports go, and the smallest at all.
+const SCALE_WITH_PORTS_MIN: f64 = 0.92;
+const SCALE_MIN: f64 = 0.7;
+
+/// The widest content of the tables in a room.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct TableNeeds {
+    pub name: f64,
+    port: f64,
+    title: f64,
+    opinion: f64,
+}
+
+impl TableNeeds {
+    /// Returns the needs of nodes with these names, ports and favourites.
+    pub(crate) fn of<'a>(
+        nodes: impl Iterator<Item = (&'a str, u16, &'a str)>,
+        has_opinions: bool,
+    ) -> Self {
+        let mut needs = Self {
+            name: width_of("Node"),
+            port: 0.0,
+            title: MISSING_TITLE,
+            opinion: if has_opinions { OPINION } else { 0.0 },
+        };
+
+        for (name, port, title) in nodes {
+            let digits = if port > 9_999 { 5.0 } else { 4.0 };
+            needs.name = needs.name.max(width_of(name).min(NAME_MAX));
+            needs.port = needs.port.max(digits * DIGIT + GAP);
+            needs.title = needs.title.max(width_of(title));
+        }
+        needs
+    }
+
+    /// Returns the width of the narrowest card. It ignores the present titles, so that news never rearranges the cards.
+    pub(super) fn narrowest(self) -> f64 {
+        EDGES + AROUND_NAME + self.name + WHOLE_TITLE * SCALE_WITH_PORTS_MIN + self.opinion
+    }
+
+    /// Divides a card of this width.
+    pub(super) fn columns(self, width: f64) -> TableColumns {
+        let name = self.name + AROUND_NAME;
+        let beside_name = width - EDGES - name;
+        let least_rest = self.title.min(WHOLE_TITLE) * SCALE_WITH_PORTS_MIN + self.opinion;
+        let port = Some(self.port).filter(|port| beside_name - port >= least_rest);
+
+        let rest = beside_name - port.unwrap_or(0.0);
+        TableColumns {
+            name,
+            port,
+            rest,
+            has_versions: port.is_some() && rest >= self.title + VERSION,
+        }
+    }
+}
+
+/// The widths of a table's columns.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct TableColumns {
+    pub name: f64,
+    pub port: Option<f64>,
+    /// A title shares this with the note at the end of its row.
+    rest: f64,
+    /// The rows that are up to date show their versions too.
+    pub has_versions: bool,
+}
+
+impl TableColumns {
+    /// For a table whose width is not known.
+    pub(crate) const ALL: Self = Self {
+        name: 6.0,
+        port: Some(5.0 * DIGIT + GAP),
+        rest: f64::INFINITY,
+        has_versions: true,
+    };
+
+    /// Returns whether "Favourite book" fits beside "Version".
+    pub(crate) fn has_long_heading(self) -> bool {
+        const HEADINGS: f64 = 11.3;
+        self.rest >= HEADINGS
+    }
+
+    fn beside(self, note: &str) -> f64 {
+        if note.is_empty() {
+            self.rest
+        } else {
+            self.rest - GAP - width_of(note)
+        }
+    }
+
+    pub(crate) fn fits(self, title: &str, note: &str) -> bool {
+        width_of(title) <= self.beside(note)
+    }
+
+    /// Returns the smaller size of letters that keeps a title whole beside a note; `None` if it fits, or is long enough to be cut.
+    pub(crate) fn title_scale(self, title: &str, note: &str) -> Option<f64> {
+        let shrinks = !self.fits(title, note) && title.chars().count() <= WHOLE_TITLE_LETTERS;
+        shrinks.then(|| (self.beside(note) / width_of(title)).max(SCALE_MIN))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::names::{PEOPLE, SHELF};
+    use crate::display::people::NAME_CHARS_MAX;
+
+    fn needs(name: &str, title: &str, has_opinions: bool) -> TableNeeds {
+        TableNeeds::of([(name, 8001, title)].into_iter(), has_opinions)
+    }
+
+    #[test]
+    fn versions_go_first_and_then_ports() {
+        let shown = |width, has_opinions| {
+            let columns = needs("barbara", "Nervous Conditions", has_opinions).columns(width);
+            (columns.has_versions, columns.port.is_some())
+        };
+
+        assert_eq!(
+            [22.0, 20.0, 18.2].map(|width| shown(width, false)),
+            [(true, true), (false, true), (false, false)]
+        );
+        assert_eq!(shown(22.0, true), (false, false));
+    }
+
+    #[test]
+    fn only_a_short_title_without_room_gets_smaller_letters() {
+        let columns = needs("barbara", "Dune", false).columns(20.0);
+        let shrinks = |title, note| columns.title_scale(title, note).is_some();
+
+        assert!(shrinks("Nervous Conditions", "old"));
+        assert!(!shrinks("Nervous Conditions", ""));
+        assert!(!shrinks("Nervous Conditions!", "old"));
+    }
+
+    #[test]
+    fn the_narrowest_card_has_room_for_every_built_in_name_and_short_title() {
+        for name in PEOPLE {
+            assert!(
+                width_of(name) <= NAME_MAX && name.len() <= NAME_CHARS_MAX,
+                "{name}"
+            );
+        }
+        for title in SHELF {
+            let needs = needs("ada", title, false);
+            let scale = needs.columns(needs.narrowest()).title_scale(title, "");
+            assert!(scale.is_none_or(|scale| scale > 0.8), "{title}: {scale:?}");
+        }
+    }
+}
