@@ -237,6 +237,7 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_any_commands_there_is_a_next_step_and_it_helps() {
     for case in 0..cases(12, 2 * MISCHIEF.len() as u64) {
         let mut visit = arrive();

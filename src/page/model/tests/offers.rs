@@ -284,12 +284,13 @@ fn of_caption(model: &Model) -> Vec<Action> {
         .map(|(_, action)| action)
         .collect();
     if actions.is_empty() {
-        let offer = model
+        let offers = model
             .story
             .teller
             .shown()
-            .and_then(|story| story.offer.as_ref());
-        actions.extend(offer.map(|offer| offer.action.clone()));
+            .into_iter()
+            .flat_map(|story| story.offer.iter().chain(&story.other_offer));
+        actions.extend(offers.map(|offer| offer.action.clone()));
     }
 
     actions.extend(model.last_run_offer.as_ref().map(|_| Action::OpenKept));

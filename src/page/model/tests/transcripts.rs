@@ -33,11 +33,19 @@ impl Reading {
         let offers = story.offer.iter().chain(&story.other_offer);
         let labels = own.chain(offers.map(|offer| offer.label.as_str()));
         let buttons = Vec::from_iter(labels.map(|label| format!(" [{label}]")));
+        // The first minute has its own second line.
+        let premise = model
+            .premise()
+            .filter(|_| story.aside.is_empty() && model.path_in_sight().is_none());
 
         Self {
             meter: meter(model),
             caption: lead + &rest + &buttons.concat(),
-            aside: format!("{} {}", story.aside, words.notes.join(" ")),
+            aside: format!(
+                "{} {}",
+                premise.unwrap_or(story.aside),
+                words.notes.join(" ")
+            ),
         }
     }
 
@@ -104,9 +112,9 @@ impl Transcript {
     }
 
     /// Notes what the visitor has done, and what the page says then.
-    fn note(&mut self, deed: &str) {
-        assert_eq!(self.tab.model.bar.echo.refused(), None, "{deed}");
-        self.lines.push(format!("\n> {deed}"));
+    fn note(&mut self, step: &str) {
+        assert_eq!(self.tab.model.bar.echo.refused(), None, "{step}");
+        self.lines.push(format!("\n> {step}"));
         self.latest = Reading::default();
         self.read();
     }
