@@ -107,8 +107,8 @@ test("cards: in a class, rows are whole with three lines of log, and a named car
 }) => {
   const page = await open(newPage);
   for (const lines of [
-    "new 3",
-    "new 5; protocol gossipsub",
+    "new 1",
+    "new 7; protocol gossipsub",
     "protocol flooding over hyparview",
     "new 11; freeze ada",
   ]) {

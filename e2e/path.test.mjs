@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
 import { act, becomes, button, caption, card, go, header, menu, must, open, place, run, speed } from "./page.mjs";
+import { faultsOfSight } from "./sight.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
@@ -116,10 +117,7 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
     "More",
     "Leave",
   ]);
-  const cut = await page
-    .locator(".card tbody :is(th, td, td > *)")
-    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent));
-  assert.deepEqual(cut, []);
+  assert.deepEqual(await faultsOfSight(page), []);
   assert.match(await card(page, "ada").innerText(), /8005\s+The Odyssey/);
   await shot(page, "stage");
   assert.deepEqual((await axe(page)).violations, []);

@@ -100,151 +100,151 @@ impl App {
             (!has_controls && !is_lesson).then_some("roomless"),
         );
         let page = html! {
-                    <div
-                        {class}
-                        onpointerover={pointing::<PointerEvent>(ctx)}
-                        onfocusin={pointing::<FocusEvent>(ctx)}
-                        onpointerleave={dispatch.reform(|_| Action::Point(None))}
+            <div
+                {class}
+                onpointerover={pointing::<PointerEvent>(ctx)}
+                onfocusin={pointing::<FocusEvent>(ctx)}
+                onpointerleave={dispatch.reform(|_| Action::Point(None))}
+            >
+                <nav aria-label="Skip">
+                    <Toolbar label="Skip">
+                        { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
+                        if model.mode.has_command_bar() && has_controls {
+                            { skip(dispatch, "Skip to the command bar", "command-input") }
+                        }
+                    </Toolbar>
+                </nav>
+                if !model.mode.is_embedded && !is_bare {
+                    <PageHeader
+                        {dispatch}
+                        {place}
+                        is_presenting={model.mode.is_presenting}
+                        way_back={model.way_back()}
+                        share_dialog={model.share_dialog()}
+                        plan={model.route.plan().cloned()}
+                    />
+                    if let Some(writing) = writing { { self.view_writing(writing) } }
+                    if is_lesson {
+                        if model.route.plan().is_none() { { self.view_lesson_tools() } }
+                    } else if has_controls {
+                        <RoomToolbar
+                            {dispatch}
+                            scenario_index={model.session.scenario}
+                            run_title={model.session.title.clone()}
+                            seed={model.session.seed().to_string()}
+                            summary={ToolbarSummary::of(snapshot)}
+                            view={model.stage.view}
+                            last_room_view={model.stage.room}
+                            can_compare={model.can_compare()}
+                            is_inspector_open={writing.is_none().then_some(model.inspector.is_open)}
+                        />
+                    }
+                }
+                if let Some(address) = model.invitation_address() {
+                    { invitation(&address) }
+                }
+                if has_controls || is_lesson {
+                    <main
+                        id="stage"
+                        class="main"
+                        aria-label="Nodes"
+                        tabindex="-1"
+                        onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
                     >
-                        <nav aria-label="Skip">
-                            <Toolbar label="Skip">
-                                { skip(dispatch, if has_controls { "Skip to the nodes" } else { "Skip to the content" }, "stage") }
-                                if model.mode.has_command_bar() && has_controls {
-                                    { skip(dispatch, "Skip to the command bar", "command-input") }
-                                }
-                            </Toolbar>
-                        </nav>
-                        if !model.mode.is_embedded && !is_bare {
-                            <PageHeader
-                                {dispatch}
-                                {place}
-                                is_presenting={model.mode.is_presenting}
-                                way_back={model.way_back()}
-                                share_dialog={model.share_dialog()}
-                                plan={model.route.plan().cloned()}
-                            />
-                            if let Some(writing) = writing { { self.view_writing(writing) } }
-                            if is_lesson {
-                                if model.route.plan().is_none() { { self.view_lesson_tools() } }
-                            } else if has_controls {
-                                <RoomToolbar
-                                    {dispatch}
-                                    scenario_index={model.session.scenario}
-                                    run_title={model.session.title.clone()}
-                                    seed={model.session.seed().to_string()}
-                                    summary={ToolbarSummary::of(snapshot)}
-                                    view={model.stage.view}
-                                    last_room_view={model.stage.room}
-                                    can_compare={model.can_compare()}
-                                    is_inspector_open={writing.is_none().then_some(model.inspector.is_open)}
-                                />
-                            }
+                        // Elsewhere the header has it.
+                        if model.mode.is_embedded || is_bare {
+                            <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
                         }
-                        if let Some(address) = model.invitation_address() {
-                            { invitation(&address) }
-                        }
-                        if has_controls || is_lesson {
-                            <main
-                                id="stage"
-                                class="main"
-                                aria-label="Nodes"
-                                tabindex="-1"
-                                onclick={writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
-                            >
-                                // Elsewhere the header has it.
-                                if model.mode.is_embedded || is_bare {
-                                    <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
-                                }
-                                if is_lesson {
-                                    { self.view_lesson(&scene) }
-                                } else {
-                                    <div class={classes!("narration", path.map(|_| "on-path"))}>
-                                        if let Some(path) = path {
-                                            <PathCaption
-                                                {dispatch}
-                                                step={path.step}
-                                                typed_title={model.stage.typed_titles.first.clone()}
-                                                {words}
-        {second_line}
-                                                story={story.cloned().unwrap_or(untold)}
-                                            />
-                                        } else {
-                                            { story_caption(dispatch, &words, story.unwrap_or(&untold), second_line.as_ref()) }
-                                        }
-                                    </div>
-                                    if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
-                                    if writing.is_some() { { self.view_written_node() } }
-                                }
-                                if let Some(at) = model.overlays.menu {
-                                    <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
-                                }
-                            </main>
+                        if is_lesson {
+                            { self.view_lesson(&scene) }
                         } else {
-                            { self.view_place(place) }
+                            <div class={classes!("narration", path.map(|_| "on-path"))}>
+                                if let Some(path) = path {
+                                    <PathCaption
+                                        {dispatch}
+                                        step={path.step}
+                                        typed_title={model.stage.typed_titles.first.clone()}
+                                        {words}
+                                        {second_line}
+                                        story={story.cloned().unwrap_or(untold)}
+                                    />
+                                } else {
+                                    { story_caption(dispatch, &words, story.unwrap_or(&untold), second_line.as_ref()) }
+                                }
+                            </div>
+                            if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
+                            if writing.is_some() { { self.view_written_node() } }
                         }
-                        // On a phone these stay at the bottom of the screen.
-                        <div class="dock">
-                            if is_inspector_open {
-                                <Inspector
-                                    {dispatch}
-                                    tab={model.inspector.tab}
-                                    {snapshot}
-                                    strip={&model.strip}
-                                    panel={model.inspector.panel.clone()}
-                                    selected={model.selection.node}
-                                    draft={MessageDraft::from(&model.send_panel.draft)}
-                                    title={model.session.title.clone()}
-                                    story={model.session.story.clone()}
-                                    switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
-                                    is_untouched={model.session.history.is_untouched()}
-                                    is_held={model.inspector.log.filter.before.is_some()}
-                                    filter={model.inspector.log.filter.text.clone()}
-                                    is_log_of_selected={model.inspector.log.is_of_selected}
-                                    range={model.selection.range}
-                                    lit={&model.selection.lit}
-                                />
-                            }
-                            if model.mode.has_transport() && has_controls {
-                                <Transport
-                                    {dispatch}
-                                    {snapshot}
-                                    strip={&model.strip}
-                                    {now}
-                                    sought={model.session.history.destination()}
-                                    {seen}
-                                    is_playing={playback.is_playing}
-                                    is_running={model.session.is_seeking()}
-                                    speed={playback.speed}
-                                    keeping={playback.keeping().map(AttrValue::from)}
-                                    is_primary={!has_strong_caption && writing.is_none()}
-                                />
-                            }
-                            if is_on_stage {
-                                <StageTools
-                                    {dispatch}
-                                    summary={ToolbarSummary::of(snapshot)}
-                                    shows_more={model.stage.shows_more}
-                                />
-                            }
-                            if model.mode.has_command_bar() && has_controls {
-                                <CommandBar
-                                    {dispatch}
-                                    text={model.bar.text.clone()}
-                                    echo={Echo::from(&model.bar.echo)}
-                                    {completions}
-                                    is_open={model.bar.is_open}
-                                    can_undo={model.strip.can_undo}
-                                    previous_run_label={model.strip.before.clone()}
-                                    can_redo={model.strip.can_redo}
-                                />
-                            }
-                        </div>
-                        { self.view_dialog() }
-                        { self.view_message() }
-                        { picker(ctx) }
-                        { live_region(&Rc::clone(&model.texts.spoken).into()) }
-                    </div>
-                };
+                        if let Some(at) = model.overlays.menu {
+                            <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
+                        }
+                    </main>
+                } else {
+                    { self.view_place(place) }
+                }
+                // On a phone these stay at the bottom of the screen.
+                <div class="dock">
+                    if is_inspector_open {
+                        <Inspector
+                            {dispatch}
+                            tab={model.inspector.tab}
+                            {snapshot}
+                            strip={&model.strip}
+                            panel={model.inspector.panel.clone()}
+                            selected={model.selection.node}
+                            draft={MessageDraft::from(&model.send_panel.draft)}
+                            title={model.session.title.clone()}
+                            story={model.session.story.clone()}
+                            switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
+                            is_untouched={model.session.history.is_untouched()}
+                            is_held={model.inspector.log.filter.before.is_some()}
+                            filter={model.inspector.log.filter.text.clone()}
+                            is_log_of_selected={model.inspector.log.is_of_selected}
+                            range={model.selection.range}
+                            lit={&model.selection.lit}
+                        />
+                    }
+                    if model.mode.has_transport() && has_controls {
+                        <Transport
+                            {dispatch}
+                            {snapshot}
+                            strip={&model.strip}
+                            {now}
+                            sought={model.session.history.destination()}
+                            {seen}
+                            is_playing={playback.is_playing}
+                            is_running={model.session.is_seeking()}
+                            speed={playback.speed}
+                            keeping={playback.keeping().map(AttrValue::from)}
+                            is_primary={!has_strong_caption && writing.is_none()}
+                        />
+                    }
+                    if is_on_stage {
+                        <StageTools
+                            {dispatch}
+                            summary={ToolbarSummary::of(snapshot)}
+                            shows_more={model.stage.shows_more}
+                        />
+                    }
+                    if model.mode.has_command_bar() && has_controls {
+                        <CommandBar
+                            {dispatch}
+                            text={model.bar.text.clone()}
+                            echo={Echo::from(&model.bar.echo)}
+                            {completions}
+                            is_open={model.bar.is_open}
+                            can_undo={model.strip.can_undo}
+                            previous_run_label={model.strip.before.clone()}
+                            can_redo={model.strip.can_redo}
+                        />
+                    }
+                </div>
+                { self.view_dialog() }
+                { self.view_message() }
+                { picker(ctx) }
+                { live_region(&Rc::clone(&model.texts.spoken).into()) }
+            </div>
+        };
         let page = html! {
             <ContextProvider<RoomContext> context={model.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
         };

@@ -197,7 +197,9 @@ pub(crate) fn WithAnswerChart(props: &ChartProps) -> Html {
     let latest_truth = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
     match latest_truth {
         Some(_) => {
-            html! { <div class="matrix-room answers-room"><AnswerChart text={props.text} />{ props.children.clone() }</div> }
+            html! {
+                <div class="matrix-room answers-room"><AnswerChart text={props.text} />{ props.children.clone() }</div>
+            }
         }
         None => props.children.clone(),
     }
@@ -274,9 +276,14 @@ fn answers_svg(
             <path class="answer-band" d={plot.band.clone()} />
             { for plot.traces.iter().map(trace_line) }
             <path class="answer-truth" d={plot.truth.path.clone()} />
-            if plot.traces.len() <= TRACES_WITH_INITIAL_MAX { { for plot.traces.iter().zip(plot.markers()).map(marker) } }
+            if plot.traces.len() <= TRACES_WITH_INITIAL_MAX {
+                { for plot.traces.iter().zip(plot.markers()).map(marker) }
+            }
             // Above the plot, where no line runs.
-            <path class="answer-truth" d={segment((left, 10.0), (left + 20.0, 10.0))} />
+            <path
+                class="answer-truth"
+                d={segment((left, 10.0), (left + 20.0, 10.0))}
+            />
             <text class="answer-label" x={px(left + 26.0)} y="14">{ &answers.truth }</text>
             <text x={px(left)} y={px(height - 4.0)} text-anchor="middle">{ tenths(plot.from) }</text>
             if plot.until > plot.from {

@@ -127,9 +127,13 @@ pub(super) fn caption_with(
                     { sentence(&bind_units_to_numbers(&rest)) }
                 </p>
                 if !aside.is_empty() {
-                    <div class={classes!("caption-aside", is_optional.then_some("optional"))}>{ sentence(&bind_units_to_numbers(aside)) }</div>
+                    <div class={classes!("caption-aside", is_optional.then_some("optional"))}>
+                        { sentence(&bind_units_to_numbers(aside)) }
+                    </div>
                 }
-                if let Some(SecondLine::WelcomeBack(label)) = second_line { { welcome_back(dispatch, label) } }
+                if let Some(SecondLine::WelcomeBack(label)) = second_line {
+                    { welcome_back(dispatch, label) }
+                }
             </Fitted>
             <Toolbar class="caption-buttons" label="What to do next">
                 { for action_buttons(dispatch, content) }

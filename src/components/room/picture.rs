@@ -70,7 +70,7 @@ const WIDTH_FOR_ONE_LINE_PX: f64 = 320.0;
 /// The smallest whose legend needs only two, between the menus.
 const WIDTH_FOR_TWO_LINES_PX: f64 = 480.0;
 /// The most that a board is higher than wide. A ring would lose its shape.
-const TALLEST: f64 = 1.4;
+const TALLEST: f64 = 1.25;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
 const INSET_PX: (f64, f64) = (280.0, 176.0);
 /// The smallest space that has tools, in CSS pixels.
@@ -173,7 +173,9 @@ pub(crate) fn PictureFrame(
                 />
             }
             if let Some(inset) = inset.filter(|_| beside_px + below_px > 0.0) {
-                <div class={classes!("inset", (below_px > 0.0).then_some("below"))}>{ inset::view(inset, props.text) }</div>
+                <div class={classes!("inset", (below_px > 0.0).then_some("below"))}>
+                    { inset::view(inset, props.text) }
+                </div>
             }
         </div>
     }

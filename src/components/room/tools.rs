@@ -295,7 +295,13 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
 
 /// The content of a button that shows a choice, such as the protocol.
 fn labelled_value(label: &'static str, value: &str) -> Html {
-    html! { <span class="labelled"><span class="kind">{ label }</span>{ " " }<span class="chosen">{ value.to_owned() }</span></span> }
+    html! {
+        <span class="labelled">
+            <span class="kind">{ label }</span>
+            { " " }
+            <span class="chosen">{ value.to_owned() }</span>
+        </span>
+    }
 }
 
 /// The content of the Network menu.

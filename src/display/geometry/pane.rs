@@ -16,6 +16,8 @@ pub(crate) struct Sizes {
     /// The size of the letters in a table, and on a tile.
     table_font: f64,
     tile_font: f64,
+    /// A card's borders and padding, on both sides together.
+    card_edges: f64,
     /// The height of a full card above tiles.
     card_height: f64,
     /// The height of a full card's name, line of peers, borders and margins.
@@ -46,8 +48,6 @@ pub(crate) const TABLE_LINES_MIN: usize = 2;
 const TOLERANCE: f64 = 0.1;
 /// The height of the line that counts the cards out of sight.
 const FOOTER: f64 = 18.0;
-/// The padding of a card's lines, on both sides together.
-const CARD_EDGES: f64 = 22.0;
 /// The width of a card that has room for every column. A wider one gets larger letters.
 const ROOMY_CARD: f64 = 290.0;
 /// The smallest and the largest letters on a card, relative to the page's.
@@ -136,6 +136,7 @@ impl Sizes {
         shows_all_cards: false,
         table_font: 13.0,
         tile_font: 12.0,
+        card_edges: 18.0,
         card_height: 272.0 + GAP,
         card_frame: 55.0,
         table_row: 19.0,
@@ -151,6 +152,7 @@ impl Sizes {
         shows_all_cards: true,
         table_font: 14.0,
         tile_font: 13.0,
+        card_edges: 15.0,
         card_height: 186.0 + GAP,
         card_frame: 43.0,
         table_row: 15.5,
@@ -245,7 +247,7 @@ impl Sizes {
 
     fn narrowest_card(self, needs: CardNeeds) -> f64 {
         let (usual, _) = Density::Full.size();
-        (needs.table.narrowest() * self.table_font).max(usual * self.card_scale)
+        (needs.table.narrowest() * self.table_font + self.card_edges).max(usual * self.card_scale)
     }
 
     /// Returns the most full cards in a row.
@@ -268,12 +270,14 @@ impl Sizes {
 
         CardLines {
             table,
-            columns: needs.table.columns(width / self.table_font),
+            columns: needs
+                .table
+                .columns((width - self.card_edges) / self.table_font),
             has_peers: spare >= self.line,
             has_headings: width >= self.headed_card
                 && spare >= self.table_row + LOG_LINES_MIN as f64 * self.line,
             log: ((spare / self.line) as usize + needs.extra_lines).max(LOG_LINES_USUAL),
-            letters: ((width - CARD_EDGES) / self.letter) as usize,
+            letters: ((width - self.card_edges) / self.letter) as usize,
         }
     }
 

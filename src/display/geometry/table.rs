@@ -6,22 +6,20 @@ use crate::display::layout::figure::width_of;
 
 /// A title of up to so many letters is never cut.
 pub(crate) const WHOLE_TITLE_LETTERS: usize = 18;
-/// The usual width of such a title.
-const WHOLE_TITLE: f64 = 9.5;
+/// The width that such a title gets. A wider one has smaller letters.
+const WHOLE_TITLE: f64 = 8.75;
 /// The width of the longest built-in name. A user's longer name is cut.
 const NAME_MAX: f64 = 7.0;
 /// The width of "not heard yet".
 const MISSING_TITLE: f64 = 6.6;
-/// A card's borders and padding, and the dot and the gap of a name. `cards.css` has the same.
-const EDGES: f64 = 1.4;
+/// The dot and the gap of a name. `cards.css` has the same.
 const AROUND_NAME: f64 = 1.25;
 const DIGIT: f64 = 0.65;
 const GAP: f64 = 0.4;
 /// The widths of a usual version, and of a failure detector's usual opinion.
 const VERSION: f64 = 1.7;
 const OPINION: f64 = 4.0;
-/// The size of a title's letters below which the ports go, and the smallest at all.
-const SCALE_WITH_PORTS_MIN: f64 = 0.92;
+/// The smallest letters of a title.
 const SCALE_MIN: f64 = 0.7;
 
 /// The widest content of the tables in a room.
@@ -55,16 +53,16 @@ impl TableNeeds {
         needs
     }
 
-    /// Returns the width of the narrowest card. It ignores the present titles, so that news never rearranges the cards.
+    /// Returns the width of the narrowest table. It ignores the present titles, so that news never rearranges the cards.
     pub(super) fn narrowest(self) -> f64 {
-        EDGES + AROUND_NAME + self.name + WHOLE_TITLE * SCALE_WITH_PORTS_MIN + self.opinion
+        AROUND_NAME + self.name + WHOLE_TITLE + self.opinion
     }
 
-    /// Divides a card of this width.
+    /// Divides a table of this width.
     pub(super) fn columns(self, width: f64) -> TableColumns {
         let name = self.name + AROUND_NAME;
-        let beside_name = width - EDGES - name;
-        let least_rest = self.title.min(WHOLE_TITLE) * SCALE_WITH_PORTS_MIN + self.opinion;
+        let beside_name = width - name;
+        let least_rest = self.title.min(WHOLE_TITLE) + self.opinion;
         let port = Some(self.port).filter(|port| beside_name - port >= least_rest);
 
         let rest = beside_name - port.unwrap_or(0.0);
@@ -140,15 +138,15 @@ mod tests {
         };
 
         assert_eq!(
-            [22.0, 20.0, 18.2].map(|width| shown(width, false)),
+            [20.6, 18.6, 16.8].map(|width| shown(width, false)),
             [(true, true), (false, true), (false, false)]
         );
-        assert_eq!(shown(22.0, true), (false, false));
+        assert_eq!(shown(20.6, true), (false, false));
     }
 
     #[test]
     fn only_a_short_title_without_room_gets_smaller_letters() {
-        let columns = needs("barbara", "Dune", false).columns(20.0);
+        let columns = needs("barbara", "Dune", false).columns(18.6);
         let shrinks = |title, note| columns.title_scale(title, note).is_some();
 
         assert!(shrinks("Nervous Conditions", "old"));

@@ -32,59 +32,59 @@ pub(super) fn full_body(
     let name = &node.name;
     let has_tab_stops = props.card_props.is_stop || is_hovered;
     html! {
-            <>
-                if content.answer.is_some() { <RequestButton {dispatch} node_name={Rc::clone(name)} /> }
-                { for content.answer.iter().map(|answer| card_answer(answer, content.has_books)) }
-                { status_line }
-                if content.has_books {
-                    <CollapsibleBooksTable
-                        {dispatch}
-                        holder={node.id}
-                        holder_name={Rc::clone(name)}
-                        rows={&content.table}
-                        unlisted_count={content.more_books}
-                        lines_max={props.lines.table}
-    columns={props.lines.columns}
-                        shared_rows={props.shared_rows.clone().unwrap_or_default()}
-                        {has_tab_stops}
-                        stops_at_own_book={props.card_props.is_stop}
-                        holder_status={(!props.is_in_puzzle).then_some(node.status)}
-                        has_failure_detector={content.keeps_watch}
-                    />
-                }
-                if let Some(command) = &props.join_command {
-                    <p class="peers newcomer">
-                        <span class="peers-title">{ "No peers" }</span>
-                        <button
-                            type="button"
-                            class="inline"
-                            tabindex={tab_index(has_tab_stops)}
-                            translate="no"
-                            onclick={send_on_click(dispatch, Action::Command(command.clone()))}
-                        >
-                            { command }
-                        </button>
-                    </p>
-                } else {
-                    <PeersLine
-                        groups={content.peers.clone()}
-                        knows_everybody={node.knows_everybody}
-                        letters={props.lines.letters}
-                    />
-                }
-                { facts_line(&content.facts) }
-                <CardLog
+        <>
+            if content.answer.is_some() { <RequestButton {dispatch} node_name={Rc::clone(name)} /> }
+            { for content.answer.iter().map(|answer| card_answer(answer, content.has_books)) }
+            { status_line }
+            if content.has_books {
+                <CollapsibleBooksTable
                     {dispatch}
+                    holder={node.id}
                     holder_name={Rc::clone(name)}
-                    lines={content.log.clone()}
-                    visible_count={props.lines.log}
-                    is_playing={props.is_playing}
-                    {is_hovered}
-                    open_message={props.open_message}
-                    is_tab_stop={has_tab_stops}
+                    rows={&content.table}
+                    unlisted_count={content.more_books}
+                    lines_max={props.lines.table}
+                    columns={props.lines.columns}
+                    shared_rows={props.shared_rows.clone().unwrap_or_default()}
+                    {has_tab_stops}
+                    stops_at_own_book={props.card_props.is_stop}
+                    holder_status={(!props.is_in_puzzle).then_some(node.status)}
+                    has_failure_detector={content.keeps_watch}
                 />
-            </>
-        }
+            }
+            if let Some(command) = &props.join_command {
+                <p class="peers newcomer">
+                    <span class="peers-title">{ "No peers" }</span>
+                    <button
+                        type="button"
+                        class="inline"
+                        tabindex={tab_index(has_tab_stops)}
+                        translate="no"
+                        onclick={send_on_click(dispatch, Action::Command(command.clone()))}
+                    >
+                        { command }
+                    </button>
+                </p>
+            } else {
+                <PeersLine
+                    groups={content.peers.clone()}
+                    knows_everybody={node.knows_everybody}
+                    letters={props.lines.letters}
+                />
+            }
+            { facts_line(&content.facts) }
+            <CardLog
+                {dispatch}
+                holder_name={Rc::clone(name)}
+                lines={content.log.clone()}
+                visible_count={props.lines.log}
+                is_playing={props.is_playing}
+                {is_hovered}
+                open_message={props.open_message}
+                is_tab_stop={has_tab_stops}
+            />
+        </>
+    }
 }
 
 /// A line with as many facts as fit whole; the style sheet hides the others.
@@ -147,40 +147,40 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
     let unlisted_count = props.unlisted_count + truncated_row_count;
     let can_scroll = overflows && *is_expanded || unlisted_count > 0;
     html! {
-            <>
-                <div
-                    class={classes!("card-table", "scrolls", has_toggle.then_some(if *is_expanded { "long expanded" } else { "long" }))}
-                    role="group"
-                    aria-label={format!("Table of {}", props.holder_name)}
-                    tabindex={tab_index(props.has_tab_stops && can_scroll)}
-                    onkeydown={stop_scroll_key_propagation}
+        <>
+            <div
+                class={classes!("card-table", "scrolls", has_toggle.then_some(if *is_expanded { "long expanded" } else { "long" }))}
+                role="group"
+                aria-label={format!("Table of {}", props.holder_name)}
+                tabindex={tab_index(props.has_tab_stops && can_scroll)}
+                onkeydown={stop_scroll_key_propagation}
+            >
+                <BooksTable
+                    dispatch={&props.dispatch}
+                    holder={props.holder}
+                    holder_name={Rc::clone(&props.holder_name)}
+                    {rows}
+                    columns={props.columns}
+                    has_tab_stop={props.stops_at_own_book}
+                    holder_status={props.holder_status}
+                    has_failure_detector={props.has_failure_detector}
+                />
+                if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
+            </div>
+            if has_toggle {
+                <button
+                    type="button"
+                    class="other-rows inline"
+                    tabindex={tab_index(props.has_tab_stops)}
+                    aria-expanded={is_expanded.to_string()}
+                    title={toggle_label.clone()}
+                    onclick={store_on_click(&is_expanded, !*is_expanded)}
                 >
-                    <BooksTable
-                        dispatch={&props.dispatch}
-                        holder={props.holder}
-                        holder_name={Rc::clone(&props.holder_name)}
-    {rows}
-    columns={props.columns}
-                        has_tab_stop={props.stops_at_own_book}
-                        holder_status={props.holder_status}
-                        has_failure_detector={props.has_failure_detector}
-                    />
-                    if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
-                </div>
-                if has_toggle {
-                    <button
-                        type="button"
-                        class="other-rows inline"
-                        tabindex={tab_index(props.has_tab_stops)}
-                        aria-expanded={is_expanded.to_string()}
-                        title={toggle_label.clone()}
-                        onclick={store_on_click(&is_expanded, !*is_expanded)}
-                    >
-                        <span>{ toggle_label }</span>
-                    </button>
-                }
-            </>
-        }
+                    <span>{ toggle_label }</span>
+                </button>
+            }
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -64,7 +64,10 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
         props.has_failure_detector.then_some("watching"),
     );
     html! {
-        <table {class} style={format!("--names: {:.2}em; --ports: {:.2}em", columns.name, columns.port.unwrap_or(0.0))}>
+        <table
+            {class}
+            style={format!("--names: {:.2}em; --ports: {:.2}em", columns.name, columns.port.unwrap_or(0.0))}
+        >
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { table_head("", &headings) }
             <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>

@@ -26,7 +26,12 @@ pub(super) fn menu(
     exchange: &ExchangeView,
     room: &RoomContext,
 ) -> Html {
-    let face = html! { <span class="labelled"><span class="kind">{ "Following " }</span><span class="chosen">{ &exchange.title }</span></span> };
+    let face = html! {
+        <span class="labelled">
+            <span class="kind">{ "Following " }</span>
+            <span class="chosen">{ &exchange.title }</span>
+        </span>
+    };
     let item = |label, action| button(dispatch, "", label, Action::Room(action));
     html! {
         <Popover class="following quiet upward" title="The exchange that is followed" {face}>

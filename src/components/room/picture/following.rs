@@ -37,16 +37,16 @@ pub(super) fn follow_menu(
         )
     };
     let button_content = html! {
-            <span class="labelled">
-                <span class="kind">{ "Following " }</span>
-                if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
-                    <span class="who chosen" translate="no">{ &*audience.title }</span>
-    <span class="unseen">{ format!(", from {}", snapshot.nodes[audience.origin].name) }</span>
-                } else {
-                    { "everything" }
-                }
-            </span>
-        };
+        <span class="labelled">
+            <span class="kind">{ "Following " }</span>
+            if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
+                <span class="who chosen" translate="no">{ &*audience.title }</span>
+                <span class="unseen">{ format!(", from {}", snapshot.nodes[audience.origin].name) }</span>
+            } else {
+                { "everything" }
+            }
+        </span>
+    };
     let menu_item = |label: String, is_current: bool, action| {
         toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };

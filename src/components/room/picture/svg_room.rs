@@ -434,9 +434,7 @@ fn SvgNode(props: &SvgNodeProps) -> Html {
                     <text dy="0.35em">{ "!" }</text>
                 </g>
             }
-            if node.waiting > 0 && radius >= WAITING_BADGE_RADIUS_MIN_PX {
-                { waiting_badge(node.waiting, radius) }
-            }
+            if node.waiting > 0 && radius >= WAITING_BADGE_RADIUS_MIN_PX { { waiting_badge(node.waiting, radius) } }
             { name_text(node, props.note.as_deref(), props.name_placement, seat.outward, radius) }
         </g>
     }
@@ -448,7 +446,13 @@ fn waiting_badge(count: usize, radius: f64) -> Html {
     let style = format!("--size: {}px", px((radius * 0.6).max(11.0)));
     html! {
         <g class="waiting" {style} transform={format!("translate(0 {})", px(radius * BADGE_OFFSET))}>
-            <rect x={format!("{:.2}em", -width / 2.0)} y="-0.6em" width={format!("{width:.1}em")} height="1.2em" rx="0.6em" />
+            <rect
+                x={format!("{:.2}em", -width / 2.0)}
+                y="-0.6em"
+                width={format!("{width:.1}em")}
+                height="1.2em"
+                rx="0.6em"
+            />
             <text dy="0.35em">{ count }</text>
         </g>
     }
