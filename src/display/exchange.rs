@@ -91,7 +91,7 @@ pub(crate) struct Exchange {
     /// The node that it is about, or whose news it is about.
     subject: NodeId,
     /// The news that it spreads, if that is a single piece.
-    news: Option<News>,
+    pub news: Option<News>,
     /// The acts that lead to the one that was asked for, from that one backwards.
     path: Vec<usize>,
     /// The instants at which the steps can be seen best. Steps of one kind that follow each other closely share one.

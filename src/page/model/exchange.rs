@@ -74,7 +74,7 @@ impl Model {
         let (run, showcase) = (self.session.run(), self.showcase());
         let (exchange, room) = (self.story.teller.tracker.exchange(), &mut self.story.room);
         let view = exchange
-            .filter(|_| room.is_interactive)
+            .filter(|_| room.is_interactive && !self.story.teller.has_left_exchange(run))
             .map(|exchange| ExchangeView::of(exchange, run));
         if room.exchange.as_deref() != view.as_ref() {
             room.exchange = view.map(Rc::new);

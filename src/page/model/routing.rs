@@ -164,6 +164,10 @@ impl Model {
             self.show_room();
             self.load(scenario, None)
         };
+        // Its port is another person's now.
+        if self.selection.node.take().is_some() {
+            self.refresh();
+        }
         self.keep_as_previous(left.as_ref());
         if self.route.showcase().is_some() {
             self.go(Place::Playground);

@@ -389,8 +389,10 @@ impl Model {
         if nodes.len() > FULL_CARDS_MAX || state.room.shows_rules {
             let farthest = followed.and_then(|it| nodes.get(it.rings.as_ref()?.farthest()?));
             let others = farthest.into_iter().chain(nodes).map(|node| node.id);
-            // The latest pick comes before the story, and earlier ones after it.
-            let (latest, earlier) = state.picked.split_at(state.picked.len().min(1));
+            // The latest pick comes before the story, and earlier ones after it. A node that a command has named yields to an exchange.
+            let is_first = |id: &NodeId| actors.is_empty() || Some(*id) == self.selection.node;
+            let first_count = usize::from(state.picked.first().is_some_and(is_first));
+            let (latest, earlier) = state.picked.split_at(first_count);
             let kept = earlier
                 .iter()
                 .chain(state.room.full_card_nodes.iter())

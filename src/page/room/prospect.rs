@@ -86,13 +86,20 @@ fn refreshed<T: Clone>(
 #[derive(Debug, Default)]
 pub(crate) struct Prospects {
     of_news: RefCell<Option<(Occasion, Option<Rc<Stop>>)>>,
-    of_room: RefCell<Option<Dated<Option<Finding>>>>,
+    of_room: RefCell<Option<Dated<Option<Divide>>>>,
     of_answers: RefCell<Option<Dated<Option<Blockage>>>>,
+}
+
+/// The nodes that an obstacle keeps from the news of an origin.
+#[derive(Clone, Debug)]
+pub(crate) struct Divide {
+    pub origin: NodeId,
+    pub finding: Finding,
 }
 
 impl Prospects {
     /// Returns the nodes that keep the room from agreeing because they are cut off, even while other news spreads.
-    pub(crate) fn cut_off(&self, run: &Simulation) -> Option<Finding> {
+    pub(crate) fn cut_off(&self, run: &Simulation) -> Option<Divide> {
         refreshed(&self.of_room, run, smaller_side)
     }
 
@@ -131,7 +138,7 @@ fn half_rounds(run: &Simulation) -> u64 {
 }
 
 /// Returns the finding about the smaller side of an obstacle that divides the room for certain.
-fn smaller_side(run: &Simulation) -> Option<Finding> {
+fn smaller_side(run: &Simulation) -> Option<Divide> {
     let Obstacle::Unreachable { from, to } = run.obstacle(Goal::Agreement)? else {
         return None;
     };
@@ -148,11 +155,12 @@ fn smaller_side(run: &Simulation) -> Option<Finding> {
             .findings
             .into_iter()
             .find(divides)
+            .map(|finding| Divide { origin, finding })
     };
     [from, to]
         .into_iter()
         .filter_map(side_without)
-        .min_by_key(|it| it.nodes.len())
+        .min_by_key(|it| it.finding.nodes.len())
 }
 
 fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> Option<Rc<Stop>> {

@@ -2,8 +2,8 @@
 
 use super::offers::{dare, new_favourite};
 use super::{Figures, Offer, Situation, Story, activity, left_out};
-use crate::analysis::diagnosis::{Remedy, Wording, is_quiet, missing};
-use crate::base::english::{counted, grouped, percent, whole};
+use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
+use crate::base::english::{counted, grouped, percent};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
 use crate::display::caption::YOU;
@@ -11,7 +11,7 @@ use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::following::UNFOLLOWED_MAX;
-use crate::page::room::prospect::Stop;
+use crate::page::room::prospect::{Divide, Stop};
 use crate::simulation::Status;
 
 /// The shortest wait for a node's round that is worth skipping.
@@ -118,14 +118,10 @@ fn of_everything(situation: Situation<'_>) -> Story {
         && situation.stop(&audience).is_some()
     {
         return of_news(situation, &audience);
-    } else if let Some(finding) = situation.prospects.and_then(|it| it.cut_off(run)) {
-        story.left_out = whole(
-            &Wording {
-                run,
-                as_people: true,
-            }
-            .sentence(&finding, &finding.nodes),
-        );
+    } else if let Some(Divide { origin, finding }) =
+        situation.prospects.and_then(|it| it.cut_off(run))
+    {
+        story.left_out = left_out::stuck(situation, Some(origin), &finding);
         story.offer = finding
             .remedy(run)
             .map(|remedy| left_out::offer(situation, remedy));

@@ -9,6 +9,7 @@ use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::display::exchange::{Exchange, Target, words};
+use crate::display::news::News;
 use crate::history::runs::{History, RunId};
 use crate::page::action::{Action, RoomAction};
 
@@ -45,6 +46,14 @@ pub(crate) struct Tracker {
 impl Tracker {
     pub(crate) fn exchange(&self) -> Option<&Rc<Exchange>> {
         self.exchange.as_ref()
+    }
+
+    /// Returns the news of a scenario's own exchange, once that is over.
+    pub(super) fn finished_news(&self, now: SimTime) -> Option<News> {
+        let exchange = self.exchange.as_ref()?;
+        exchange
+            .news
+            .filter(|_| self.wish == Wish::Automatic && now >= exchange.end())
     }
 
     /// Follows the exchange for a target. Returns whether there is one; otherwise nothing changes.

@@ -43,15 +43,17 @@ pub(super) fn told(situation: Situation<'_>, stop: &Stop, origin: NodeId) -> Str
 
 /// Returns the sentence about the first obstacle to the right answer.
 pub(super) fn blocked(situation: Situation<'_>, blockage: &Blockage) -> String {
-    let (wording, finding) = (
-        Wording {
-            run: situation.run,
-            as_people: true,
-        },
-        &blockage.diagnosis.findings[0],
-    );
+    stuck(situation, blockage.source, &blockage.diagnosis.findings[0])
+}
+
+/// Returns the sentence about an obstacle to the news from a source.
+pub(super) fn stuck(situation: Situation<'_>, source: Option<NodeId>, finding: &Finding) -> String {
+    let wording = Wording {
+        run: situation.run,
+        as_people: true,
+    };
     let sentence = wording.sentence(finding, &finding.nodes);
-    match blockage.source {
+    match source {
         Some(source) if finding.nodes.len() > 1 => {
             format!("News from {} is stuck: {sentence}.", wording.name(source))
         }

@@ -50,9 +50,17 @@ impl Storyteller {
         self.follower.pictured()
     }
 
+    /// Returns whether the picture has gone on from the news of a scenario's exchange to other news.
+    pub(crate) fn has_left_exchange(&self, run: &Simulation) -> bool {
+        let both = self.tracker.finished_news(run.now()).zip(self.pictured());
+        both.is_some_and(|(finished, pictured)| finished != pictured.audience.news)
+    }
+
     /// Lets the picture of a small room show what the caption counts, unless the user has chosen otherwise.
     pub(crate) fn match_picture(&mut self, situation: Situation<'_>) {
-        let is_free = self.follower.goes_by_caption() && self.tracker.exchange().is_none();
+        let is_over = self.tracker.finished_news(situation.run.now()).is_some();
+        let is_free =
+            self.follower.goes_by_caption() && (is_over || self.tracker.exchange().is_none());
         let topic = is_free.then(|| self.story(situation).topic).flatten();
         self.follower.set_captioned(situation.run, topic);
     }
@@ -140,7 +148,13 @@ impl Storyteller {
             self.chosen_after = 0;
         }
         let is_complete = || self.followed().is_some_and(|it| it.audience.is_complete());
-        let cue = match command {
+        let cue = match command.map(|given| &given.command) {
+            // The first minute stays with the visitor's book.
+            Some(Command::New { .. } | Command::NewMany { count: 1, .. })
+                if situation.path.is_some() =>
+            {
+                Cue::Time
+            }
             Some(_) => Cue::Command,
             None if !self.is_attempting() && (self.has_rested || !is_playing && is_complete()) => {
                 Cue::Settled

@@ -300,3 +300,55 @@ fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
     tab.reload();
     assert_eq!(tab.model.premise(), None);
 }
+
+#[test]
+fn a_newcomer_does_not_take_the_picture_from_the_book_of_the_first_minute() {
+    let mut tab = open("");
+    tab.act(path::action(PathAction::Tell("Kim".to_owned())));
+    tab.give("new momo book Momo join ada");
+
+    assert!(caption(&tab).contains("Kim"), "{}", caption(&tab));
+    assert_eq!(pictured(&tab), Some(("Kim", 1)));
+}
+
+#[test]
+fn a_finished_exchange_stays_until_the_caption_is_about_another_book() {
+    let mut tab = open("?scenario=a-tree-from-a-flood");
+    tab.give("run to 2500ms");
+    assert!(tab.model.story.room.exchange.is_some());
+
+    tab.give("run to 12100ms");
+    assert!(tab.model.story.room.exchange.is_none());
+    assert_eq!(pictured(&tab), Some(("Solaris", 1)));
+}
+
+#[test]
+fn the_card_beside_an_exchange_is_of_the_node_that_acts_unless_one_is_selected() {
+    let mut tab = open("?scenario=ping-ask-suspect&present=1");
+    tab.give("run 10s");
+    tab.act(offer(&tab).1);
+    tab.give("run 4s");
+
+    let edsger = tab.model.snapshot.nodes[2].id;
+    assert_ne!(*tab.model.story.room.full_card_nodes, [edsger]);
+    tab.act(Action::Select(Some(edsger)));
+    assert_eq!(*tab.model.story.room.full_card_nodes, [edsger]);
+
+    tab.act(super::scenario("lossy-room"));
+    assert_eq!(
+        tab.model.selection.node, None,
+        "its port is another person's now"
+    );
+}
+
+#[test]
+fn a_split_room_says_whose_news_is_cut_off() {
+    let mut tab = open("?explore");
+    tab.give("partition ada,grace | edsger,barbara,leslie; run 1s");
+
+    let said = caption(&tab);
+    assert!(
+        said.ends_with("is stuck: Ada and Grace are cut off."),
+        "{said}"
+    );
+}
