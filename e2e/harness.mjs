@@ -110,12 +110,14 @@ function fileOf(dist, path) {
 // ---- The browser ----
 
 /** Starts Chromium with a fresh profile and the flags of the component tests. */
-export async function launch(options = {}) {
+export async function launch({ hasBackForwardCache = false } = {}) {
   const flags = JSON.parse(readFileSync(here("../webdriver.json"), "utf8"))["goog:chromeOptions"].args;
-  return chromium.launch({ executablePath: browserPath(), args: flags, ...options });
+  const ignoreDefaultArgs = hasBackForwardCache ? ["--disable-back-forward-cache"] : [];
+  // The headless shell has no such cache.
+  return chromium.launch({ executablePath: browserPath(hasBackForwardCache), args: flags, ignoreDefaultArgs });
 }
 
-function browserPath() {
+function browserPath(mustBeWhole) {
   const names = [
     process.env.WATERCOOLER_CHROME,
     "chromium",
@@ -124,6 +126,7 @@ function browserPath() {
     "chromium-browser",
   ];
   for (const name of names.filter(Boolean)) {
+    if (mustBeWhole && name.includes("headless-shell")) continue;
     try {
       return execFileSync("sh", ["-c", 'command -v "$1"', "sh", name], { encoding: "utf8" }).trim();
     } catch {
@@ -396,7 +399,7 @@ async function runOne({ name, fn }, browser, site) {
       hasBackForwardCache,
       ...options
     } = {}) => {
-      if (hasBackForwardCache) caching ??= await launch({ ignoreDefaultArgs: ["--disable-back-forward-cache"] });
+      if (hasBackForwardCache) caching ??= await launch({ hasBackForwardCache });
       const context = await (hasBackForwardCache ? caching : browser).newContext({
         viewport: { width: 1280, height: 720 },
         ...options,
