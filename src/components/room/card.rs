@@ -18,7 +18,7 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
 use crate::display::geometry::Density;
-use crate::display::geometry::pane::CardLines;
+use crate::display::geometry::pane::{CardLines, TABLE_LINES_MIN};
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, initial, own_colour};
 use crate::display::snapshot::cards::CardView;
@@ -197,7 +197,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
                     aria-pressed={card_props.is_selected.to_string()}
                     aria-label={(density == Density::Cell).then(|| accessible_name(node, side))}
                 >
-                    { name_button_content(node, side, density) }
+                    { name_button_content(node, side, density, props.lines) }
                 </button>
                 if !is_small {
                     <span class="signs">
@@ -243,7 +243,18 @@ pub fn side_class(side: u32) -> String {
 }
 
 /// The content of the button that selects the node: as much of its name and state as the size allows.
-fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> Html {
+fn name_button_content(
+    node: &NodeView,
+    side: Option<u32>,
+    density: Density,
+    lines: CardLines,
+) -> Html {
+    // The shortest table has no line that counts its other rows.
+    let beside_name = if lines.table == TABLE_LINES_MIN && node.of as usize > TABLE_LINES_MIN {
+        format!("{}/{}", node.knows, node.of)
+    } else {
+        format!(":{}", node.port)
+    };
     let side_tag = side.map(|side| {
         let number = side + 1;
         html! { <span class="side-tag" title={format!("on side {number} of the partition")}>{ number }</span> }
@@ -273,7 +284,7 @@ fn name_button_content(node: &NodeView, side: Option<u32>, density: Density) -> 
                 { avatar(node) }
                 <span class="name" translate="no">{ &*node.name }</span>
                 { for side_tag }
-                <span class="port" translate="no">{ format!(":{}", node.port) }</span>
+                <span class="port" translate="no">{ beside_name }</span>
             </>
         },
     }

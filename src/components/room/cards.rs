@@ -139,7 +139,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     let least_height = if context.allowed_actions.is_some() {
         0.0
     } else {
-        sizes.height_with(1, needs)
+        sizes.least_height(needs)
     };
     let (card_columns, card_height) = tile_layout.map_or((columns, grid.height), |tile_layout| {
         let height = tile_layout

@@ -72,7 +72,7 @@ const WIDTH_FOR_TWO_LINES_PX: f64 = 480.0;
 /// The most that a board is higher than wide. A ring would lose its shape.
 const TALLEST: f64 = 1.25;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
-const INSET_PX: (f64, f64) = (280.0, 176.0);
+const INSET_PX: (f64, f64) = (296.0, 176.0);
 /// The smallest space that has tools, in CSS pixels.
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
 const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;

@@ -35,9 +35,10 @@ pub(crate) struct Sizes {
     pub tile_height: f64,
 }
 
-/// The usual lines of a card's log, and the fewest before the cards scroll.
+/// The usual lines of a card's log, the fewest on cards that scroll, and the fewest that keep all cards in sight.
 const LOG_LINES_USUAL: usize = 4;
 const LOG_LINES_MIN: usize = 3;
+const LOG_LINES_IN_SIGHT: usize = 2;
 /// The rows that all cards of a larger room show below their own.
 pub(crate) const SHARED_ROW_COUNT: usize = 3;
 /// The most lines of a table in a small room, which strangers and nodes that have left make longer.
@@ -164,10 +165,18 @@ impl Sizes {
     };
 
     /// Returns the height of a card without headings, with so many lines of log.
-    pub(crate) fn height_with(self, log_lines: usize, needs: CardNeeds) -> f64 {
+    fn height_with(self, log_lines: usize, needs: CardNeeds) -> f64 {
         self.card_frame
             + needs.table_lines as f64 * self.table_row
             + (needs.extra_lines + log_lines) as f64 * self.line
+    }
+
+    /// Returns the least height of a card above tiles. Where nobody scrolls, an excerpt of its table is enough.
+    pub(crate) fn least_height(self, mut needs: CardNeeds) -> f64 {
+        if self.shows_all_cards {
+            needs.table_lines = needs.table_lines.min(SHARED_ROW_COUNT + 2);
+        }
+        self.height_with(1, needs)
     }
 
     /// Returns the height of a card that lacks nothing.
@@ -208,9 +217,13 @@ impl Sizes {
             ..needs
         };
         let least = self.height_with(LOG_LINES_MIN, needs);
-        let roomy =
-            (1..=most).map(|columns| in_sight(columns, (ROOMY_CARD, self.usual_height(steady))));
-        if let Some(grid) = roomy.filter(|grid| grid.height >= least).max_by(by_zoom) {
+        let roomy = (1..=most)
+            .rev()
+            .map(|columns| in_sight(columns, (ROOMY_CARD, self.usual_height(steady))));
+        if let Some(grid) = roomy
+            .filter(|grid| grid.height >= self.height_with(LOG_LINES_IN_SIGHT, needs))
+            .max_by(by_zoom)
+        {
             return Grid {
                 zoom: stepped(grid.zoom).clamp(1.0, ZOOM.1),
                 ..grid
@@ -434,6 +447,7 @@ mod tests {
     fn whole_tables_get_a_shorter_log_and_then_scroll() {
         for (nodes, pane, expected) in [
             (5, (845.0, 470.0), (3, false, true)),
+            (5, (900.0, 400.0), (3, false, false)),
             (6, (845.0, 470.0), (3, false, false)),
             (7, (845.0, 470.0), (3, true, false)),
             (12, (845.0, 470.0), (3, true, false)),
@@ -468,7 +482,7 @@ mod tests {
                     "{nodes} in {pane:?}"
                 );
                 assert!(
-                    height >= sizes.height_with(LOG_LINES_MIN, needs),
+                    height >= sizes.height_with(LOG_LINES_IN_SIGHT, needs),
                     "{nodes} in {pane:?}"
                 );
             }

@@ -1,7 +1,7 @@
 //! The thing that a pointer has narrowly missed, and the place for a panel beside it. All lengths are in CSS pixels.
 
 use super::Thing;
-use crate::display::geometry::{Area, Size, Spot, away_from_line, distance};
+use crate::display::geometry::{Area, Size, Spot, away_from_line};
 
 /// The distances from its outline at which a finger and a mouse hit a thing.
 pub(crate) const FINGER_REACH: f64 = 22.0;
@@ -116,7 +116,7 @@ impl Anchor {
                 .count()
         };
         let usual = self.place(size, window);
-        if covered(usual) == 0 {
+        if people.is_empty() {
             return usual;
         }
 
@@ -128,11 +128,14 @@ impl Anchor {
         }
 
         let cost = |corner: &Spot| {
-            let middle = Spot::at(corner.x + width / 2.0, corner.y + height / 2.0);
+            // Above and below the picture are the caption and the time controls.
+            const VERTICAL_WEIGHT: f64 = 4.0;
+            let across = (corner.x + width / 2.0 - self.at.x).abs();
+            let down = (corner.y + height / 2.0 - self.at.y).abs();
             (
                 thing.overlaps(panel(*corner)),
                 covered(*corner),
-                distance(middle, self.at) as u32,
+                (across + VERTICAL_WEIGHT * down) as u32,
             )
         };
         let corners = lefts.iter().flat_map(|left| {
