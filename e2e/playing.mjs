@@ -23,10 +23,13 @@ export async function press(page, name) {
 
 /** Skips ahead while time runs. Looking and pressing are one step, because the button changes its meaning when time stops. */
 async function skip(page) {
-  await page
-    .locator("button")
-    .evaluateAll((all) => all.find(({ textContent }) => textContent === "Skip ahead")?.click());
-  await rest(page);
+  const pressSkip = (all) => {
+    const button = all.find(({ textContent }) => textContent === "Skip ahead");
+    button?.click();
+    return button !== undefined;
+  };
+  do await rest(page);
+  while (await page.locator("button").evaluateAll(pressSkip));
 }
 
 /**

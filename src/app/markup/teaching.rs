@@ -53,7 +53,7 @@ impl App {
                 file_errors={&lesson.problems}
                 refusal={model.bar.echo.refused().map(str::to_owned)}
                 is_motion_reduced={scene.is_still}
-                text_scale={scene.text}
+                text_scale={model.chosen_scale()}
                 large_room_picture={lesson.figure.is_none().then(|| stage(dispatch, scene))}
             />
         }

@@ -130,7 +130,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     html! {
         <>
             // A phone's header has no room for the name.
-            <p class="site-name narrow-only" translate="no" aria-hidden="true">{ "Watercooler" }</p>
+            <p class="site-name" translate="no" aria-hidden="true">{ "Watercooler" }</p>
             { path_steps(dispatch, props.step, true) }
             { caption_with(dispatch, &props.words, story, second_line, next_steps) }
             <form class="path-field" hidden={question.is_none()} {onsubmit}>

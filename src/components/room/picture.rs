@@ -120,7 +120,11 @@ pub(crate) fn PictureFrame(
     let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_LINE_PX * props.text;
     let has_hint =
         has_tools && room_context.is_interactive && room_context.allowed_actions.is_none();
-    let top_row_px = if has_hint { line_px } else { 0.0 };
+    let top_row_px = if has_hint && height >= HEIGHT_FOR_TOOLS_PX * props.text {
+        line_px
+    } else {
+        0.0
+    };
     let bottom_row_px = if has_hint && width < WIDTH_FOR_TWO_LINES_PX * props.text {
         (2.5 * line_px).ceil()
     } else if has_tools || is_narrow {

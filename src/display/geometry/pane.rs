@@ -53,6 +53,8 @@ const FOOTER: f64 = 18.0;
 const ROOMY_CARD: f64 = 290.0;
 /// The smallest and the largest letters on a card, relative to the page's.
 const ZOOM: (f64, f64) = (0.75, 1.5);
+/// The smallest that a card takes only to show more rows.
+const ZOOM_FOR_ROWS: f64 = 0.875;
 
 /// Rounds a scale down to a sixteenth, which is a pixel of the root font.
 pub(crate) fn stepped(scale: f64) -> f64 {
@@ -238,8 +240,14 @@ impl Sizes {
                 zoom: stepped(grid.zoom).min(1.0),
                 ..grid
             });
-            // Among equals the last wins, whose cards are the highest.
-            if let Some(grid) = grids.filter(|grid| grid.zoom >= ZOOM.0).max_by(by_zoom) {
+            // More rows are worth slightly smaller letters.
+            let merit = |grid: &Grid| {
+                (
+                    (grid.zoom.min(ZOOM_FOR_ROWS) * 100.0) as u32,
+                    (grid.height * grid.zoom) as u32,
+                )
+            };
+            if let Some(grid) = grids.filter(|grid| grid.zoom >= ZOOM.0).max_by_key(merit) {
                 return grid;
             }
         }
@@ -511,6 +519,16 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn a_projector_trades_only_a_little_of_its_letters_for_rows() {
+        let columns = |width| {
+            Sizes::PROJECTOR
+                .grid(9, (width, 420.0), GAP, needs_of(9, 0))
+                .columns
+        };
+        assert_eq!([620.0, 540.0].map(columns), [3, 2]);
     }
 
     #[test]

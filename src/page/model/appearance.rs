@@ -8,6 +8,8 @@ use crate::scenario::storage::backend::Storage;
 
 /// The storage key of the display settings.
 const DISPLAY_KEY: &str = "watercooler.display";
+/// The largest window with type of the usual size, in CSS pixels.
+const LAPTOP: (f64, f64) = (1_280.0, 720.0);
 
 /// Returns the stored display settings.
 pub(super) fn stored_display(storage: &dyn Storage) -> Display {
@@ -23,7 +25,6 @@ pub(super) fn stored_display(storage: &dyn Storage) -> Display {
 /// Returns the size of type for the user's choice in percent. It grows half as fast as the window, so that a larger one also shows more,
 /// and the browser's zoom keeps its effect.
 fn type_scale(percent: f64, is_presenting: bool, (width, height): (f64, f64)) -> f64 {
-    const LAPTOP: (f64, f64) = (1_280.0, 720.0);
     const PROJECTOR: f64 = 1.3;
     /// The share of the user's enlargement that a projector adds to its own.
     const ON_PROJECTOR: f64 = 0.6;
@@ -40,6 +41,15 @@ fn type_scale(percent: f64, is_presenting: bool, (width, height): (f64, f64)) ->
 }
 
 impl Model {
+    /// Returns the size of type for a picture that grows with the window by itself.
+    pub(crate) fn chosen_scale(&self) -> f64 {
+        type_scale(
+            self.appearance.display.text.into(),
+            self.mode.is_presenting,
+            LAPTOP,
+        )
+    }
+
     pub(super) fn set_display(&mut self, display: Display) {
         self.appearance.display = display;
         self.apply_display();

@@ -321,12 +321,13 @@ impl Path {
             situation.run.commands().len() == self.since + 1 && story.left_out.is_empty();
         if self.step == Step::Grow && is_undisturbed {
             let people = grouped(audience.alive as u64);
-            story.lead =
-                format!("Now there are {people} people, and each knows only a few others.");
+            story.lead = format!("Now there are {people} people, each with only a few peers.");
+            // The people of the small room may have the same title from the first step.
             story.progress = format!(
-                "{} heard of {}.",
+                "{} heard of {}, version {}.",
                 count(&audience, "has", "have"),
-                audience.title
+                audience.title,
+                audience.news.version
             );
             if let Some(small_room) = self.small_room.filter(|_| audience.is_complete()) {
                 tell_growth(&mut story, &audience, small_room);
