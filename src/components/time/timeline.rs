@@ -21,6 +21,8 @@ const SCRUBBER_STEPS: u64 = 1_000;
 const CURVE_SIZE: u32 = 1_000;
 /// The gap between two markers, in CSS pixels. Each is the button for the events at one point, and as wide as the strip is high.
 const MARKER_GAP_PX: f64 = 2.0;
+/// Another page's styles may make the strip far higher than a marker.
+const MARKER_WIDTH_MAX_PX: f64 = 64.0;
 
 /// Properties of [`Timeline`].
 #[derive(PartialEq, Properties)]
@@ -111,7 +113,8 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
     let container = use_node_ref();
     let (width, height) = use_size(&container);
-    let marker_count_max = (width / (height + MARKER_GAP_PX)).max(1.0) as usize;
+    let marker_count_max =
+        (width / (height.min(MARKER_WIDTH_MAX_PX) + MARKER_GAP_PX)).max(1.0) as usize;
     let markers = use_memo(
         (Rc::clone(strip), marker_count_max),
         |(strip, marker_count_max)| stops(&strip.marks, strip.goes_to, *marker_count_max),
