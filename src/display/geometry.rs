@@ -20,6 +20,19 @@ mod seating;
 pub(crate) mod table;
 mod viewport;
 
+/// Estimates the width of a bold text, relative to the size of its letters.
+pub(crate) fn width_of(text: &str) -> f64 {
+    let wide = |letter: char| match letter {
+        'i' | 'l' | 'j' | 'I' | ' ' | '.' | ',' | ':' => 0.29,
+        't' | 'f' | 'r' => 0.4,
+        'm' | 'w' | 'M' | 'W' => 0.9,
+        '\u{2000}'.. => 1.0,
+        'A'..='Z' => 0.7,
+        _ => 0.61,
+    };
+    text.chars().map(wide).sum()
+}
+
 /// A position in a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Spot {

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::ops::Range;
 use std::rc::Rc;
 
+use super::geometry::width_of;
 use super::layout::LARGE_TEXT;
-use super::layout::figure::width_of;
 use crate::base::sort;
 use crate::message::NodeId;
 

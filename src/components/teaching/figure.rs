@@ -10,8 +10,8 @@ use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
-use crate::display::geometry::{Size, Spot, px};
-use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place, width_of};
+use crate::display::geometry::{Size, Spot, px, width_of};
+use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
 use crate::display::people::colour_class;
 use crate::page::lesson::figure::{Figure, Person, Tone, short};
 

@@ -7,10 +7,10 @@ use super::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::display::geometry::{
-    Area, RIM, Seating, Size, Spot, away_from_line, between_discs, distance,
+    Area, RIM, Seating, Size, Spot, away_from_line, between_discs, distance, width_of,
 };
 use crate::display::layout::PLANNED_MAX;
-use crate::display::layout::figure::{Way, width_of};
+use crate::display::layout::figure::Way;
 use crate::simulation::trail::By;
 
 /// The size of the letters and the height of a label, in CSS pixels at the default text size. The style sheet has the same.

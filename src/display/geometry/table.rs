@@ -2,7 +2,7 @@
 //!
 //! All widths are relative to the size of the table's letters.
 
-use crate::display::layout::figure::width_of;
+use super::width_of;
 
 /// A title of up to so many letters is never cut.
 pub(crate) const WHOLE_TITLE_LETTERS: usize = 18;

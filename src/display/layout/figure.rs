@@ -2,7 +2,9 @@
 
 use super::divide;
 use super::untangle::USUAL_SIZE;
-use crate::display::geometry::{Area, Cluster, Seat, Seating, Size, Spot, distance, oval};
+use crate::display::geometry::{
+    Area, Cluster, Seat, Seating, Size, Spot, distance, oval, width_of,
+};
 
 /// An arrangement of people, who are given by index.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -62,19 +64,6 @@ pub(crate) const TAG_FONT_EM: f64 = 0.9;
 const EDGE: f64 = 6.0;
 /// The most people whose links go around others.
 const BENT_MAX: usize = 30;
-
-/// Estimates the width of a bold text, relative to the size of its letters.
-pub(crate) fn width_of(text: &str) -> f64 {
-    let wide = |letter: char| match letter {
-        'i' | 'l' | 'j' | 'I' | ' ' | '.' | ',' | ':' => 0.29,
-        't' | 'f' | 'r' => 0.4,
-        'm' | 'w' | 'M' | 'W' => 0.9,
-        '\u{2000}'.. => 1.0,
-        'A'..='Z' => 0.7,
-        _ => 0.61,
-    };
-    text.chars().map(wide).sum()
-}
 
 /// Places people as large as they fit: in flat boxes with their names, or else in small discs without names.
 /// `text` is the text size; 1 is the default.

@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use crate::base::english::listed;
 use crate::base::sort;
-use crate::display::layout::figure::{Plan, Widths, width_of};
+use crate::display::geometry::width_of;
+use crate::display::layout::figure::{Plan, Widths};
 use crate::display::people::{colours, mentions, shortened};
 use crate::display::snapshot::{Dot, Snapshot, Status};
 use crate::message::NodeId;

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use super::PictureProps;
-use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport, px};
-use crate::display::layout::figure::width_of;
+use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport, px, width_of};
 use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::people::{NAME_CHARS_MAX, name_scale, name_width, shortened};
 use crate::display::snapshot::NodeView;
