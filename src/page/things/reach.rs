@@ -116,7 +116,7 @@ impl Anchor {
                 .count()
         };
         let usual = self.place(size, window);
-        if people.is_empty() {
+        if covered(usual) == 0 {
             return usual;
         }
 
