@@ -240,11 +240,16 @@ impl Sizes {
                 zoom: stepped(grid.zoom).min(1.0),
                 ..grid
             });
-            // More rows are worth slightly smaller letters.
+            // Only the shortest table is worth slightly smaller letters.
             let merit = |grid: &Grid| {
+                let percent = |zoom: f64| (zoom * 100.0) as u32;
+                let has_more_rows =
+                    self.table_lines(grid.height / grid.zoom, needs) > TABLE_LINES_MIN;
                 (
-                    (grid.zoom.min(ZOOM_FOR_ROWS) * 100.0) as u32,
-                    (grid.height * grid.zoom) as u32,
+                    percent(grid.zoom.min(ZOOM_FOR_ROWS)),
+                    has_more_rows,
+                    percent(grid.zoom),
+                    grid.height as u32,
                 )
             };
             if let Some(grid) = grids.filter(|grid| grid.zoom >= ZOOM.0).max_by_key(merit) {
@@ -529,6 +534,9 @@ mod tests {
                 .columns
         };
         assert_eq!([620.0, 540.0].map(columns), [3, 2]);
+
+        let twelve = Sizes::PROJECTOR.grid(12, (825.0, 515.0), GAP, needs_of(12, 0));
+        assert_eq!((twelve.columns, twelve.zoom), (3, 1.0));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::analysis::narration::Narrator;
 use crate::base::sort;
 use crate::base::text::printable;
+use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::message::NodeId;
 use crate::network::Flight;
 use crate::protocol::{PacketMark, kind};
@@ -12,8 +13,6 @@ use crate::simulation::Simulation;
 const TITLES_MAX: usize = 48;
 /// The most messages in flight among which those that move are looked for, in every frame.
 const IN_FLIGHT_MAX: usize = 2_000;
-/// The most characters of a title.
-const LETTERS_MAX: usize = 16;
 
 /// The numbers of messages and their titles, the oldest first.
 pub(crate) type Titles = Vec<(u64, String)>;
@@ -94,10 +93,10 @@ pub(crate) fn ttl_titles(run: &Simulation, origin: NodeId) -> Titles {
 }
 
 fn shortened(title: &str) -> String {
-    if title.chars().count() <= LETTERS_MAX {
+    if title.chars().count() <= WHOLE_TITLE_LETTERS {
         return title.to_owned();
     }
-    let start: String = title.chars().take(LETTERS_MAX - 1).collect();
+    let start: String = title.chars().take(WHOLE_TITLE_LETTERS - 1).collect();
     format!("{}…", start.trim_end())
 }
 
@@ -116,7 +115,7 @@ mod tests {
         let pair = "protocol mail\nset gossip off\nnew ada\nnew tod";
         let book = |title| words(&format!("{pair}\nlink ada tod\nbook ada \"{title}\""));
         assert_eq!(book("Emma"), ["Emma"]);
-        assert_eq!(book("The Left Hand of Darkness"), ["The Left Hand o…"]);
+        assert_eq!(book("The Left Hand of Darkness"), ["The Left Hand of…"]);
         assert_eq!(words(&format!("{pair}\njoin ada tod")), ["GET /peers"]);
     }
 

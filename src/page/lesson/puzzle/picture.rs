@@ -7,6 +7,7 @@ use super::OpenPuzzle;
 use crate::base::english::capital;
 use crate::base::sort;
 use crate::base::time::tenths;
+use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::highlight::{Highlights, named_in};
 use crate::display::news::{Audience, Hearing, News};
 use crate::display::people::{colours, shortened};
@@ -24,9 +25,6 @@ use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, Subject};
 use crate::teaching::lesson::puzzle::review::{
     deciding_layer, first_ttls, may_run_out, second_copy,
 };
-
-/// The most letters of a title beside a person.
-const TITLE_LETTERS_MAX: usize = 16;
 
 impl OpenPuzzle {
     /// Returns a button for each move that the user can make now.
@@ -265,7 +263,7 @@ impl OpenPuzzle {
             .iter()
             .filter(|goal| goal.title() != self.game.goal().title());
         let title = others.find(|goal| goal.is_known_by(run, node))?.title()?;
-        Some(shortened(title, TITLE_LETTERS_MAX).to_string())
+        Some(shortened(title, WHOLE_TITLE_LETTERS).to_string())
     }
 
     /// Returns a guess that does not fit into the disc, or a person's row where versions matter.
@@ -291,7 +289,7 @@ impl OpenPuzzle {
         let row = run.remembered_row(node, self.origin?)?;
         Some(format!(
             "{} v{}",
-            shortened(run.directory().title(row.book), TITLE_LETTERS_MAX),
+            shortened(run.directory().title(row.book), WHOLE_TITLE_LETTERS),
             row.version
         ))
     }
