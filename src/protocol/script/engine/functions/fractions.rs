@@ -67,7 +67,9 @@ pub(in crate::protocol::script::engine) fn replace_operators(
     engine: &mut Engine,
     tokens: &Tokens<'_>,
 ) {
-    if !(0..tokens.all.len()).any(|index| tokens.may_make_fraction(index)) {
+    let has_maker = (0..tokens.all.len()).any(|index| tokens.may_make_fraction(index));
+    let has_power = tokens.find_all(&["**"]).next().is_some();
+    if !(has_maker || has_power && may_map_by_name(tokens)) {
         return;
     }
 
@@ -99,6 +101,18 @@ pub(in crate::protocol::script::engine) fn replace_operators(
     });
 }
 
+/// Returns whether a script may map a list with a function whose name it computes, as in `list.map("sq" + "rt")`.
+fn may_map_by_name(tokens: &Tokens<'_>) -> bool {
+    tokens.find_all(&["map", "("]).any(|call| {
+        let end = tokens.index_after_group(call + 1).unwrap_or(call);
+        let has_closure = (call..end).any(|index| {
+            matches!(tokens.text_before(index), "(" | ",")
+                && matches!(tokens.text(index), "|" | "||")
+        });
+        !has_closure
+    })
+}
+
 fn round_to_digits(number: f64, digits: i64) -> f64 {
     let scale = libm::pow(10.0, digits.clamp(-DIGITS_MAX, DIGITS_MAX) as f64);
     let rounded = libm::round(number * scale) / scale;
@@ -107,6 +121,7 @@ fn round_to_digits(number: f64, digits: i64) -> f64 {
 
 #[cfg(test)]
 mod tests {
+    use super::*;
     use crate::protocol::script::{CallState, Program};
 
     /// Returns what `on_timer` prints, or its mistake as a run logs it.
@@ -219,6 +234,8 @@ mod tests {
             "sqrt(2)",
             r#"[2].map("sqrt")[0]"#,
             r#"Fn("sq" + "rt").call(2)"#,
+            r#"[2].map("sq" + "rt")[0]"#,
+            r#"{ let name = "SQRT".to_lower(); map([2], name)[0] }"#,
         ] {
             let printed = run(&format!(
                 "let x = {root}; print([x * x == 2, (x / x * 2) ** x]);"
@@ -228,6 +245,20 @@ mod tests {
                 run("let x = sqrt(2); print([false, 2.0 ** x]);"),
                 "{root}"
             );
+        }
+    }
+
+    #[test]
+    fn a_script_of_whole_numbers_keeps_the_fast_operators() {
+        for source in [
+            "2 ** 3",
+            "list.map(double)",
+            "list.map(|n| 2 ** n)",
+            "map(list, || this ** 2)",
+        ] {
+            let mut engine = Engine::new_raw();
+            replace_operators(&mut engine, &Tokens::new(source));
+            assert!(engine.fast_operators(), "{source}");
         }
     }
 }
