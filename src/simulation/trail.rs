@@ -379,6 +379,20 @@ impl Seen {
 pub(crate) const SPARE: &str = "lazy";
 
 impl Simulation {
+    /// Returns the table that a node has now, if the protocol of that layer compares tables.
+    pub(crate) fn compared_table(&self, node: NodeId, layer: Layer) -> Option<Table> {
+        let member = self
+            .members
+            .get(node)
+            .filter(|_| compares(&self.choice, layer))?;
+        let [books, counts] = Seen::of(&member.node, &self.choice).tables;
+        Some(if layer == Layer::Membership {
+            counts
+        } else {
+            books
+        })
+    }
+
     /// Returns this run before its first command, keeping a trail.
     pub(crate) fn unbegun_with_trail(&self) -> Self {
         Self::with_people(self.seed, self.people).with_trail()

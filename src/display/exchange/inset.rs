@@ -2,12 +2,11 @@
 
 use super::Exchange;
 use super::words::book;
-use crate::base::time::SimTime;
 use crate::display::people::colours;
 use crate::message::NodeId;
 use crate::protocol::{Answer, Layer, Question};
 use crate::simulation::Simulation;
-use crate::simulation::trail::Table;
+use crate::simulation::trail::Act;
 
 /// The most rows of a table or a set, and the most sets.
 const ROWS_MAX: usize = 8;
@@ -20,12 +19,12 @@ pub(crate) type Owner = (String, usize);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ComparedRow {
     pub about: Owner,
-    /// What each table had before the exchange; empty if nothing.
+    /// What each table has; empty if nothing.
     pub cells: [String; 2],
     /// The side that has the older row, if they differ.
     pub behind: Option<usize>,
-    /// The newer row has reached that side.
-    pub has_travelled: bool,
+    /// The side to which this exchange has copied the row that both have.
+    pub copied_to: Option<usize>,
 }
 
 /// One item in all sets.
@@ -39,8 +38,8 @@ pub(crate) struct SetRow {
 /// What stands beside the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Inset {
-    /// Two tables as they are when the exchange begins, and that time.
-    Tables([Owner; 2], Vec<ComparedRow>, SimTime),
+    /// Two tables as they are now.
+    Tables([Owner; 2], Vec<ComparedRow>),
     Sets(Vec<Owner>, Vec<SetRow>),
     /// The chart of the guesses.
     Guesses,
@@ -68,50 +67,59 @@ impl Inset {
 /// Compares the tables of the node that begins an exchange and of its partner. A row that a node keeps elsewhere, like the
 /// partner's own count, is left out.
 fn tables(exchange: &Exchange, run: &Simulation, owner: &dyn Fn(NodeId) -> Owner) -> Option<Inset> {
-    let pair = [exchange.acts[0].node, exchange.arrows.first()?.to];
-    let tables = |node: NodeId| {
-        let acts = exchange.acts.iter().filter(move |act| act.node == node);
-        acts.filter_map(|act| Some((act.at, act.tables.as_deref()?)))
-    };
-    let mut before = [
-        tables(pair[0]).next()?.1[0].clone(),
-        tables(pair[1]).next()?.1[0].clone(),
+    let first = &exchange.acts[0];
+    let pair = [first.node, exchange.arrows.first()?.to];
+    let mut tables = [
+        run.compared_table(pair[0], first.layer)?,
+        run.compared_table(pair[1], first.layer)?,
     ];
+
     // A node's own count is only in its message.
-    let said = exchange.acts[0]
-        .sent
-        .iter()
-        .flat_map(|sent| sent.packet.opinions());
-    before[0].extend(
-        said.filter(|said| said.about == pair[0])
-            .map(|said| (said.about, (said.number.into(), None))),
-    );
+    if first.layer == Layer::Membership && first.at <= run.now() {
+        let said = first.sent.iter().flat_map(|sent| sent.packet.opinions());
+        tables[0].extend(
+            said.filter(|said| said.about == pair[0])
+                .map(|said| (said.about, (said.number.into(), None))),
+        );
+    }
+
     let row = |about: &NodeId| {
-        let rows = before.each_ref().map(|table| table.get(about).copied());
-        if rows == [None; 2] || (0..2).any(|side| rows[side].is_none() && pair[side] == *about) {
+        let rows = tables.each_ref().map(|table| table.get(about).copied());
+        if (0..2).any(|side| rows[side].is_none() && pair[side] == *about) {
             return None;
         }
-        let behind = (rows[0] != rows[1]).then(|| usize::from(rows[1] < rows[0]));
-        let brings_it = |(at, [old, new]): (_, &[Table; 2])| {
-            at <= run.now() && old.get(about) != new.get(about)
+
+        let has_copied_it = |act: &&Act| {
+            let Some([old, new]) = act.tables.as_deref() else {
+                return false;
+            };
+            // A new favourite also changes a table, in the node's own row.
+            act.at <= run.now()
+                && act.node != *about
+                && old.get(about) != new.get(about)
+                && rows == [new.get(about).copied(); 2]
         };
+        let copying = exchange.acts.iter().find(has_copied_it);
+
         Some(ComparedRow {
             about: owner(*about),
-            cells: rows.map(|row| match row {
+            cells: [0, 1].map(|side| match rows[side] {
                 Some((version, Some(title))) => format!("{} v{version}", book(run, title)),
+                Some((count, None)) if pair[side] == *about => format!("sent {count}"),
                 Some((count, None)) => count.to_string(),
                 None => String::new(),
             }),
-            behind,
-            has_travelled: behind.is_some_and(|side| tables(pair[side]).any(brings_it)),
+            behind: (rows[0] != rows[1]).then(|| usize::from(rows[1] < rows[0])),
+            copied_to: copying.and_then(|act| pair.iter().position(|node| *node == act.node)),
         })
     };
+
     let mut rows: Vec<ComparedRow> = run.members().ids().iter().filter_map(row).collect();
     if rows.len() > ROWS_MAX {
-        rows.retain(|row| row.behind.is_some());
+        rows.retain(|row| row.behind.is_some() || row.copied_to.is_some());
         rows.truncate(ROWS_MAX);
     }
-    Some(Inset::Tables(pair.map(owner), rows, exchange.acts[0].at))
+    Some(Inset::Tables(pair.map(owner), rows))
 }
 
 /// Lists the sets of the first nodes. If there are many items, those that all have are left out first.

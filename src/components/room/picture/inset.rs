@@ -2,14 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::base::time::{SimTime, tenths};
 use crate::components::question::AnswerChart;
 use crate::display::exchange::inset::{ComparedRow, Inset, Owner, SetRow};
 use crate::display::people::colour_class;
 
 pub(super) fn view(inset: &Inset, text: f64) -> Html {
     match inset {
-        Inset::Tables(owners, rows, at) => tables(owners, rows, *at),
+        Inset::Tables(owners, rows) => tables(owners, rows),
         Inset::Sets(owners, rows) => sets(owners, rows),
         Inset::Guesses => html! { <AnswerChart {text} /> },
     }
@@ -19,7 +18,7 @@ fn heading(scope: &'static str, (name, colour): &Owner) -> Html {
     html! { <th {scope} class={colour_class(*colour)}>{ name }</th> }
 }
 
-fn tables([left, right]: &[Owner; 2], rows: &[ComparedRow], at: SimTime) -> Html {
+fn tables([left, right]: &[Owner; 2], rows: &[ComparedRow]) -> Html {
     let row = |row: &ComparedRow| {
         let cell = |side: usize| {
             let text = if row.cells[side].is_empty() {
@@ -29,14 +28,14 @@ fn tables([left, right]: &[Owner; 2], rows: &[ComparedRow], at: SimTime) -> Html
             };
             html! { <td class={(row.behind == Some(side)).then_some("behind")}>{ text }</td> }
         };
-        let (sign, meaning) = match row.behind {
+        let (sign, meaning) = match row.copied_to {
+            None if row.behind.is_some() => ("≠", "differs"),
             None => ("=", "the same"),
-            Some(_) if !row.has_travelled => ("≠", "differs"),
             Some(0) => ("←", "copied to the left"),
             Some(_) => ("→", "copied to the right"),
         };
         html! {
-            <tr class={classes!(colour_class(row.about.1), row.has_travelled.then_some("travelled"))}>
+            <tr class={classes!(colour_class(row.about.1), row.copied_to.and(Some("travelled")))}>
                 { heading("row", &row.about) }
                 { cell(0) }
                 <td class="sign" aria-label={meaning}>{ sign }</td>
@@ -46,9 +45,7 @@ fn tables([left, right]: &[Owner; 2], rows: &[ComparedRow], at: SimTime) -> Html
     };
     html! {
         <table class="compared">
-            <caption>
-                { format!("Their tables going into the call at {}. An arrow: that row was copied.", tenths(at)) }
-            </caption>
+            <caption>{ "Their tables now; other calls change them too. An arrow: this call copied that row." }</caption>
             <thead><tr><td />{ heading("col", left) }<td />{ heading("col", right) }</tr></thead>
             <tbody>{ for rows.iter().map(row) }</tbody>
         </table>

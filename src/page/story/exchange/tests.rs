@@ -195,18 +195,18 @@ fn the_rows_that_differ_travel() {
     let (mut session, exchange) = opening("anti-entropy");
     let mut travelled = |at| {
         go_to(&mut session, at);
-        let Some(Inset::Tables(_, rows, _)) = ExchangeView::of(&exchange, session.run()).inset
-        else {
+        let Some(Inset::Tables(_, rows)) = ExchangeView::of(&exchange, session.run()).inset else {
             panic!("no tables")
         };
         [
             rows.iter().filter(|row| row.behind.is_some()).count(),
-            rows.iter().filter(|row| row.has_travelled).count(),
+            rows.iter().filter(|row| row.copied_to == Some(0)).count(),
+            rows.iter().filter(|row| row.copied_to == Some(1)).count(),
         ]
     };
-    let [differing, none] = travelled(exchange.start());
-    assert!(differing >= 2 && none == 0);
-    assert_eq!(travelled(exchange.end()), [differing; 2]);
+    assert_eq!(travelled(exchange.start()), [4, 0, 0]);
+    // Meanwhile the partner has heard of a fifth book.
+    assert_eq!(travelled(exchange.end()), [0, 4, 1]);
 }
 
 #[test]
@@ -307,4 +307,51 @@ fn the_rules_are_those_of_the_options() {
             entry.guide.rules
         );
     }
+}
+
+#[test]
+fn the_two_tables_have_the_books_of_the_cards_at_every_moment() {
+    for protocol in ["anti-entropy", "scuttlebutt"] {
+        let (mut session, exchange) = opening(protocol);
+        let pair = [exchange.acts[0].node, exchange.arrows[0].to];
+
+        while session.run().now() < exchange.end() {
+            let run = session.run();
+            let Some(Inset::Tables(_, rows)) = ExchangeView::of(&exchange, run).inset else {
+                panic!("no tables")
+            };
+            let shown: Vec<_> = rows
+                .iter()
+                .map(|row| row.cells.each_ref().map(|cell| !cell.is_empty()))
+                .collect();
+            let has_row = |about: &_| pair.map(|node| run.remembered_row(node, *about).is_some());
+            assert_eq!(
+                shown,
+                Vec::from_iter(run.members().ids().iter().map(has_row)),
+                "{protocol}"
+            );
+
+            let next = run.now() + Span::from_millis(100);
+            go_to(&mut session, next);
+        }
+    }
+}
+
+#[test]
+fn a_nodes_own_count_is_shown_once_it_is_sent() {
+    let (mut session, exchange) = opening("heartbeat");
+    let mut own_count = |at| {
+        go_to(&mut session, at);
+        let Some(Inset::Tables([sender, _], rows)) =
+            ExchangeView::of(&exchange, session.run()).inset
+        else {
+            panic!("no tables")
+        };
+        rows.into_iter()
+            .find(|row| row.about == sender)
+            .map(|row| row.cells[0].clone())
+    };
+
+    assert_eq!(own_count(SimTime::ZERO), None);
+    assert_eq!(own_count(exchange.start()).as_deref(), Some("sent 4"));
 }
